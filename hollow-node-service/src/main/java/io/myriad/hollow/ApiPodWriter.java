@@ -1,6 +1,7 @@
 package io.myriad.hollow;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,7 +29,6 @@ import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.hollow.core.CommandOutcomes;
 import io.myriad.hollow.core.EventType;
 import io.myriad.hollow.core.NodeInput;
 import io.myriad.hollow.core.NodeLoop;
@@ -38,9 +38,12 @@ import io.myriad.hollow.core.PodCommands;
 import io.myriad.hollow.core.PodView;
 import io.myriad.hollow.core.PodViewReader;
 import io.myriad.hollow.program.ProgramExecutor;
+import io.myriad.hollow.shell.PodInterpreter;
+import io.myriad.hollow.shell.PodOutcome;
 import io.myriad.hollow.stats.NodePages;
 
 /** Sends the requests for the pods of simulated nodes, with a concurrency limit for each kind. Thread-safe. */
+@SuppressWarnings("FutureReturnValueIgnored") // results and failures reach the loop as messages
 final class ApiPodWriter implements PodApi {
     private static final Logger log = LoggerFactory.getLogger(ApiPodWriter.class);
 
@@ -56,6 +59,9 @@ final class ApiPodWriter implements PodApi {
     static final int CALLS_MAX = NodeLoop.POD_CALLS_MAX + OBJECT_CALLS_MAX + EVENT_CALLS_MAX;
     /** Maximum number of queued events. Further ones are dropped, as by a kubelet at its limit. */
     private static final int EVENTS_WAITING_MAX = 50_000;
+
+    /** The status codes with which validation, authorization and admission refuse a write. */
+    private static final Set<Integer> REFUSALS = Set.of(400, 403, 413, 422);
 
     private final NodeClients clients;
     private final ApiSender sender;
@@ -157,7 +163,15 @@ final class ApiPodWriter implements PodApi {
     @Override
     public void patchPod(int node, PodView pod, ObjectNode patch) {
         sender.send(node, ApiSender.patch(path(pod).sub("status"), patch).withAccept(ApiSender.CHEAPEST),
-                answer -> new NodeInput.PodWritten(node, pod.uid(), answer.code()));
+                answer -> written(node, pod, answer));
+    }
+
+    private static NodeInput written(int node, PodView pod, ApiSender.Answer answer) {
+        if (REFUSALS.contains(answer.code())) {
+            log.warn("The API server refused the status of pod {}/{} with code {}: {}", pod.namespace(), pod.name(),
+                    answer.code(), answer.problem());
+        }
+        return new NodeInput.PodWritten(node, pod.uid(), answer.code());
     }
 
     @Override
@@ -183,17 +197,35 @@ final class ApiPodWriter implements PodApi {
     }
 
     @Override
-    public Future<?> runCommands(int node, String namespace, PodCommands commands) {
-        CompletableFuture<CommandOutcomes> run = programs.submit(namespace, slot -> commands.run(slot::checkpoint));
-        run.whenCompleteAsync((ends, error) -> {
+    public void readNode(int node, String name) {
+        sender.send(node, objectCalls, ApiRequest.of("GET", ApiPath.of(Resources.NODES).named(name).text()),
+                answer -> new NodeInput.NodeRead(node, answer.code(),
+                        answer.response() == null ? null : answer.response().tree()));
+    }
+
+    @Override
+    public Future<?> runCommands(int node, PodView pod, PodCommands commands) {
+        String namespace = pod.namespace();
+        CompletableFuture<PodOutcome> run = programs.submit(namespace, slot -> commands.individual()
+                ? runIndividually(pod, slot::checkpoint)
+                : PodInterpreter.shared(commands.inputs(), slot::checkpoint));
+        run.whenCompleteAsync((outcome, error) -> {
             if (error == null) {
-                sender.tell(new NodeInput.CommandsRun(node, commands.key(), ends, ""));
+                sender.tell(new NodeInput.CommandsRun(node, commands.key(), outcome, ""));
             } else if (!(error instanceof CancellationException)) {
                 log.error("Failed to run the commands of a pod in namespace {}", namespace, error);
                 sender.tell(new NodeInput.CommandsRun(node, commands.key(), null, error.toString()));
             }
         }, Thread::startVirtualThread); // never on the loop's thread, which could block on its own mailbox
         return run;
+    }
+
+    private PodOutcome runIndividually(PodView pod, Runnable checkpoint) {
+        ApiPodReader objects = new ApiPodReader(clients.client());
+        ObjectNode current = objects.pod(pod.namespace(), pod.name());
+        return current == null
+                ? new PodOutcome(Map.of(), false) // the watch reports the deletion
+                : PodInterpreter.individual(current, objects, checkpoint);
     }
 
     @Override

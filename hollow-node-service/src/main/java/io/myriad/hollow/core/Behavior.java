@@ -4,26 +4,27 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.model.simulation.QuantityWave;
+
 /**
- * The simulated behavior of a pod's containers, derived from the pod's annotations and the containers' commands.
+ * The behavior that a pod's annotations prescribe for its containers. What they leave open, the commands decide.
  *
- * @param container the only container with this behavior, or empty for all containers
+ * @param container the only container with this behavior, or empty for all regular containers
  * @param runSeconds the time after which the containers exit, or -1
  * @param exitCode their exit code, or -1
  * @param startSeconds how long their probes fail after a start
  * @param flapSeconds the interval at which they alternate between ready and not ready, or -1
+ * @param stopSeconds the time from SIGTERM until they exit, or -1
  * @param fault the injected fault
- * @param probes the probes that detect the behavior, at most one of each kind
+ * @param memory their total memory usage, or null
  * @param problems validation errors of the annotations
  */
-record Behavior(String container, int runSeconds, int exitCode, int startSeconds, int flapSeconds, Fault fault,
-        List<Probe> probes, List<String> problems) {
+record Behavior(String container, int runSeconds, int exitCode, int startSeconds, int flapSeconds, int stopSeconds,
+        Fault fault, @Nullable QuantityWave memory, List<String> problems) {
     /** A fault that is injected into containers. */
     enum Fault {
         NONE(""),
         IMAGE_PULL("image-pull"),
-        /** Caused by an invalid image name, not by an annotation. */
-        IMAGE_NAME(""),
         INIT("init"),
         INIT_HANGS("init-hang"),
         STARTUP("startup"),
@@ -41,54 +42,63 @@ record Behavior(String container, int runSeconds, int exitCode, int startSeconds
     }
 
     /** The behavior of a pod without annotations. */
-    static final Behavior DEFAULT = new Behavior("", -1, -1, 0, -1, Fault.NONE, List.of(), List.of());
+    static final Behavior DEFAULT = new Behavior("", -1, -1, 0, -1, -1, Fault.NONE, null, List.of());
 
-    /** Default run time of containers that must exit but specify no duration. */
-    private static final long DEFAULT_RUN_MILLIS = 1_000;
+    /** The run time of containers that must exit but specify no duration. */
+    static final long DEFAULT_RUN_MILLIS = 1_000;
 
-    /**
-     * Returns a copy in which the named container, or all containers if the name is empty, exits with the given delay
-     * and code (-1: unspecified).
-     */
-    Behavior withExit(String ended, int afterSeconds, int withExitCode) {
-        return new Behavior(ended, afterSeconds, withExitCode, startSeconds, flapSeconds, fault, probes, problems);
+    /** Returns the behavior of one container: this one if it applies, otherwise the default. */
+    Behavior of(Container one) {
+        return appliesTo(one) ? this : DEFAULT;
     }
 
-    /** Returns the behavior of a pod in which the named container has an invalid image name. */
-    Behavior withInvalidImage(String refused) {
-        return new Behavior(refused, -1, -1, 0, -1, Fault.IMAGE_NAME, probes, problems);
-    }
-
-    /** Whether the annotations determine how the containers exit, in which case their commands are ignored. */
-    boolean overridesCommands() {
-        return runSeconds >= 0 || exitCode >= 0 || fault != Fault.NONE;
-    }
-
-    /** Whether this behavior applies to the container. The other containers run normally. */
     boolean appliesTo(Container one) {
-        return container.isEmpty() || container.equals(one.name());
+        return container.isEmpty() ? one.kind() == Container.Kind.REGULAR : container.equals(one.name());
     }
 
-    /** Returns the time after which the containers exit on their own, or -1 if they keep running. */
-    long endMillis(RestartPolicy policy) {
-        if (runSeconds >= 0) {
-            return runSeconds * 1_000L;
-        }
-        return switch (fault) {
-            case OUT_OF_MEMORY, EVICTION -> DEFAULT_RUN_MILLIS;
-            case STARTUP, LIVENESS -> -1;
-            default -> policy == RestartPolicy.ALWAYS && exitCode < 0 ? -1 : DEFAULT_RUN_MILLIS;
-        };
+    /** Whether the annotations, rather than the commands, determine when the containers exit. */
+    boolean setsRunTime() {
+        return runSeconds >= 0 || exitCode >= 0 || fault == Fault.OUT_OF_MEMORY || fault == Fault.EVICTION
+                || fault == Fault.STARTUP || fault == Fault.LIVENESS;
     }
 
-    /** Returns the probe of the given kind, or null if there is none. */
-    @Nullable
-    Probe probe(Probe.Kind kind) {
-        for (Probe probe : probes) {
-            if (probe.kind() == kind) {
-                return probe;
-            }
+    long runMillis() {
+        return runSeconds >= 0 ? runSeconds * 1_000L : DEFAULT_RUN_MILLIS;
+    }
+
+    boolean affectsProbes() {
+        return startSeconds > 0 || flapSeconds > 0 || fault == Fault.STARTUP || fault == Fault.LIVENESS
+                || fault == Fault.READINESS;
+    }
+
+    /** Whether a startup or liveness probe fails in a container that has run for the given time. */
+    boolean failsProbe(Probe.Kind kind, long ranMillis) {
+        return ranMillis < startMillis() || failsForEver(kind);
+    }
+
+    boolean failsForEver(Probe.Kind kind) {
+        return (kind == Probe.Kind.STARTUP && fault == Fault.STARTUP)
+                || (kind == Probe.Kind.LIVENESS && fault == Fault.LIVENESS);
+    }
+
+    /** Whether a container that has run for the given time may be ready. */
+    boolean isReady(long ranMillis) {
+        return ranMillis >= startMillis() && fault != Fault.READINESS && flaps(ranMillis) % 2 == 0;
+    }
+
+    /** Returns the run time at which {@link #isReady} may change next, or {@link PodSync#NEVER}. */
+    long nextReadinessChange(long ranMillis) {
+        if (ranMillis < startMillis()) {
+            return startMillis();
         }
-        return null;
+        return flapSeconds < 0 ? PodSync.NEVER : startMillis() + (flaps(ranMillis) + 1) * flapSeconds * 1_000L;
+    }
+
+    private long flaps(long ranMillis) {
+        return flapSeconds < 0 ? 0 : (ranMillis - startMillis()) / (flapSeconds * 1_000L);
+    }
+
+    private long startMillis() {
+        return startSeconds * 1_000L;
     }
 }

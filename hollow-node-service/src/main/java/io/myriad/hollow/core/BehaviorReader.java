@@ -1,13 +1,13 @@
 package io.myriad.hollow.core;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -17,27 +17,27 @@ import io.myriad.model.simulation.QuantityWave;
 final class BehaviorReader {
     /** The prefix of all behavior annotations. */
     static final String PREFIX = "myriad.io/";
-    private static final List<String> USAGE = List.of("cpu", "memory");
     /** Valid annotation names. The log and usage annotations are read by the code that serves logs and metrics. */
     private static final Set<String> KNOWN = Set.of("container", "run-seconds", "exit-code", "start-seconds",
-            "flap-seconds", "fail", "log", "cpu", "memory");
+            "flap-seconds", "stop-seconds", "fail", "log", "cpu", "memory");
     private static final int EXIT_CODE_MAX = 255;
 
     private final JsonNode annotations;
-    private final JsonNode containers;
+    /** The spec of the pod, or a missing node for the annotations of a rule. */
+    private final JsonNode spec;
     /** Validation errors, by annotation name without the prefix. */
     private final Map<String, String> problems = new LinkedHashMap<>();
 
-    private BehaviorReader(JsonNode annotations, JsonNode containers) {
+    private BehaviorReader(JsonNode annotations, JsonNode spec) {
         this.annotations = annotations;
-        this.containers = containers;
+        this.spec = spec;
     }
 
     /** Returns the behavior of a pod with the given annotations and spec. */
     static Behavior read(JsonNode annotations, JsonNode spec) {
         for (String name : annotations.propertyNames()) {
             if (name.startsWith(PREFIX)) {
-                return new BehaviorReader(annotations, spec.path("containers")).read();
+                return new BehaviorReader(annotations, spec).read();
             }
         }
         return Behavior.DEFAULT;
@@ -56,15 +56,17 @@ final class BehaviorReader {
                 problems.put(name.substring(PREFIX.length()), "is not known");
             }
         }
-        USAGE.forEach(this::checkUsage);
+        usage("cpu");
+        QuantityWave memory = usage("memory");
         int runSeconds = number("run-seconds", 0, Integer.MAX_VALUE, -1);
         int exitCode = number("exit-code", 0, EXIT_CODE_MAX, -1);
         Behavior.Fault fault = fault();
         int startSeconds = number("start-seconds", 0, Integer.MAX_VALUE, 0);
         int flapSeconds = number("flap-seconds", 1, Integer.MAX_VALUE, -1);
+        int stopSeconds = number("stop-seconds", 0, Integer.MAX_VALUE, -1);
         String container = container();
-        return new Behavior(container, runSeconds, exitCode, startSeconds, flapSeconds, fault,
-                probes(container, fault, startSeconds > 0), problems.entrySet().stream()
+        return new Behavior(container, runSeconds, exitCode, startSeconds, flapSeconds, stopSeconds, fault, memory,
+                problems.entrySet().stream()
                         .map(problem -> "Ignoring annotation " + PREFIX + problem.getKey() + ": " + problem.getValue())
                         .toList());
     }
@@ -93,14 +95,15 @@ final class BehaviorReader {
         return fallback;
     }
 
-    private void checkUsage(String key) {
+    private @Nullable QuantityWave usage(String key) {
         if (annotations.has(PREFIX + key)) {
             try {
-                QuantityWave.parse(text(key));
+                return QuantityWave.parse(text(key));
             } catch (IllegalArgumentException e) {
                 ignore(key, "is not a quantity");
             }
         }
+        return null;
     }
 
     private Behavior.Fault fault() {
@@ -117,8 +120,8 @@ final class BehaviorReader {
 
     private String container() {
         String name = text("container");
-        if (name.isEmpty() || containers.isMissingNode()
-                || containers.valueStream().anyMatch(one -> isNamed(one, name))) {
+        if (name.isEmpty() || spec.isMissingNode() || Stream.of("containers", "initContainers")
+                .flatMap(list -> spec.path(list).valueStream()).anyMatch(one -> isNamed(one, name))) {
             return name;
         }
         ignore("container", "is no container of this pod");
@@ -129,22 +132,4 @@ final class BehaviorReader {
         return container.path("name").asString("").equals(name);
     }
 
-    /** Returns the containers' probes, plus default ones where the behavior requires a probe to fail. */
-    private List<Probe> probes(String container, Behavior.Fault fault, boolean startsSlowly) {
-        List<Probe> probes = new ArrayList<>();
-        for (Probe.Kind kind : Probe.Kind.values()) {
-            JsonNode probed = containers.valueStream()
-                    .filter(one -> one.has(kind.field) && (container.isEmpty() || isNamed(one, container))).findFirst()
-                    .orElse(null);
-            boolean fails = switch (kind) {
-                case STARTUP -> fault == Behavior.Fault.STARTUP;
-                case LIVENESS -> fault == Behavior.Fault.LIVENESS;
-                case READINESS -> true;
-            };
-            if (fails || startsSlowly && probed != null) {
-                probes.add(Probe.of(kind, probed == null ? containers.path(0) : probed));
-            }
-        }
-        return List.copyOf(probes);
-    }
 }

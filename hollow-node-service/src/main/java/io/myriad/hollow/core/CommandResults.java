@@ -10,6 +10,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.cache.Caches;
+import io.myriad.hollow.shell.PodOutcome;
 
 /**
  * Caches the outcomes of pod commands. Each command runs once, on another thread, for all pods that share it. Confined
@@ -21,10 +22,10 @@ final class CommandResults {
     /** Results of pods with more containers than this are not cached. */
     private static final int KNOWN_CONTAINERS_MAX = 16;
 
-    private record Run(Future<?> future, Set<PodWorker> waiting) {}
+    private record Run(Future<?> future, boolean shared, Set<PodWorker> waiting) {}
 
     private final PodApi api;
-    private final Cache<String, CommandOutcomes> known = Caches.withMaximumSize(KNOWN_MAX);
+    private final Cache<String, PodOutcome> known = Caches.withMaximumSize(KNOWN_MAX);
     private final Map<String, Run> running = new HashMap<>();
 
     CommandResults(PodApi api) {
@@ -33,14 +34,15 @@ final class CommandResults {
 
     /** Returns the cached result. On a miss, returns null and notifies the pod when the result is available. */
     @Nullable
-    CommandOutcomes request(PodWorker pod, PodCommands commands) {
-        CommandOutcomes ends = known.getIfPresent(commands.key());
-        if (ends == null) {
+    PodOutcome request(PodWorker pod, PodCommands commands) {
+        PodOutcome outcome = known.getIfPresent(commands.key());
+        if (outcome == null) {
             running.computeIfAbsent(commands.key(), key -> new Run(
-                    api.runCommands(pod.node().index, pod.pod().namespace(), commands), new LinkedHashSet<>()))
+                    api.runCommands(pod.node().index, pod.pod(), commands), !commands.individual(),
+                    new LinkedHashSet<>()))
                     .waiting().add(pod);
         }
-        return ends;
+        return outcome;
     }
 
     /** Stops waiting on behalf of a pod, and cancels the run if no other pod waits for it. */
@@ -53,13 +55,14 @@ final class CommandResults {
     }
 
     void finished(NodeInput.CommandsRun result) {
-        CommandOutcomes ends = result.ends();
-        if (ends != null && ends.all().size() <= KNOWN_CONTAINERS_MAX) {
-            known.put(result.key(), ends);
-        }
         Run run = running.remove(result.key());
-        if (run != null) {
-            run.waiting().forEach(pod -> pod.commandsRun(result));
+        if (run == null) {
+            return;
         }
+        PodOutcome outcome = result.outcome();
+        if (run.shared() && outcome != null && outcome.runs().size() <= KNOWN_CONTAINERS_MAX) {
+            known.put(result.key(), outcome);
+        }
+        run.waiting().forEach(pod -> pod.guard(worker -> worker.commandsRun(result)));
     }
 }

@@ -1,55 +1,26 @@
 package io.myriad.hollow.core;
 
-import java.time.Instant;
-import java.util.function.Function;
-
-/** The state of a container: waiting, running or terminated. */
+/** The state of a container: waiting, running or terminated. Times are epoch milliseconds. */
 sealed interface ContainerState {
-    /** The exit code after SIGKILL. */
-    int KILLED = 137;
-    /** The exit code after SIGTERM, which simulated containers do not handle. */
-    int STOPPED = 143;
+    /** The reason of the states of containers that a RestartAllContainers rule has removed. */
+    String RESTARTING_ALL = "RestartingAllContainers";
+    /** The state of a new container in a pod without init containers. */
+    Waiting CREATING = new Waiting("ContainerCreating", "");
+    /** The state of a new container in a pod with init containers. */
+    Waiting INITIALIZING = new Waiting("PodInitializing", "");
 
-    /** The result of a running container's probes. */
-    enum Health {
-        /** The startup probe has not succeeded yet. */
-        STARTING, UNREADY, READY
-    }
+    /** The container is waiting to start or restart. */
+    record Waiting(String reason, String message) implements ContainerState {}
 
-    /**
-     * The container is waiting to start or restart.
-     *
-     * @param othersRunning whether the containers that the behavior does not apply to run in the meantime
-     * @param message builds the status message for a container
-     */
-    record Waiting(String reason, boolean othersRunning,
-            Function<Container, String> message) implements ContainerState {
-        Waiting(String reason) {
-            this(reason, false, container -> "");
-        }
-    }
+    /** The container is running. */
+    record Running(long started) implements ContainerState {}
 
     /**
-     * The container is running.
-     *
-     * @param failures the number of consecutive failures of its startup or liveness probe
-     */
-    record Running(Instant started, Health health, int failures) implements ContainerState {
-        boolean ready() {
-            return health == Health.READY;
-        }
-    }
-
-    /**
-     * The container has terminated.
+     * The container has terminated. The times are 0 if the kubelet knows of no such run.
      *
      * @param restarts its restart count at that time
      */
-    record Terminated(int exitCode, String reason, int restarts, Instant started, Instant finished)
+    record Terminated(int exitCode, String reason, String message, int restarts, long started, long finished)
             implements
-                ContainerState {
-        Terminated(int exitCode, int restarts, Instant started, Instant finished) {
-            this(exitCode, exitCode == 0 ? "Completed" : "Error", restarts, started, finished);
-        }
-    }
+                ContainerState {}
 }

@@ -7,6 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.hollow.shell.PodOutcome;
+
 /**
  * A message to the simulated kubelets: a response or a watch event. Codes are HTTP status codes, or 0 if there was no
  * response.
@@ -80,8 +82,9 @@ public sealed interface NodeInput {
      *
      * @param keys the keys of its data
      * @param exclusiveVolume a claim's volume if it can be attached to only one node at a time, otherwise empty
+     * @param unbound whether it is a claim without a volume
      */
-    record ObjectRead(int node, ObjectName object, int code, Set<String> keys, String exclusiveVolume)
+    record ObjectRead(int node, ObjectName object, int code, Set<String> keys, String exclusiveVolume, boolean unbound)
             implements
                 ForPods {
         private static final String PROVISIONER = "simulated.myriad.io";
@@ -91,7 +94,9 @@ public sealed interface NodeInput {
         public static ObjectRead of(int node, ObjectName object, int code, JsonNode tree) {
             Set<String> keys = new HashSet<>(tree.path("data").propertyNames());
             keys.addAll(tree.path("binaryData").propertyNames());
-            return new ObjectRead(node, object, code, Set.copyOf(keys), exclusiveVolume(tree));
+            boolean unbound = object.kind() == ObjectName.Kind.CLAIM && code == 200
+                    && !tree.path("status").path("phase").asString("").equals("Bound");
+            return new ObjectRead(node, object, code, Set.copyOf(keys), exclusiveVolume(tree), unbound);
         }
 
         /** Only simulated volumes count: others may be of a type that is never attached, such as NFS or hostPath. */
@@ -107,10 +112,20 @@ public sealed interface NodeInput {
     /**
      * The result of running the commands with a {@linkplain PodCommands#key key}.
      *
-     * @param ends their outcomes, or null after an unexpected error
+     * @param outcome their outcome, or null after an unexpected error
      * @param problem that error, or empty
      */
-    record CommandsRun(int node, String key, @Nullable CommandOutcomes ends, String problem) implements ForPods {}
+    record CommandsRun(int node, String key, @Nullable PodOutcome outcome, String problem) implements ForPods {}
+
+    /** The process of a running container has exited, such as a shell whose attached client closed its input. */
+    record ContainerExited(int node, String uid, String container, int exitCode) implements ForPods {}
+
+    /**
+     * The result of reading the Node before a pod is rejected.
+     *
+     * @param object the Node, or null on failure
+     */
+    record NodeRead(int node, int code, @Nullable JsonNode object) implements ForPods {}
 
     /** The result of a pod status update or a pod deletion. */
     record PodWritten(int node, String uid, int code) implements ForPods {}

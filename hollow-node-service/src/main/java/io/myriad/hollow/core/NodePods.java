@@ -1,30 +1,40 @@
 package io.myriad.hollow.core;
 
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.api.value.Quantity;
-
 /** The pods of one simulated node, and the resources of the node that they share. */
 final class NodePods {
+    private static final long RETRY_MILLIS = 1_000;
+
     final int index;
     final PodEvents events;
     final KubeletContext context;
     private final Kubelet kubelet;
     private final Map<String, PodWorker> pods = new HashMap<>();
     private @Nullable PodAddresses addresses;
+    /** The pods whose admission waits for the in-flight read of the Node, in the order of their arrival. */
+    private List<PodWorker> awaitingNode = List.of();
+    /** The pods that arrived after that read was sent, and need another. */
+    private List<PodWorker> awaitingNextRead = List.of();
+    /** The newest version of each pod that has changed while the node is suspended; null while it is not. */
+    private @Nullable Map<String, PodView> unseen;
 
     NodePods(Kubelet kubelet, KubeletContext context) {
         this.index = kubelet.index;
         this.kubelet = kubelet;
         this.context = context;
-        this.events = new PodEvents(context.api(), kubelet.name);
+        this.events = new PodEvents(this, kubelet.name);
     }
 
     /** Starts to watch the node's pods, which get their IPs from the given allocator. */
@@ -59,15 +69,26 @@ final class NodePods {
             case NodeInput.PodSeen seen -> podSeen(seen);
             case NodeInput.PodsListed listed -> context.mounts().podsListed(index);
             case NodeInput.ObjectRead read -> context.objects().read(read);
+            case NodeInput.NodeRead read -> nodeRead(read);
             case NodeInput.CommandsRun run -> context.commands().finished(run);
+            case NodeInput.ContainerExited exited ->
+                withPod(exited.uid(), pod -> pod.containerExited(exited.container(), exited.exitCode()));
             case NodeInput.PodWritten written -> {
                 context.podWrites().answered();
-                PodWorker pod = pods.get(written.uid());
-                if (pod != null) {
-                    pod.written(written.code());
-                }
+                withPod(written.uid(), pod -> pod.writes().answered(written.code()));
             }
         }
+    }
+
+    private void withPod(String uid, Consumer<PodWorker> action) {
+        PodWorker pod = pods.get(uid);
+        if (pod != null) {
+            pod.guard(action);
+        }
+    }
+
+    private void forEach(Consumer<PodWorker> action) {
+        pods.values().forEach(pod -> pod.guard(action));
     }
 
     int size() {
@@ -79,66 +100,126 @@ final class NodePods {
         return kubelet.view();
     }
 
-    /** Whether the Node's status in the API is up to date. */
-    boolean isReported() { return kubelet.isReported(); }
-
-    /** Reverts the changes that other clients have made to the status of pods. */
-    void compare() {
-        pods.values().forEach(pod -> pod.guard(PodWorker::compare));
-    }
-
-    /** Periodically checks for status differences that no watch event revealed. */
-    void review() {
-        pods.values().forEach(pod -> pod.guard(PodWorker::review));
-    }
-
-    private void podSeen(NodeInput.PodSeen seen) {
-        PodView before = seen.before();
-        PodView now = seen.now();
-        if (before != null && (now == null || !now.uid().equals(before.uid()))) {
-            PodWorker worker = pods.remove(before.uid());
-            if (worker != null) {
-                worker.gone();
-            }
-        }
-        PodAddresses range = addresses;
-        if (now != null && range != null) {
-            pods.computeIfAbsent(now.uid(), added -> new PodWorker(now, this, range)).guard(worker -> worker.seen(now));
-        }
-    }
+    boolean isWindows() { return view().os().equals("windows"); }
 
     /** Returns the node's IP addresses, which host-network pods share. */
     List<String> hostAddresses() {
         return view().addresses();
     }
 
-    /** Whether another pod on this node uses one of the host ports. */
-    boolean hasHostPortConflict(PodWorker worker, List<HostPort> ports) {
-        Set<HostPort> taken = new HashSet<>();
-        pods.values().stream().filter(other -> other != worker)
-                .forEach(other -> other.hostPorts().forEach(port -> taken.addAll(port.claims())));
-        return ports.stream().flatMap(port -> port.conflicts().stream()).anyMatch(taken::contains);
+    PodAddresses addresses() {
+        return Objects.requireNonNull(addresses, "pods are seen only after the start");
     }
 
-    /** Returns why the node cannot satisfy the spec's resource requests for one of its pods, or empty if it can. */
-    String insufficientResources(PodWorker worker, PodSpec spec) {
-        for (String resource : List.of("cpu", "memory")) {
-            long capacity = view().allocatable().getOrDefault(resource, 0L);
-            long wanted = amount(resource, spec.resources().path("requests"));
-            long used = 0;
-            for (PodWorker other : pods.values()) {
-                used += other == worker ? 0 : amount(resource, other.requests());
+    /** Whether the Node's status in the API is up to date. */
+    boolean isReported() { return kubelet.isReported(); }
+
+    /** Reverts the changes that other clients have made to the status of pods. */
+    void compare() {
+        forEach(PodWorker::compare);
+    }
+
+    /** Periodically retries deferred resizes, and checks for status differences that no watch event revealed. */
+    void review() {
+        forEach(PodWorker::review);
+    }
+
+    private void podSeen(NodeInput.PodSeen seen) {
+        PodView before = seen.before();
+        PodView now = seen.now();
+        if (before != null && (now == null || !now.uid().equals(before.uid()))) {
+            if (unseen != null) {
+                unseen.remove(before.uid());
             }
-            if (wanted > capacity - used) {
-                return "Node didn't have enough resource: " + resource + ", requested: " + wanted + ", used: " + used
-                        + ", capacity: " + capacity;
+            PodWorker worker = pods.remove(before.uid());
+            if (worker != null) {
+                worker.gone();
             }
         }
-        return "";
+        if (now != null && unseen != null) {
+            unseen.put(now.uid(), now);
+        } else if (now != null && addresses != null) {
+            see(now);
+        }
     }
 
-    private static long amount(String resource, JsonNode requests) {
-        String text = requests.path(resource).asString("0");
-        return resource.equals("cpu") ? Quantity.parse(text).milliValue() : Quantity.parse(text).value();
+    private void see(PodView pod) {
+        pods.computeIfAbsent(pod.uid(), added -> new PodWorker(pod, this)).guard(worker -> worker.seen(pod));
+    }
+
+    // ---- admission
+
+    PodAdmission admission(NodeView node, PodWorker pod) {
+        return new PodAdmission(node, pods.values(), pod);
+    }
+
+    /** Repeats the admission of a pod with a Node that is at least as new as the one that its scheduler saw. */
+    void admitAfterReadingNode(PodWorker pod) {
+        if (awaitingNode.isEmpty()) {
+            readNodeFor(List.of(pod));
+        } else if (!awaitingNode.contains(pod) && !awaitingNextRead.contains(pod)) {
+            awaitingNextRead = Stream.concat(awaitingNextRead.stream(), Stream.of(pod)).toList();
+        }
+    }
+
+    private void readNodeFor(List<PodWorker> waiting) {
+        if (!waiting.isEmpty()) {
+            context.api().readNode(index, kubelet.name);
+        }
+        awaitingNode = waiting;
+    }
+
+    private void nodeRead(NodeInput.NodeRead read) {
+        JsonNode object = read.object();
+        if (object == null && read.code() != 403 && read.code() != 404) {
+            context.wheel().after(RETRY_MILLIS, () -> readNodeFor(awaitingNode));
+            return;
+        }
+        NodeView current = object == null ? view() : kubelet.view(object);
+        List<PodWorker> checked = awaitingNode;
+        readNodeFor(awaitingNextRead);
+        awaitingNextRead = List.of();
+        checked.forEach(pod -> pod.guard(worker -> worker.admit(current, true)));
+    }
+
+    // ---- outages
+
+    boolean isSuspended() { return unseen != null; }
+
+    /**
+     * Cuts the pods off from the API server, or connects them again. In between their containers go on, but the node
+     * sees no changes, writes no status and loses its events.
+     */
+    void suspend(boolean suspended) {
+        Map<String, PodView> missed = unseen;
+        if (suspended && missed == null) {
+            unseen = new LinkedHashMap<>();
+        } else if (!suspended && missed != null) {
+            unseen = null;
+            // Known pods come first: those that were deleted or have failed make room for the new ones.
+            missed.values().stream().sorted(Comparator.comparing(pod -> pod.requirements() != null)).forEach(this::see);
+            forEach(pod -> pod.writes().resume());
+        }
+    }
+
+    /** Loses all running containers, and restarts them as their restart rules allow. */
+    void reboot() {
+        forEach(PodWorker::reboot);
+    }
+
+    /**
+     * A pod that the kubelet may evict under node pressure, with the inputs of its ranking. Amounts are bytes.
+     *
+     * @param pod call {@link PodWorker#evict} to evict it
+     */
+    record EvictionCandidate(PodWorker pod, int priority, long memoryUsage, long memoryRequest, long storageRequest) {}
+
+    /** Returns the active pods that are neither critical nor being stopped. */
+    List<EvictionCandidate> evictionCandidates() {
+        Instant now = context.clock().instant();
+        return pods.values().stream().filter(pod -> pod.isEvictable() && !pod.allocated().isCritical())
+                .map(pod -> new EvictionCandidate(pod, pod.allocated().priority(), pod.allocated().memoryUsage(now),
+                        pod.allocated().requested("memory"), pod.allocated().requested("ephemeral-storage")))
+                .toList();
     }
 }

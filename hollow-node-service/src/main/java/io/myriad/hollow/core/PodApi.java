@@ -34,6 +34,9 @@ public interface PodApi {
     /** Gets an object that pods reference. Responds with {@link NodeInput.ObjectRead}. */
     void readObject(int node, ObjectName object);
 
+    /** Gets the Node, bypassing any cache. Responds with {@link NodeInput.NodeRead}. */
+    void readNode(int node, String name);
+
     /** Runs a pod's commands on another thread. Responds with {@link NodeInput.CommandsRun} unless cancelled. */
-    Future<?> runCommands(int node, String namespace, PodCommands commands);
+    Future<?> runCommands(int node, PodView pod, PodCommands commands);
 }

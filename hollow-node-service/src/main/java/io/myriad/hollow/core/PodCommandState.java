@@ -2,51 +2,70 @@ package io.myriad.hollow.core;
 
 import org.jspecify.annotations.Nullable;
 
-/** Tracks the evaluation of one pod's commands. Confined to the {@link NodeLoop} thread. */
+import io.myriad.hollow.shell.PodOutcome;
+
+/** Tracks the interpretation of one version of a pod's commands. Confined to the {@link NodeLoop} thread. */
 final class PodCommandState {
+    /** An individual run reads from the API server, so its failure may be transient. */
+    private static final int INDIVIDUAL_ATTEMPTS_MAX = 60;
+
     private final PodWorker worker;
-    private @Nullable CommandOutcomes ends;
+    private final PodCommands commands;
+    private @Nullable PodOutcome outcome;
     /** The key of the commands whose result is pending, or empty. */
     private String awaited = "";
+    private int failures;
+    private long retryAt;
 
-    PodCommandState(PodWorker worker) {
+    /** Requests the outcome that the pod shares with its replicas. */
+    PodCommandState(PodWorker worker, PodCommands commands) {
         this.worker = worker;
+        this.commands = commands;
+        request(commands);
     }
 
-    boolean isPending() { return !awaited.isEmpty(); }
+    boolean isFor(PodCommands other) {
+        return commands.key().equals(other.key());
+    }
 
     /**
-     * Returns the pod with the outcomes of its commands applied. They are evaluated lazily and never delay the pod's
-     * start.
+     * Returns the outcome, or null while it is pending. An individual run begins only with the first call, when the
+     * objects that the commands may read exist.
      */
-    PodView complete(PodView pod) {
-        PodCommands commands = pod.commands();
-        if (commands == null || pod.spec().behavior().overridesCommands()) {
-            return pod;
-        }
-        if (ends == null && !isPending() && !pod.terminating() && !pod.hasEnded()) {
-            CommandOutcomes known = worker.node().context.commands().request(worker, commands);
-            if (known == null) {
-                awaited = commands.key();
-            } else {
-                learn(known);
+    @Nullable
+    PodOutcome outcome(PodSync sync) {
+        if (outcome != null && outcome.needsPod()) {
+            if (awaited.isEmpty() && sync.isDue(retryAt)) {
+                request(commands.forPod(worker.pod().uid()));
             }
+            return null;
         }
-        return pod.with(ends == null ? CommandOutcomes.undecided(pod.spec()) : ends.complete(pod.spec()));
+        return outcome;
     }
 
-    void learn(CommandOutcomes result) {
-        awaited = "";
-        ends = result;
-        for (CommandOutcomes.Outcome end : result.all()) {
-            if (!end.problem().isEmpty()) {
-                worker.node().events.startFailed(worker.pod(), end.container(), end.problem());
-            }
+    private void request(PodCommands wanted) {
+        PodOutcome known = worker.node().context.commands().request(worker, wanted);
+        if (known == null) {
+            awaited = wanted.key();
+        } else {
+            outcome = known;
         }
+    }
+
+    /** Takes the result of a run. Returns false if the outcome cannot be determined. */
+    boolean learn(@Nullable PodOutcome result, long now) {
+        boolean individual = outcome != null;
+        awaited = "";
+        if (result == null) {
+            retryAt = now + PodSync.PERIOD_MILLIS;
+            return individual && ++failures < INDIVIDUAL_ATTEMPTS_MAX;
+        }
+        outcome = individual ? new PodOutcome(result.runs(), false) : result;
+        return true;
     }
 
     void cancel() {
-        if (isPending()) {
+        if (!awaited.isEmpty()) {
             worker.node().context.commands().cancel(worker, awaited);
             awaited = "";
         }

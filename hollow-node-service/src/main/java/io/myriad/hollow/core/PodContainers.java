@@ -1,531 +1,286 @@
 package io.myriad.hollow.core;
 
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-
-import org.jspecify.annotations.Nullable;
-
-import io.myriad.api.value.GoDuration;
-import io.myriad.api.value.Timestamps;
-import io.myriad.api.wait.Backoff;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * The state machine of a simulated pod's containers, from creation to termination.
- *
- * <pre>
- *   CREATING --start delay--> RUNNING --run time over--> ENDED
- *      |                       |   ^  \--to restart--> CRASHED --backoff--> RUNNING
- *      +--cannot start---> HELD ---+
- * </pre>
+ * Orders the lives of a pod's containers. Init containers start one after the other, each once the previous one has
+ * completed or, if that is a sidecar, has started. Regular containers follow. Sidecars stop last, in reverse order.
  */
 final class PodContainers {
-    /** The combined state of the pod's containers. */
-    enum State {
-        CREATING, HELD, RUNNING, CRASHED, ENDED
+    private enum Mode {
+        RUNNING,
+        /** The containers are being stopped for a RestartAllContainers rule. */
+        RESTARTING_ALL,
+        /** The containers are being stopped for good. */
+        STOPPING,
+        STOPPED
     }
 
-    private static final String CONTAINERS = "containers";
-    private static final ContainerState CREATING = new ContainerState.Waiting("ContainerCreating");
-    private static final ContainerState INITIALIZING = new ContainerState.Waiting(PodStatuses.INITIALIZING);
-    /** The delay after which a kubelet syncs a pod again whose containers have exited or failed to start. */
-    private static final long SYNC_MILLIS = 1_000;
-    /** The initial backoff for container restarts and image pulls. It doubles after each failure. */
-    private static final Backoff RESTART_BACKOFF = new Backoff(10_000, 300_000);
+    /** In the order of {@link PodSpec#containers}. */
+    private List<ContainerLife> lives;
+    private Mode mode = Mode.RUNNING;
+    /** The number of init containers that no longer hold up the next container. */
+    private int passed;
+    /** When the init containers had first passed, or 0. */
+    private long initializedAt;
+    /** When the last restart of all containers began, or 0. */
+    private long restartedAllAt;
+    private boolean interrupted;
 
-    private final PodWorker worker;
-    private State state = State.CREATING;
-    private Instant sandboxCreated = Instant.EPOCH;
-    /** Time of the last readiness transition. */
-    private Instant lastTransition = Instant.EPOCH;
-    private ContainerState containers = CREATING;
-    private ContainerState.@Nullable Terminated last;
-    private int restarts;
-    private int backOffSeconds;
-    /**
-     * Whether the pod is blocked at an init container, in which case {@link #containers} is the state of that
-     * container.
-     */
-    private boolean initializing;
-    /** Whether a lookup of the pod's referenced objects is in flight. */
-    private boolean lookupInFlight;
-    /** The last message about a missing referenced object. */
-    private String missingObject = "";
-    /** The start time of each ephemeral container. */
-    private List<Instant> ephemeralStartTimes = List.of();
-    private TimingWheel.@Nullable Timer timer;
-
-    PodContainers(PodWorker worker) {
-        this.worker = worker;
+    /** Creates the containers of a pod, in the state that its status reports. */
+    PodContainers(PodView pod, PodSpec spec) {
+        ContainerLife[] all = new ContainerLife[spec.containers().size()];
+        boolean ran = pod.startedMillis() > 0 || pod.phase().equals("Running");
+        for (int i = 0; i < all.length; i++) {
+            Container container = spec.containers().get(i);
+            all[i] = new ContainerLife(container, spec);
+            ReportedStatus.Entry reported = pod.reported().find(container.name());
+            if (reported == null && pod.startedMillis() > 0 && container.kind() != Container.Kind.EPHEMERAL) {
+                reported = implied(container, pod.startedMillis());
+            }
+            if (reported != null) {
+                all[i].adopt(reported, spec);
+            }
+            ran |= container.kind() == Container.Kind.REGULAR && all[i].hasRun();
+        }
+        lives = List.of(all);
+        while (ran && passed < spec.initCount()
+                && (all[passed].hasSucceeded() || (isSidecar(all[passed]) && all[passed].hasRun()))) {
+            passed++;
+        }
+        initializedAt = ran ? Math.max(1, Math.max(pod.startedMillis(), pod.startTimeMillis())) : 0;
     }
 
-    State state() {
-        return state;
+    /** Returns the status of a container in a pod whose regular containers have run since the given time. */
+    private static ReportedStatus.Entry implied(Container container, long started) {
+        return new ReportedStatus.Entry(container.name(), container.kind() == Container.Kind.INIT
+                ? new ContainerState.Terminated(0, "Completed", "", 0, started, started)
+                : new ContainerState.Running(started), null, 0, true, true);
     }
 
+    // ---- state
+
+    List<ContainerLife> all() {
+        return lives;
+    }
+
+    /** Whether the containers are being stopped for good, or have been. */
+    boolean areEnding() {
+        return mode == Mode.STOPPING || mode == Mode.STOPPED;
+    }
+
+    boolean haveEnded() {
+        return mode == Mode.STOPPED;
+    }
+
+    /** Whether the pod has ended while it was pending, without a failure of its containers. */
+    boolean wereInterrupted() {
+        return interrupted;
+    }
+
+    boolean areRestartingAll() {
+        return mode == Mode.RESTARTING_ALL;
+    }
+
+    /** Returns when the init containers had first completed, or 0. */
+    long initializedAt() {
+        return initializedAt;
+    }
+
+    /** Returns when the last restart of all containers began, or 0. */
+    long restartedAllAt() {
+        return restartedAllAt;
+    }
+
+    /** Whether all regular containers and sidecars are ready. */
     boolean areReady() {
-        return containers instanceof ContainerState.Running running && running.ready();
+        return every(Container.Kind.REGULAR, ContainerLife::isReady)
+                && every(Container.Kind.SIDECAR, ContainerLife::isReady);
     }
 
-    /** Whether the pod has a sandbox, and thus an IP. */
-    boolean haveSandbox() {
-        return !sandboxCreated.equals(Instant.EPOCH);
+    /** Whether the status shows all regular containers as running. */
+    boolean areRunning() {
+        return every(Container.Kind.REGULAR, life -> life.isRunning() && !life.isInPostStart());
     }
 
-    boolean haveFailed() {
-        return containers instanceof ContainerState.Terminated ended && ended.exitCode() != 0;
-    }
-
-    boolean areInitializing() {
-        return initializing;
-    }
-
-    /** Returns a snapshot of the containers' state. */
-    PodRun.Containers now() {
-        return new PodRun.Containers(sandboxCreated, lastTransition, initializing, containers, last, restarts,
-                ephemeralStartTimes);
-    }
-
-    /** Records the time of a readiness transition. */
-    void recordTransition() {
-        lastTransition = clock();
-    }
-
-    // ---- starting
-
-    /** Creates the containers of a pod that is new on the node. */
-    void create() {
-        lastTransition = worker.accepted();
-        containers = creating();
-        long delay = context().profile().podStartMillis();
-        if (delay > 0) {
-            worker.report();
-            setTimer(delay, this::start);
-        } else {
-            start();
+    /** Returns the pod's phase, as far as the containers decide it. */
+    String phase() {
+        if (mode == Mode.STOPPED) {
+            return every(Container.Kind.REGULAR, ContainerLife::hasSucceeded) ? "Succeeded" : "Failed";
         }
+        return every(Container.Kind.REGULAR, ContainerLife::hasRun)
+                && every(Container.Kind.INIT, life -> life.hasRun() && !life.isRunning()) ? "Running" : "Pending";
     }
 
-    private ContainerState creating() {
-        return spec().initContainers().isEmpty() ? CREATING : INITIALIZING;
-    }
-
-    /** Adopts running containers that an earlier process started. */
-    void adopt(PodView pod) {
-        state = State.RUNNING;
-        sandboxCreated = Timestamps.ofSeconds(pod.startedMillis() / 1_000);
-        lastTransition = sandboxCreated;
-        long ran = clock().toEpochMilli() - pod.startedMillis();
-        containers = new ContainerState.Running(sandboxCreated, Timeline.health(spec().behavior(), ran), 0);
-        restarts = pod.restartCount();
-        ephemeralStartTimes = spec().ephemeralContainers().stream().map(container -> sandboxCreated).toList();
-        plan(ran);
-    }
-
-    /** Restarts containers that were waiting for a restart when an earlier process exited. */
-    void restartAfter(int before) {
-        sandboxCreated = worker.accepted();
-        lastTransition = sandboxCreated;
-        restarts = before;
-        containers = ended(Math.max(0, spec().behavior().exitCode()));
-        restart();
-    }
-
-    /** Starts the containers once all referenced objects exist. */
-    private void start() {
-        if (spec().references().isEmpty()) {
-            start(null);
-        } else if (!lookupInFlight) {
-            lookupInFlight = true;
-            context().objects().check(worker.node().index, spec().references(), missing -> {
-                lookupInFlight = false;
-                if (state != State.RUNNING && state != State.ENDED) {
-                    worker.guard(guarded -> start(missing));
-                }
-            });
-        }
-    }
-
-    /** Starts the containers, or fails them as the pod's behavior specifies. */
-    private void start(ReferencedObjects.@Nullable Missing missing) {
-        if (missing != null && !missing.reference().volume().isEmpty()) {
-            hold(creating(), "FailedMount", missing.message());
-            return;
-        }
-        VolumeMounts.Result volumes = context().mounts().mount(worker, () -> setTimer(0, this::start));
-        if (!volumes.mounted()) {
-            hold(creating(), "FailedAttachVolume", volumes.conflict());
-            return;
-        }
-        Behavior.Fault fault = spec().behavior().fault();
-        if (!haveSandbox() || initializing) {
-            sandboxCreated = clock();
-            Container first = spec().blockingInitContainer();
-            if (first != null && first.equals(spec().initContainerWithInvalidImage())) {
-                spec().initContainersBefore(first)
-                        .forEach(container -> events().started(pod(), "initContainers", container));
-                initializing = true;
-                holdForInvalidImage("initContainers", first);
-                return;
+    private boolean every(Container.Kind kind, Predicate<ContainerLife> test) {
+        for (int i = 0; i < lives.size(); i++) {
+            if (lives.get(i).spec().kind() == kind && !test.test(lives.get(i))) {
+                return false;
             }
-            boolean hangs = fault == Behavior.Fault.INIT_HANGS;
-            if ((hangs || fault == Behavior.Fault.INIT) && first != null) {
-                initializing = true;
-                events().started(pod(), "initContainers", first);
-                containers = new ContainerState.Running(sandboxCreated, ContainerState.Health.UNREADY, 0);
-                if (hangs) {
-                    state = State.HELD;
-                    worker.report();
-                } else {
-                    end(ended(Math.max(1, spec().behavior().exitCode())));
-                }
-                return;
-            }
-            if (initializing) {
-                initializing = false;
-                containers = CREATING;
-                last = null;
-                restarts = 0;
-                backOffSeconds = 0;
-            }
-            spec().initContainers().forEach(container -> events().started(pod(), "initContainers", container));
         }
-        if (fault == Behavior.Fault.IMAGE_PULL) {
-            failPull();
-        } else if (fault == Behavior.Fault.IMAGE_NAME) {
-            startOthers();
-            spec().affectedContainers().forEach(container -> holdForInvalidImage(CONTAINERS, container));
-        } else if (missing != null) {
-            hold(new ContainerState.Waiting("CreateContainerConfigError", false, container -> missing.message()),
-                    "Failed", missing.message());
-        } else {
-            backOffSeconds = 0;
-            run();
+        return true;
+    }
+
+    private static boolean isSidecar(ContainerLife life) {
+        return life.spec().kind() == Container.Kind.SIDECAR;
+    }
+
+    /** Returns when the annotations have the pod evicted, or {@link PodSync#NEVER}. */
+    long evictionTime(Behavior behavior) {
+        if (behavior.fault() != Behavior.Fault.EVICTION) {
+            return PodSync.NEVER;
         }
-    }
-
-    private void run() {
-        startOthers();
-        Instant now = clock();
-        state = State.RUNNING;
-        containers = new ContainerState.Running(now, Timeline.health(spec().behavior(), 0), 0);
-        if (areReady()) {
-            lastTransition = now;
-        }
-        spec().affectedContainers().forEach(container -> events().started(pod(), CONTAINERS, container));
-        tellUnready();
-        startEphemeral();
-        worker.report();
-        plan(-1);
-    }
-
-    /** Starts the containers that the behavior does not apply to, unless they already run. */
-    private void startOthers() {
-        boolean run = restarts > 0 || containers instanceof ContainerState.Waiting waiting && waiting.othersRunning();
-        if (!run) {
-            spec().unaffectedContainers().forEach(container -> events().started(pod(), CONTAINERS, container));
-        }
-    }
-
-    /** Waits for a missing referenced object: schedules a retry, and reports the problem only if it has changed. */
-    private void hold(ContainerState waiting, String reason, String problem) {
-        setTimer(SYNC_MILLIS, this::start);
-        if (state == State.HELD && problem.equals(missingObject)) {
-            return;
-        }
-        missingObject = problem;
-        state = State.HELD;
-        containers = waiting;
-        if (haveSandbox()) {
-            events().failed(pod(), problem);
-        } else if (!problem.isEmpty()) {
-            events().warning(pod(), reason, problem);
-        }
-        worker.report();
-    }
-
-    /** Holds the pod in InvalidImageName until its image is changed. */
-    private void holdForInvalidImage(String list, Container refused) {
-        state = State.HELD;
-        events().invalidImageName(pod(), list, refused);
-        containers = new ContainerState.Waiting("InvalidImageName", true,
-                container -> ImageName.problem(container.image()));
-        worker.report();
-    }
-
-    private void failPull() {
-        startOthers();
-        state = State.HELD;
-        events().pullFailed(pod());
-        containers = new ContainerState.Waiting("ErrImagePull", true, PodEvents::pullError);
-        worker.report();
-        backOffSeconds = longerBackOff();
-        setTimer(SYNC_MILLIS, this::backOffPull);
-    }
-
-    private void backOffPull() {
-        events().pullPaused(pod());
-        containers = new ContainerState.Waiting("ImagePullBackOff", true, container -> "Back-off pulling image \""
-                + container.image() + "\": ErrImagePull: " + PodEvents.pullError(container));
-        worker.report();
-        setTimer(backOffSeconds * 1_000L, this::start);
-    }
-
-    /** Starts newly added ephemeral containers. */
-    void startEphemeral() {
-        List<Container> wanted = spec().ephemeralContainers();
-        if (wanted.size() > ephemeralStartTimes.size()) {
-            List<Instant> all = new ArrayList<>(ephemeralStartTimes);
-            for (Container container : wanted.subList(ephemeralStartTimes.size(), wanted.size())) {
-                events().started(pod(), "ephemeralContainers", container);
-                all.add(clock());
-            }
-            ephemeralStartTimes = List.copyOf(all);
-        }
-    }
-
-    // ---- changes
-
-    /** Applies a changed behavior to running containers. */
-    void applyBehavior() {
-        if (containers instanceof ContainerState.Running running) {
-            long ran = clock().toEpochMilli() - running.started().toEpochMilli();
-            transitionTo(running, Timeline.health(spec().behavior(), ran), 0);
-            plan(ran);
-        }
-    }
-
-    /** Restarts running containers after an image change. */
-    void replace() {
-        events().changed(pod());
-        last = ended(ContainerState.STOPPED);
-        restarts++;
-        run();
-    }
-
-    /** Resets the backoff and retries after a spec change that may let the containers start. */
-    void retry() {
-        backOffSeconds = 0;
-        if (state == State.HELD) {
-            start();
-        } else {
-            restart();
-        }
+        return lives.stream().filter(life -> behavior.appliesTo(life.spec()))
+                .mapToLong(life -> life.state() instanceof ContainerState.Running running
+                        ? running.started() + behavior.runMillis()
+                        : PodSync.NEVER)
+                .min().orElse(PodSync.NEVER);
     }
 
     // ---- running
 
-    /** Schedules the first timeline step after {@code time}, in milliseconds since the containers started. */
-    private void plan(long time) {
-        Timeline.Step next = Timeline.next(spec(), time);
-        if (next != null && containers instanceof ContainerState.Running running) {
-            long ran = clock().toEpochMilli() - running.started().toEpochMilli();
-            setTimer(Math.max(0, next.at() - ran), () -> proceed(running, next));
-        } else {
-            setTimer(0, null);
+    /** Takes the steps that are due. Containers start only in a sandbox. */
+    void sync(boolean hasSandbox, PodSync sync) {
+        if (mode == Mode.RUNNING) {
+            addEphemeral(sync.spec());
+            run(hasSandbox, sync);
+            sync.wakeAt(mode == Mode.RUNNING ? evictionTime(sync.spec().behavior()) : PodSync.NEVER);
         }
-    }
-
-    private void proceed(ContainerState.Running running, Timeline.Step step) {
-        Behavior behavior = spec().behavior();
-        switch (step) {
-            case Timeline.End end -> {
-                switch (behavior.fault()) {
-                    case EVICTION -> worker.evict();
-                    case OUT_OF_MEMORY -> end(ended(ContainerState.KILLED, "OOMKilled"));
-                    default -> end(ended(Math.max(0, behavior.exitCode())));
-                }
-            }
-            case Timeline.ProbeFailure failure -> failProbe(running, failure);
-            case Timeline.ReadinessChange turn -> {
-                int failures = behavior.fault() == Behavior.Fault.LIVENESS ? running.failures() : 0;
-                transitionTo(running, Timeline.health(behavior, turn.at()), failures);
-                worker.report();
-                plan(turn.at());
+        if ((mode == Mode.RESTARTING_ALL || mode == Mode.STOPPING) && syncStops(sync)) {
+            if (mode == Mode.STOPPING) {
+                finish(sync);
+            } else if (sync.isDue(restartedAllAt + PodSync.PERIOD_MILLIS)) {
+                lives.stream().filter(PodContainers::takesPartInRestart).forEach(life -> life.remove(sync));
+                passed = 0;
+                mode = Mode.RUNNING;
+                sync.change();
             }
         }
     }
 
-    private void transitionTo(ContainerState.Running running, ContainerState.Health health, int failures) {
-        containers = new ContainerState.Running(running.started(), health, failures);
-        if (areReady() != running.ready()) {
-            lastTransition = clock();
-            tellUnready();
+    private void addEphemeral(PodSpec spec) {
+        if (spec.containers().size() > lives.size()) {
+            lives = Stream.concat(lives.stream(),
+                    spec.containers().stream().skip(lives.size()).map(added -> new ContainerLife(added, spec)))
+                    .toList();
         }
     }
 
-    private void tellUnready() {
-        Probe probe = spec().behavior().probe(Probe.Kind.READINESS);
-        if (probe != null && containers instanceof ContainerState.Running running
-                && running.health() == ContainerState.Health.UNREADY) {
-            events().unhealthy(pod(), probe, worker.address());
+    private void run(boolean hasSandbox, PodSync sync) {
+        PodSpec spec = sync.spec();
+        // A kubelet starts containers one at a time, so a postStart hook holds up those that follow.
+        boolean free = hasSandbox;
+        boolean restartAll = false;
+        for (int i = 0; i < lives.size(); i++) {
+            ContainerLife life = lives.get(i);
+            boolean isNext = Math.min(i, spec.initCount()) <= passed || !takesPartInRestart(life);
+            life.sync(i < spec.containers().size() ? spec.containers().get(i) : life.spec(),
+                    free && isNext && !restartAll, sync);
+            free &= !life.isInPostStart() && !sync.awaitsLookup();
+            restartAll |= life.action() == RestartRules.Action.RESTART_ALL;
+            if (i == passed && i < spec.initCount() && (isSidecar(life) ? life.isStarted() : life.hasSucceeded())) {
+                passed++;
+            }
         }
-    }
-
-    private void failProbe(ContainerState.Running running, Timeline.ProbeFailure failure) {
-        Probe probe = failure.probe();
-        events().unhealthy(pod(), probe, worker.address());
-        int failures = running.failures() + 1;
-        if (failures < probe.failureThreshold()) {
-            containers = new ContainerState.Running(running.started(), running.health(), failures);
-            plan(failure.at());
+        if (initializedAt == 0 && passed == spec.initCount()) {
+            initializedAt = sync.now;
+        }
+        if (restartAll) {
+            restartAll(sync);
             return;
         }
-        boolean restart = spec().restartPolicy() != RestartPolicy.NEVER;
-        events().killed(pod(), probe, restart);
-        int exitCode = spec().behavior().exitCode();
-        ContainerState.Terminated ended = ended(exitCode < 0 ? ContainerState.KILLED : exitCode);
-        if (!restart) {
-            finish(ended);
-        } else if (last != null && last.finished().plusSeconds(backOffSeconds).isAfter(clock())) {
-            end(ended); // the kubelet measures the backoff from the previous termination
-        } else {
-            containers = ended;
-            restart();
+        if (hasNamedContainerFinished(spec.behavior().container())) {
+            lives.forEach(life -> life.exitWithNamedContainer(sync));
+        }
+        if (every(Container.Kind.REGULAR, ContainerLife::isFinished)
+                || hasInitFailed()) {
+            stop(spec.graceMillis(), sync);
         }
     }
 
-    // ---- termination and restart
-
-    /** Handles the exit of the containers: they either stay terminated or restart with exponential backoff. */
-    private void end(ContainerState.Terminated ended) {
-        if (!spec().restartPolicy().restartsAfter(ended.exitCode())) {
-            finish(ended);
-            return;
-        }
-        if (areReady()) {
-            lastTransition = clock();
-        }
-        state = State.CRASHED;
-        containers = ended;
-        if (ended.started().plusMillis(2 * RESTART_BACKOFF.maxMillis()).isBefore(ended.finished())) {
-            backOffSeconds = 0;
-        }
-        worker.report();
-        setTimer(SYNC_MILLIS, backOffSeconds == 0 ? this::restart : this::backOff);
+    private boolean hasInitFailed() {
+        return !every(Container.Kind.INIT, life -> life.hasSucceeded() || !life.isFinished());
     }
 
-    private void backOff() {
-        String list = initializing ? "initContainers" : "containers";
-        Container first = spec().blockingInitContainer();
-        String name = pod().name() + '_' + pod().namespace() + '(' + pod().uid() + ')';
-        for (Container container : initializing && first != null ? List.of(first) : spec().affectedContainers()) {
-            events().restartPaused(pod(), list, container, name);
-        }
-        if (containers instanceof ContainerState.Terminated ended) {
-            last = ended;
-        }
-        String pause = GoDuration.format(TimeUnit.SECONDS.toNanos(backOffSeconds));
-        containers = new ContainerState.Waiting("CrashLoopBackOff", true, container -> "back-off " + pause
-                + " restarting failed container=" + container.name() + " pod=" + name);
-        worker.report();
-        setTimer(backOffSeconds * 1_000L, this::restart);
+    private boolean hasNamedContainerFinished(String name) {
+        return !name.isEmpty() && lives.stream().anyMatch(life -> life.spec().name().equals(name) && life.isFinished());
     }
 
-    private void restart() {
-        if (containers instanceof ContainerState.Terminated ended) {
-            last = ended;
-        }
-        restarts++;
-        backOffSeconds = longerBackOff();
-        if (initializing) {
-            start();
-        } else {
-            run();
+    private static boolean takesPartInRestart(ContainerLife life) {
+        return life.spec().kind() != Container.Kind.EPHEMERAL;
+    }
+
+    private void restartAll(PodSync sync) {
+        mode = Mode.RESTARTING_ALL;
+        restartedAllAt = sync.now;
+        lives.stream().filter(PodContainers::takesPartInRestart).forEach(life -> life.stop("killing", 0, sync));
+        sync.change();
+    }
+
+    // ---- changes
+
+    void annotationsChanged(PodSpec spec) {
+        lives.forEach(life -> life.annotationsChanged(spec));
+    }
+
+    /** Ends the named container, if it is running, with an exit code that its command did not determine. */
+    void exit(String container, int exitCode, PodSync sync) {
+        for (ContainerLife life : lives) {
+            if (life.spec().name().equals(container) && life.exit(ContainerExit.of(sync.now, exitCode), sync)) {
+                sync.change();
+            }
         }
     }
 
-    private int longerBackOff() {
-        return (int) (RESTART_BACKOFF.nextMillis(backOffSeconds * 1000L) / 1000);
+    /** Loses all processes, because the node has rebooted. If the pod goes on, it is initialized again. */
+    void reboot(PodSync sync) {
+        lives.forEach(life -> life.reboot(sync));
+        if (mode == Mode.RUNNING && !every(Container.Kind.REGULAR, ContainerLife::isFinished)) {
+            lives.stream().filter(life -> life.spec().kind() == Container.Kind.INIT).forEach(life -> life.rerun(sync));
+            passed = 0;
+        }
+        sync.change();
     }
 
-    /** Kills the containers because the whole pod has failed. */
-    void kill() {
-        if (containers instanceof ContainerState.Running) {
-            events().stopping(pod());
-            finish(ended(ContainerState.KILLED));
-        } else {
-            close();
-            lastTransition = clock();
-            worker.report();
+    // ---- stopping
+
+    /** Begins to stop all containers for good. */
+    void stop(long graceMillis, PodSync sync) {
+        if (mode != Mode.STOPPED) {
+            mode = Mode.STOPPING;
+            for (ContainerLife life : lives) {
+                life.stop("Stopping container " + life.spec().name(), graceMillis, sync);
+            }
         }
     }
 
-    private void finish(ContainerState.Terminated ended) {
-        close();
-        lastTransition = clock();
-        containers = ended;
-        worker.ended();
-        worker.report();
+    /** Ends all containers for good with SIGKILL. */
+    void kill(PodSync sync) {
+        stop(0, sync);
+        lives.forEach(life -> life.exit(ContainerExit.of(sync.now, ContainerExit.KILLED), sync));
     }
 
-    /** Adopts a pod that had terminated before this process started. */
-    void haveEnded(int exitCode) {
-        close();
-        containers = ended(exitCode);
-    }
-
-    /** Begins graceful termination: cancels the timeline and records Killing events. */
-    void stop() {
-        setTimer(0, null);
-        events().stopping(pod());
-    }
-
-    /** Marks the containers of a deleted pod as stopped. Those that were running get the signal's exit code. */
-    void stopped(int exitCode) {
-        close();
-        lastTransition = clock();
-        if (containers instanceof ContainerState.Running) {
-            containers = ended(exitCode);
-        } else if (last != null && containers instanceof ContainerState.Waiting) {
-            containers = last;
+    /** Advances the stops and returns whether all are complete. A kubelet reports no exit before that. */
+    private boolean syncStops(PodSync sync) {
+        boolean laterStopped = true;
+        boolean allStopped = true;
+        for (ContainerLife life : lives.reversed()) {
+            life.syncProcess(!isSidecar(life) || laterStopped || mode == Mode.RESTARTING_ALL, sync);
+            laterStopped &= !life.isRunning() || !takesPartInRestart(life);
+            allStopped &= !life.isRunning();
         }
+        return mode == Mode.RESTARTING_ALL ? laterStopped : allStopped;
     }
 
-    /** Enters the final state, cancels the timer and unmounts the volumes. */
-    void close() {
-        state = State.ENDED;
-        setTimer(0, null);
-        context().mounts().unmount(worker);
-    }
-
-    private ContainerState.Terminated ended(int exitCode) {
-        return ended(exitCode, exitCode == 0 ? "Completed" : "Error");
-    }
-
-    private ContainerState.Terminated ended(int exitCode, String reason) {
-        Instant now = clock();
-        Instant started = containers instanceof ContainerState.Running running ? running.started() : now;
-        return new ContainerState.Terminated(exitCode, reason, restarts, started, now);
-    }
-
-    // ---- accessors
-
-    private PodView pod() {
-        return worker.pod();
-    }
-
-    private PodSpec spec() {
-        return worker.pod().spec();
-    }
-
-    private PodEvents events() {
-        return worker.node().events;
-    }
-
-    private KubeletContext context() {
-        return worker.node().context;
-    }
-
-    private Instant clock() {
-        return context().clock().instant();
-    }
-
-    private void setTimer(long delayMillis, @Nullable Runnable task) {
-        if (timer != null) {
-            timer.cancel();
+    private void finish(PodSync sync) {
+        mode = Mode.STOPPED;
+        interrupted = !every(Container.Kind.REGULAR, ContainerLife::hasRun) && !hasInitFailed();
+        boolean initialized = initializedAt > 0 || sync.spec().initCount() == 0;
+        for (ContainerLife life : lives) {
+            life.finish(life.spec().kind() == Container.Kind.REGULAR ? initialized : life.hasRun());
         }
-        timer = task == null ? null : worker.after(delayMillis, task);
+        sync.change();
     }
 }

@@ -1,71 +1,25 @@
 package io.myriad.hollow.core;
 
-import java.time.Instant;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot of a pod's runtime state, from which its status is generated.
+ * A pod's runtime state, from which its status is generated. Times are epoch milliseconds.
  *
  * @param allocated the spec with the allocated resources
- * @param phase the pod's phase
- * @param failure the pod-level failure, if any
- * @param signalExitCode the exit code of containers that the kubelet has stopped or killed, otherwise 0
- * @param addresses the pod IPs; empty while the pod has no sandbox
+ * @param failure the pod-level failure, if any, also while the containers are still being stopped for it
+ * @param addresses the pod IPs; empty until the pod has a sandbox
  * @param accepted when the kubelet admitted the pod
- * @param resizeProblem why a resize is deferred, or empty
+ * @param sandboxCreated when the sandbox was created, if the pod has addresses
+ * @param lastTransition when the pod's readiness last changed, or when the pod ended
+ * @param resize the state of resizes, or null if there has been none
+ * @param linux whether the containers have a Linux user
  */
-record PodRun(PodSpec allocated, String phase, @Nullable PodFailure failure, int signalExitCode,
-        List<String> hostAddresses, List<String> addresses, Instant accepted, String resizeProblem,
-        Containers containers) {
-    /**
-     * The state of the pod's containers.
-     *
-     * @param sandboxCreated when the sandbox was created
-     * @param lastTransition the time of the last readiness transition
-     * @param initializing whether an init container blocks the others
-     * @param state the state of the containers that the behavior applies to, or of the blocking init container
-     * @param last their last termination state, if any
-     * @param restarts their restart count
-     * @param ephemeralStartTimes the start time of each ephemeral container
-     */
-    record Containers(Instant sandboxCreated, Instant lastTransition, boolean initializing, ContainerState state,
-            ContainerState.@Nullable Terminated last, int restarts, List<Instant> ephemeralStartTimes) {
-        /** Whether the init containers have completed. */
-        boolean areInitialized() {
-            return !initializing && !(state instanceof ContainerState.Waiting waiting
-                    && waiting.reason().equals(PodStatuses.INITIALIZING));
-        }
-
-        boolean areReady() {
-            return state instanceof ContainerState.Running running && running.ready();
-        }
-    }
-
-    /** Returns the state of a regular container. */
-    ContainerState stateOf(PodView pod, Container container) {
-        if (containers.initializing()) {
-            return PodStatuses.WAITING;
-        }
-        ContainerState state = containers.state();
-        if (pod.spec().behavior().appliesTo(container)
-                || state instanceof ContainerState.Waiting waiting && !waiting.othersRunning()) {
-            return state;
-        }
-        return hasEnded()
-                ? new ContainerState.Terminated(signalExitCode, 0, containers.sandboxCreated(),
-                        containers.lastTransition())
-                : new ContainerState.Running(containers.sandboxCreated(), ContainerState.Health.READY, 0);
-    }
-
-    /** Returns the final state of a sidecar or ephemeral container, which runs until the kubelet stops it. */
-    ContainerState stoppedAfter(Instant started) {
-        return new ContainerState.Terminated(signalExitCode == 0 ? ContainerState.STOPPED : signalExitCode, 0, started,
-                containers.lastTransition());
-    }
-
+record PodRun(PodSpec allocated, String phase, @Nullable PodFailure failure, List<String> hostAddresses,
+        List<String> addresses, long accepted, long sandboxCreated, long lastTransition, PodContainers containers,
+        @Nullable PodResize resize, boolean linux) {
     boolean hasEnded() {
-        return phase.equals("Succeeded") || phase.equals("Failed");
+        return PodView.isTerminal(phase);
     }
 }

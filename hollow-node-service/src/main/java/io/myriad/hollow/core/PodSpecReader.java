@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -18,50 +19,65 @@ final class PodSpecReader {
     /** Name prefix of the service account token volume. A random suffix follows. */
     static final String TOKEN_VOLUME = "kube-api-access-";
 
+    private static final long DEFAULT_GRACE_SECONDS = 30;
+
     private PodSpecReader() {}
 
     /** @param annotations the pod's annotations, including those added by a behavior rule */
     static PodSpec read(JsonNode pod, JsonNode annotations) {
         JsonNode spec = pod.path("spec");
-        return new PodSpec(containers(spec, "containers"), containers(spec, "initContainers"),
-                containers(spec, "ephemeralContainers"), RestartPolicy.of(spec.path("restartPolicy").asString("")),
-                spec.path("hostNetwork").asBoolean(false), spec.path("activeDeadlineSeconds").asLong(-1),
-                resources(spec), behavior(pod, annotations),
-                ReferenceReader.read(pod.path("metadata").path("namespace").asString(""), spec),
-                hostPorts(spec));
+        String namespace = pod.path("metadata").path("namespace").asString("");
+        List<Container> containers = new ArrayList<>();
+        for (JsonNode container : spec.path("initContainers")) {
+            containers.add(container(namespace, spec, container,
+                    isSidecar(container) ? Container.Kind.SIDECAR : Container.Kind.INIT));
+        }
+        for (Container.Kind kind : List.of(Container.Kind.REGULAR, Container.Kind.EPHEMERAL)) {
+            spec.path(kind.list).forEach(container -> containers.add(container(namespace, spec, container, kind)));
+        }
+        JsonNode resources = resources(spec);
+        return new PodSpec(List.copyOf(containers), spec.path("initContainers").size(),
+                spec.path("hostNetwork").asBoolean(false), spec.path("os").path("name").asString("").equals("windows"),
+                spec.path("activeDeadlineSeconds").asLong(-1),
+                PodSync.millis(spec.path("terminationGracePeriodSeconds").asLong(DEFAULT_GRACE_SECONDS)),
+                spec.path("priority").asInt(0), resources, PodSpec.Request.allOf(resources.path("requests")),
+                PodSpec.Request.amount("memory", spec.path("resources").path("limits")),
+                BehaviorReader.read(annotations, spec), ReferenceReader.ofVolumes(namespace, spec), hostPorts(spec));
     }
 
-    private static Behavior behavior(JsonNode pod, JsonNode annotations) {
-        Behavior asked = BehaviorReader.read(annotations, pod.path("spec"));
-        for (String list : List.of("initContainers", "containers")) {
-            for (JsonNode container : pod.path("spec").path(list)) {
-                if (!ImageName.problem(container.path("image").asString("")).isEmpty()) {
-                    return asked.withInvalidImage(container.path("name").asString(""));
-                }
-            }
-        }
-        return asked;
+    private static boolean isSidecar(JsonNode initContainer) {
+        return initContainer.path("restartPolicy").asString("").equals("Always");
     }
 
-    private static List<Container> containers(JsonNode spec, String list) {
-        JsonNode nodes = spec.path(list);
-        if (nodes.isEmpty()) {
-            return List.of();
-        }
-        List<Container> containers = new ArrayList<>(nodes.size());
-        for (JsonNode node : nodes) {
-            JsonNode resources = node.path("resources");
-            containers.add(new Container(node.path("name").asString(""), node.path("image").asString(""),
-                    node.path("restartPolicy").asString("").equals("Always") && list.equals("initContainers"),
-                    resources.isObject() ? resources : JsonNodeFactory.instance.objectNode(),
-                    volumeMounts(node.path("volumeMounts")), user(spec.path("securityContext"), node)));
-        }
-        return List.copyOf(containers);
+    private static Container container(String namespace, JsonNode spec, JsonNode container, Container.Kind kind) {
+        JsonNode resources = container.path("resources");
+        List<String> restartOnResize = container.path("resizePolicy").valueStream()
+                .filter(policy -> policy.path("restartPolicy").asString("").equals("RestartContainer"))
+                .map(policy -> policy.path("resourceName").asString("")).toList();
+        return new Container(container.path("name").asString(""), kind, container.path("image").asString(""),
+                RestartRules.of(spec, container, kind),
+                resources.isObject() ? resources : JsonNodeFactory.instance.objectNode(), restartOnResize,
+                Probe.allOf(container), Hook.allOf(container), launch(namespace, spec, container),
+                volumeMounts(container.path("volumeMounts")), user(spec.path("securityContext"), container));
+    }
+
+    private static Container.Launch launch(String namespace, JsonNode spec, JsonNode container) {
+        String image = container.path("image").asString("");
+        JsonNode shared = spec.path("securityContext");
+        JsonNode own = container.path("securityContext");
+        boolean breaksNonRoot = own.path("runAsNonRoot").asBoolean(shared.path("runAsNonRoot").asBoolean(false))
+                && own.path("runAsUser").asLong(shared.path("runAsUser").asLong(-1)) == 0;
+        boolean idles = !container.has("command")
+                && image.substring(image.lastIndexOf('/') + 1).split("[:@]", -1)[0].equals("pause");
+        return new Container.Launch(ImageName.problem(image),
+                container.path("imagePullPolicy").asString("").equals("Never"), breaksNonRoot,
+                ReferenceReader.ofEnvironment(namespace, container), idles, container.path("stdin").asBoolean(false));
     }
 
     private static List<HostPort> hostPorts(JsonNode spec) {
         List<HostPort> ports = new ArrayList<>(0);
-        for (JsonNode container : spec.path("containers")) {
+        for (JsonNode container : Stream.concat(spec.path("containers").valueStream(),
+                spec.path("initContainers").valueStream().filter(PodSpecReader::isSidecar)).toList()) {
             for (JsonNode port : container.path("ports")) {
                 if (port.path("hostPort").asInt(0) != 0) {
                     ports.add(new HostPort(port.path("protocol").asString("TCP"),

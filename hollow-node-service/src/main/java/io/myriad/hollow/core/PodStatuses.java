@@ -2,9 +2,7 @@ package io.myriad.hollow.core;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -12,29 +10,19 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Timestamps;
 
-/**
- * Builds pod statuses as strategic merge patches. Conditions merge by type, so those set by other clients are
- * preserved. Reasons and messages match the kubelet's.
- */
+/** Builds pod statuses as strategic merge patches. Reasons and messages match the kubelet's. */
 final class PodStatuses {
-    /** The waiting reason of containers whose init containers have not completed. */
-    static final String INITIALIZING = "PodInitializing";
-
-    /** The state of a container whose init containers have not completed. */
-    static final ContainerState WAITING = new ContainerState.Waiting(INITIALIZING);
-
     private PodStatuses() {}
 
     /** Returns a patch with the complete status. */
     static ObjectNode of(PodView pod, PodRun run) {
-        ObjectNode patch = patch(pod);
-        ObjectNode status = patch.putObject("status").put("observedGeneration", pod.generation())
-                .put("phase", run.phase());
+        ObjectNode patch = generation(pod);
+        ObjectNode status = patch.withObject("status").put("phase", run.phase());
         addresses(status, "hostIP", run.hostAddresses());
         addresses(status, "podIP", run.addresses());
-        status.put("startTime", Timestamps.format(run.accepted()));
+        status.put("startTime", time(run.accepted()));
         PodFailure failure = run.failure();
-        if (failure != null) {
+        if (failure != null && run.hasEnded()) {
             status.put("reason", failure.reason()).put("message", failure.message());
         }
         JsonNode resources = run.allocated().resources();
@@ -42,50 +30,16 @@ final class PodStatuses {
         if (resources.has("requests")) {
             status.set("allocatedResources", resources.path("requests"));
         }
-        conditions(status.putArray("conditions"), pod, run);
-        if (!pod.spec().initContainers().isEmpty()) {
-            ArrayNode init = status.putArray("initContainerStatuses");
-            Container first = run.containers().initializing() ? pod.spec().blockingInitContainer() : null;
-            boolean beforeFirst = first != null;
-            for (Container container : pod.spec().initContainers()) {
-                ObjectNode one;
-                if (container.equals(first)) {
-                    beforeFirst = false;
-                    one = container(init, pod, container, run.containers().state(), run.containers().last(),
-                            run.containers().restarts(),
-                            container.resources());
-                } else {
-                    boolean begun = run.containers().areInitialized() || beforeFirst;
-                    one = container(init, pod, container, begun ? initState(container, run) : WAITING, null, 0,
-                            container.resources());
-                }
-                if (!container.sidecar() && one.path("state").path("terminated").path("exitCode").asInt(-1) == 0) {
-                    one.put("ready", true);
-                }
-            }
-        }
-        ArrayNode containers = status.putArray("containerStatuses");
-        for (int i = 0; i < pod.spec().containers().size(); i++) {
-            Container container = pod.spec().containers().get(i);
-            JsonNode allocated = run.allocated().containers().get(i).resources();
-            if (!run.containers().initializing() && pod.spec().behavior().appliesTo(container)) {
-                container(containers, pod, container, run.containers().state(), run.containers().last(),
-                        run.containers().restarts(), allocated);
-            } else {
-                container(containers, pod, container, run.stateOf(pod, container), null, 0, allocated);
-            }
-        }
-        if (!run.containers().ephemeralStartTimes().isEmpty()) {
-            ArrayNode ephemeral = status.putArray("ephemeralContainerStatuses");
-            for (int i = 0; i < run.containers().ephemeralStartTimes().size(); i++) {
-                Instant started = run.containers().ephemeralStartTimes().get(i);
-                Container container = pod.spec().ephemeralContainers().get(i);
-                container(ephemeral, pod, container,
-                        run.hasEnded()
-                                ? run.stoppedAfter(started)
-                                : new ContainerState.Running(started, ContainerState.Health.UNREADY, 0),
-                        null, 0, container.resources()).remove("started");
-            }
+        new PodConditions(status.putArray("conditions"), pod).addAll(run);
+        List<ContainerLife> lives = run.containers().all();
+        List<Container> allocated = run.allocated().containers();
+        for (int i = 0; i < Math.min(lives.size(), allocated.size()); i++) {
+            ArrayNode list = status.withArrayProperty(switch (lives.get(i).spec().kind()) {
+                case INIT, SIDECAR -> "initContainerStatuses";
+                case REGULAR -> "containerStatuses";
+                case EPHEMERAL -> "ephemeralContainerStatuses";
+            });
+            container(list.addObject(), pod, lives.get(i), allocated.get(i).resources(), run.linux());
         }
         return patch;
     }
@@ -99,202 +53,101 @@ final class PodStatuses {
     }
 
     /** Returns the status of a pod that the node does not admit. */
-    static ObjectNode rejected(PodView pod, PodFailure failure) {
-        ObjectNode patch = patch(pod);
-        patch.putObject("status").put("observedGeneration", pod.generation()).put("phase", "Failed")
-                .put("reason", failure.reason()).put("message", failure.message());
+    static ObjectNode rejected(PodView pod, PodFailure failure, long now) {
+        ObjectNode patch = generation(pod);
+        ObjectNode status = patch.withObject("status").put("phase", "Failed").put("reason", failure.reason())
+                .put("message", failure.message());
+        if (pod.startTimeMillis() == 0) {
+            status.put("startTime", time(now));
+        }
         return patch;
     }
 
     /** Returns the status of a pod that failed with an internal error. The pod may have been ready before. */
-    static ObjectNode abandoned(PodView pod, PodFailure failure, Instant now) {
-        ObjectNode patch = rejected(pod, failure);
-        ArrayNode conditions = patch.withObject("status").putArray("conditions");
-        for (String type : List.of("Ready", "ContainersReady")) {
-            condition(conditions, pod, type, false, "PodFailed", "", now);
-        }
+    static ObjectNode abandoned(PodView pod, PodFailure failure, long now) {
+        ObjectNode patch = rejected(pod, failure, now);
+        new PodConditions(patch.withObject("status").putArray("conditions"), pod).addFailed(now);
         return patch;
     }
 
-    private static ContainerState initState(Container container, PodRun run) {
-        if (!container.sidecar()) {
-            return new ContainerState.Terminated(0, 0, run.containers().sandboxCreated(),
-                    run.containers().sandboxCreated());
-        }
-        return run.hasEnded()
-                ? run.stoppedAfter(run.containers().sandboxCreated())
-                : new ContainerState.Running(run.containers().sandboxCreated(), ContainerState.Health.READY, 0);
-    }
-
-    /** Returns a patch of the readiness conditions only, as needed when a readiness gate changes. */
+    /** Returns a patch of the condition Ready only, as needed when a readiness gate changes. */
     static ObjectNode readiness(PodView pod, PodRun run) {
-        ObjectNode patch = patch(pod);
-        ready(patch.putObject("status").put("observedGeneration", pod.generation()).putArray("conditions"), pod, run);
+        ObjectNode patch = generation(pod);
+        new PodConditions(patch.withObject("status").putArray("conditions"), pod).addReady(run);
         return patch;
     }
 
     /** Returns a patch of {@code observedGeneration} only. */
     static ObjectNode generation(PodView pod) {
-        ObjectNode patch = patch(pod);
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        ObjectNode metadata = patch.putObject("metadata").put("uid", pod.uid());
+        if (pod.ruleAnnotations() != null) {
+            metadata.set("annotations", pod.ruleAnnotations());
+        }
         patch.putObject("status").put("observedGeneration", pod.generation());
         return patch;
     }
 
-    /** Returns the summary of the pod's desired resources for resize events. */
-    static ObjectNode resources(PodView pod, String problem) {
-        ObjectNode summary = JsonNodeFactory.instance.objectNode();
-        if (!pod.spec().initContainers().isEmpty()) {
-            resources(summary.putArray("initContainers"), pod.spec().initContainers());
-        }
-        resources(summary.putArray("containers"), pod.spec().containers());
-        summary.put("generation", pod.generation());
-        if (!problem.isEmpty()) {
-            summary.put("error", problem);
-        }
-        return summary;
-    }
-
-    private static void resources(ArrayNode list, List<Container> containers) {
-        containers.forEach(one -> list.addObject().put("name", one.name()).set("resources", one.resources()));
-    }
-
-    // ---- conditions
-
-    private static void conditions(ArrayNode conditions, PodView pod, PodRun run) {
-        boolean sandbox = !run.addresses().isEmpty() && !run.hasEnded();
-        condition(conditions, pod, "PodReadyToStartContainers", sandbox, "PodSandboxNotReady",
-                run.hasEnded() ? "pod sandbox is not ready" : "no pod sandbox exists",
-                sandbox
-                        ? run.containers().sandboxCreated()
-                        : run.hasEnded() ? run.containers().lastTransition() : run.accepted());
-        List<Container> init = pod.spec().initContainers();
-        boolean initialized = init.isEmpty() || run.containers().areInitialized();
-        ObjectNode condition = condition(conditions, pod, "Initialized", initialized, "ContainersNotInitialized",
-                "containers with incomplete status: " + names(incomplete(pod, run)),
-                init.isEmpty() || !initialized ? run.accepted() : run.containers().sandboxCreated());
-        if (run.phase().equals("Succeeded")) {
-            condition.put("reason", "PodCompleted");
-        }
-        ready(conditions, pod, run);
-        containersReady(conditions, "ContainersReady", pod, run);
-        if (pod.scheduled()) {
-            conditions.addObject().put("type", "PodScheduled").put("observedGeneration", pod.generation())
-                    .put("status", "True"); // the scheduler has set lastTransitionTime
-        } else {
-            condition(conditions, pod, "PodScheduled", true, "", "", run.accepted());
-        }
-        if (PodFailure.EVICTED.equals(run.failure())) {
-            condition(conditions, pod, "DisruptionTarget", true, "", "", run.containers().lastTransition())
-                    .put("reason", "TerminationByKubelet").put("message", PodFailure.EVICTED.message());
-        }
-        if (!run.resizeProblem().isEmpty()) {
-            condition(conditions, pod, "PodResizePending", true, "", "", run.containers().lastTransition())
-                    .put("reason", "Deferred")
-                    .put("message", run.resizeProblem());
-        }
-    }
-
-    /** Returns the init containers of an uninitialized pod that have not completed. */
-    private static List<Container> incomplete(PodView pod, PodRun run) {
-        List<Container> init = pod.spec().initContainers();
-        Container blocking = run.containers().initializing() ? pod.spec().blockingInitContainer() : null;
-        return blocking == null ? init : init.subList(init.indexOf(blocking), init.size());
-    }
-
-    /** Removes the condition PodResizePending. */
-    static void resized(ObjectNode patch) {
-        patch.withObject("status").withArray("conditions").addObject().put("$patch", "delete")
-                .put("type", "PodResizePending");
-    }
-
-    private static void ready(ArrayNode conditions, PodView pod, PodRun run) {
-        if (run.containers().areReady()) {
-            condition(conditions, pod, "Ready", pod.gateProblem().isEmpty(), "ReadinessGatesNotReady",
-                    pod.gateProblem(), run.containers().lastTransition());
-        } else {
-            containersReady(conditions, "Ready", pod, run);
-        }
-    }
-
-    private static void containersReady(ArrayNode conditions, String type, PodView pod, PodRun run) {
-        boolean ready = run.containers().areReady();
-        String reason = "ContainersNotReady";
-        String message = "";
-        if (run.hasEnded()) {
-            reason = run.phase().equals("Succeeded") ? "PodCompleted" : "PodFailed";
-        } else if (!ready) {
-            Stream<Container> sidecars = run.containers().areInitialized()
-                    ? Stream.empty()
-                    : pod.spec().initContainers().stream().filter(Container::sidecar);
-            message = "containers with unready status: "
-                    + names(Stream.concat(sidecars, pod.spec().containers().stream()
-                            .filter(one -> !(run.stateOf(pod, one) instanceof ContainerState.Running running
-                                    && running.ready())))
-                            .toList());
-        }
-        condition(conditions, pod, type, ready, reason, message, run.containers().lastTransition());
-    }
-
-    /** Adds a condition. Reason and message are set only if it is false; otherwise nulls clear the previous values. */
-    private static ObjectNode condition(ArrayNode conditions, PodView pod, String type, boolean holds, String reason,
-            String message, Instant since) {
-        ObjectNode condition = conditions.addObject().put("type", type).put("observedGeneration", pod.generation())
-                .put("status", holds ? "True" : "False").putNull("lastProbeTime")
-                .put("lastTransitionTime", Timestamps.format(since));
-        put(condition, "reason", holds ? "" : reason);
-        put(condition, "message", holds ? "" : message);
-        return condition;
-    }
-
-    private static void put(ObjectNode object, String field, String value) {
-        if (value.isEmpty()) {
-            object.putNull(field);
-        } else {
-            object.put(field, value);
-        }
+    static String time(long epochMillis) {
+        return Timestamps.format(Instant.ofEpochMilli(epochMillis));
     }
 
     // ---- containers
 
-    private static ObjectNode container(ArrayNode statuses, PodView pod, Container container, ContainerState state,
-            ContainerState.@Nullable Terminated last, int restarts, JsonNode resources) {
-        ObjectNode one = statuses.addObject().put("name", container.name());
-        ObjectNode now = one.putObject("state");
-        boolean ready = switch (state) {
-            case ContainerState.Waiting waiting -> {
-                ObjectNode why = now.putObject("waiting").put("reason", waiting.reason());
-                String message = waiting.message().apply(container);
-                if (!message.isEmpty()) {
-                    why.put("message", message);
-                }
-                yield false;
-            }
-            case ContainerState.Running running -> {
-                now.putObject("running").put("startedAt", Timestamps.format(running.started()));
-                yield running.ready();
-            }
-            case ContainerState.Terminated terminated -> {
-                terminated(now, pod, container, terminated);
-                yield false;
-            }
-        };
-        ObjectNode before = one.putObject("lastState");
+    private static void container(ObjectNode status, PodView pod, ContainerLife life, JsonNode allocated,
+            boolean linux) {
+        Container container = life.spec();
+        ContainerState state = life.state();
+        ContainerState.Terminated last = life.last();
+        state(status.put("name", container.name()).putObject("state"), pod, container, state);
+        ObjectNode before = status.putObject("lastState");
         if (last != null) {
-            terminated(before, pod, container, last);
+            state(before, pod, container, last);
         }
-        one.put("ready", ready).put("restartCount", restarts).put("image", container.image()).put("imageID", "")
-                .put("started", state instanceof ContainerState.Running running
-                        && running.health() != ContainerState.Health.STARTING);
-        if (!(state instanceof ContainerState.Waiting) || last != null) { // the container has been created
-            one.put("imageID", container.image() + "@sha256:" + Digest.of(container.image()))
-                    .put("containerID", id(pod, container, restarts)).set("resources", resources);
-            if (resources.has("requests")) {
-                one.set("allocatedResources", resources.path("requests"));
+        status.put("ready", life.isReady()).put("restartCount", life.restarts()).put("image", container.image())
+                .put("imageID", "");
+        if (container.kind() != Container.Kind.EPHEMERAL) {
+            status.put("started", life.isStarted());
+        }
+        if (wasCreated(state) || (last != null && wasCreated(last))) {
+            status.put("imageID", container.image() + "@sha256:" + Digest.of(container.image()))
+                    .put("containerID", id(pod, container, life.restarts())).set("resources", container.resources());
+            if (allocated.has("requests")) {
+                status.set("allocatedResources", allocated.path("requests"));
             }
-            one.set("user", container.user());
+            if (linux) {
+                status.set("user", container.user());
+            }
         }
-        volumeMounts(one, pod, container);
-        return one;
+        volumeMounts(status, pod, container);
+    }
+
+    private static boolean wasCreated(ContainerState state) {
+        return state instanceof ContainerState.Running
+                || (state instanceof ContainerState.Terminated ended && ended.started() > 0);
+    }
+
+    private static void state(ObjectNode into, PodView pod, Container container, ContainerState state) {
+        switch (state) {
+            case ContainerState.Waiting waiting ->
+                explain(into.putObject("waiting"), waiting.reason(), waiting.message());
+            case ContainerState.Running running -> into.putObject("running").put("startedAt", time(running.started()));
+            case ContainerState.Terminated ended -> {
+                ObjectNode terminated = into.putObject("terminated").put("exitCode", ended.exitCode());
+                explain(terminated, ended.reason(), ended.message());
+                if (wasCreated(ended)) {
+                    terminated.put("startedAt", time(ended.started())).put("finishedAt", time(ended.finished()))
+                            .put("containerID", id(pod, container, ended.restarts()));
+                }
+            }
+        }
+    }
+
+    private static void explain(ObjectNode state, String reason, String message) {
+        state.put("reason", reason);
+        if (!message.isEmpty()) {
+            state.put("message", message);
+        }
     }
 
     private static void volumeMounts(ObjectNode status, PodView pod, Container container) {
@@ -304,39 +157,14 @@ final class PodStatuses {
         ArrayNode mounts = status.putArray("volumeMounts");
         for (JsonNode mount : container.volumeMounts()) {
             if (mount.path("name").asString("").equals(PodSpecReader.TOKEN_VOLUME)) {
-                mounts.add(((ObjectNode) mount).deepCopy().put("name",
-                        PodSpecReader.TOKEN_VOLUME + pod.tokenVolume()));
+                mounts.add(((ObjectNode) mount).deepCopy().put("name", PodSpecReader.TOKEN_VOLUME + pod.tokenVolume()));
             } else {
                 mounts.add(mount);
             }
         }
     }
 
-    private static void terminated(ObjectNode state, PodView pod, Container container,
-            ContainerState.Terminated terminated) {
-        state.putObject("terminated").put("exitCode", terminated.exitCode())
-                .put("reason", terminated.reason())
-                .put("startedAt", Timestamps.format(terminated.started()))
-                .put("finishedAt", Timestamps.format(terminated.finished()))
-                .put("containerID", id(pod, container, terminated.restarts()));
-    }
-
     private static String id(PodView pod, Container container, int restarts) {
         return "containerd://" + Digest.of(pod.uid() + '/' + container.name() + '/' + restarts);
     }
-
-    private static ObjectNode patch(PodView pod) {
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        ObjectNode metadata = patch.putObject("metadata").put("uid", pod.uid());
-        if (pod.ruleAnnotations() != null) {
-            metadata.set("annotations", pod.ruleAnnotations());
-        }
-        return patch;
-    }
-
-    /** Formats the container names as Go prints a string slice. */
-    private static String names(List<Container> containers) {
-        return "[" + String.join(" ", containers.stream().map(Container::name).toList()) + "]";
-    }
-
 }

@@ -1,6 +1,5 @@
 package io.myriad.hollow.core;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,15 +30,22 @@ public final class PodViewReader {
     /** Limit on the total text size of the interned values. */
     private static final int SHARED_BYTES_MAX = 8 << 20;
     private static final ObjectType POD = Schema.builtin().type("io.k8s.api.core.v1.Pod");
-    /** The fields that {@link PodSpecReader} reads. */
+    /** The fields that {@link PodSpecReader} and {@link PodCommands} read. */
     private static final FieldMask SPEC = new FieldMask(POD, List.of("metadata.namespace", "metadata.annotations",
             "spec.containers", "spec.initContainers", "spec.ephemeralContainers", "spec.volumes", "spec.restartPolicy",
             "spec.hostNetwork", "spec.activeDeadlineSeconds", "spec.resources", "spec.overhead",
-            "spec.securityContext"),
+            "spec.securityContext", "spec.os", "spec.priority", "spec.terminationGracePeriodSeconds",
+            "spec.shareProcessNamespace", "spec.hostPID"),
             Map.of("spec.volumes.name", PodSpecReader.TOKEN_VOLUME,
                     "spec.containers.volumeMounts.name", PodSpecReader.TOKEN_VOLUME,
                     "spec.initContainers.volumeMounts.name", PodSpecReader.TOKEN_VOLUME,
                     "spec.ephemeralContainers.volumeMounts.name", PodSpecReader.TOKEN_VOLUME));
+
+    /** The fields that {@link PodRequirements} reads. The node affinity differs between the pods of a DaemonSet. */
+    private static final FieldMask REQUIREMENTS = new FieldMask(POD,
+            List.of("spec.nodeSelector", "spec.affinity.nodeAffinity", "spec.tolerations", "spec.os",
+                    "spec.securityContext.sysctls", "spec.hostNetwork", "spec.hostIPC"),
+            Map.of());
 
     /** The values derived from a pod's spec and annotations. */
     private record ParsedSpec(PodSpec spec, @Nullable PodCommands commands, @Nullable ObjectNode ruleAnnotations,
@@ -49,6 +55,8 @@ public final class PodViewReader {
             (key, value) -> value.toString().length());
 
     private final SharedParts<ParsedSpec> specs = new SharedParts<>(POD, SPEC, this::sharedSpec);
+    private final SharedParts<PodRequirements> requirements = new SharedParts<>(POD, REQUIREMENTS,
+            pod -> PodRequirements.of(pod.path("spec")));
     private final BehaviorRules rules;
 
     /** Creates a reader that applies the given behavior rules to new pods. */
@@ -66,21 +74,37 @@ public final class PodViewReader {
         ObjectView status = pod.at("status");
         long startedMillis = 0;
         boolean allRun = true;
-        int restartCount = 0;
+        boolean uniform = status.at("initContainerStatuses").isEmpty()
+                && status.at("ephemeralContainerStatuses").isEmpty();
+        long firstStarted = -1;
         for (ObjectView container : status.at("containerStatuses")) {
-            long started = millis(container.at("state").at("running").at("startedAt"));
+            ObjectView state = container.at("state");
+            long started = ReportedStatus.millis(state.at("running").at("startedAt"));
             startedMillis = Math.max(startedMillis, started);
             allRun &= started > 0;
-            restartCount = Math.max(restartCount, (int) container.at("restartCount").integer());
+            firstStarted = firstStarted < 0 ? started : firstStarted;
+            uniform &= started == firstStarted && container.at("restartCount").integer() == 0 && (started > 0
+                    ? container.at("ready").flag(false)
+                    : !state.at("terminated").isPresent() && container.at("containerID").text().isEmpty());
         }
         Map<String, String> conditions = new HashMap<>();
         for (ObjectView condition : status.at("conditions")) {
             conditions.putIfAbsent(condition.at("type").text(), condition.at("status").text());
         }
-        long acceptedMillis = millis(status.at("startTime"));
+        long acceptedMillis = ReportedStatus.millis(status.at("startTime"));
+        String phase = share(status.at("phase").text());
+        boolean resizing = conditions.containsKey(PodResize.PENDING) || conditions.containsKey(PodResize.IN_PROGRESS);
+        ReportedStatus reported = (uniform && !resizing) || PodView.isTerminal(phase)
+                ? ReportedStatus.UNIFORM
+                : ReportedStatus.of(status, resizing);
         ParsedSpec parsed;
+        PodRequirements required = null;
         try {
             parsed = parseSpec(object, pod, acceptedMillis == 0);
+            if (acceptedMillis == 0 && startedMillis == 0) {
+                required = requirements.of(object).with(metadata.at("labels").at(PodRequirements.OS_LABEL).text(),
+                        status.at("extendedResourceClaimStatus").isPresent());
+            }
         } catch (RuntimeException | Error e) {
             log.error("Failed to read pod {}/{}", metadata.at("namespace").text(), metadata.at("name").text(), e);
             parsed = new ParsedSpec(PodSpec.EMPTY, null, null, e.toString());
@@ -89,30 +113,25 @@ public final class PodViewReader {
                 metadata.at("name").text(), metadata.at("generation").integer(), parsed.spec,
                 tokenVolume(spec.at("volumes")), share(gateProblem(spec.at("readinessGates"), conditions)),
                 metadata.at("deletionTimestamp").isPresent(), metadata.at("deletionGracePeriodSeconds").integer(),
-                share(status.at("phase").text()), status.at("podIP").text(), acceptedMillis, allRun ? startedMillis : 0,
-                restartCount, "True".equals(conditions.get("PodScheduled")), "True".equals(conditions.get("Ready")),
+                phase, status.at("podIP").text(), acceptedMillis, allRun ? startedMillis : 0, reported,
+                "True".equals(conditions.get("PodScheduled")), "True".equals(conditions.get("Ready")), required,
                 parsed.ruleAnnotations, parsed.commands, parsed.problem);
     }
 
     /** @param isNew whether behavior rules apply to the pod */
     private ParsedSpec parseSpec(ObjectBytes object, ObjectView pod, boolean isNew) {
         ParsedSpec common = specs.of(object);
-        PodCommands commands = common.commands;
-        boolean needsMetadata = commands != null && !commands.fields().isEmpty();
-        boolean appliesRules = isNew && !rules.isEmpty();
-        if (!needsMetadata && !appliesRules) {
+        if (!isNew || rules.isEmpty()) {
             return common;
         }
         JsonNode tree = pod.tree();
-        ObjectNode ruled = appliesRules ? rules.annotations(tree) : null;
-        PodSpec spec = common.spec;
-        if (ruled != null) {
-            JsonNode own = tree.path("metadata").path("annotations");
-            spec = share(
-                    PodSpecReader.read(tree, own instanceof ObjectNode all ? all.deepCopy().setAll(ruled) : ruled));
+        ObjectNode ruled = rules.annotations(tree);
+        if (ruled == null) {
+            return common;
         }
-        return new ParsedSpec(spec, commands != null && needsMetadata ? commands.withMetadata(tree) : commands, ruled,
-                "");
+        JsonNode own = tree.path("metadata").path("annotations");
+        PodSpec spec = PodSpecReader.read(tree, own instanceof ObjectNode all ? all.deepCopy().setAll(ruled) : ruled);
+        return new ParsedSpec(share(spec), common.commands, ruled, "");
     }
 
     private ParsedSpec sharedSpec(JsonNode pod) {
@@ -129,11 +148,6 @@ public final class PodViewReader {
             }
         }
         return "";
-    }
-
-    private static long millis(ObjectView time) {
-        Instant known = time.time();
-        return known == null ? 0 : known.toEpochMilli();
     }
 
     @SuppressWarnings("unchecked") // equal values have the same type

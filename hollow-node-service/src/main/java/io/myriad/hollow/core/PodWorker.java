@@ -1,71 +1,65 @@
 package io.myriad.hollow.core;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.value.Timestamps;
-
 /**
- * Manages one pod on a simulated kubelet: admits it, applies its updates and terminates it.
+ * Manages one pod on a simulated kubelet: admits it, applies its updates, reports its status and deletes it.
  *
  * <pre>
- *   NEW --> ACTIVE --deleted--> STOPPING --stop delay--> REMOVING (status, then DELETE) --> gone
+ *   NEW --admitted--> ACTIVE --containers stopped for good--> ENDED --pod is terminating--> REMOVING --> gone
+ *    \--rejected---------------------------------------------^
  * </pre>
  *
- * <p>While the pod is active, its {@link PodContainers} drive its status. Pods that were running before this process
- * started are adopted. If the status in the API differs from the kubelet's, because another client changed it or a
- * write was lost, it is written again.
+ * <p>While the pod is active, every input and timer leads to a {@link PodSync} over its sandbox and containers. Pods
+ * that were running before this process started are adopted. If the status in the API differs from the kubelet's,
+ * because another client changed it or a write was lost, it is written again.
  */
 final class PodWorker {
     private static final Logger log = LoggerFactory.getLogger(PodWorker.class);
 
-    /** The pod's lifecycle state. */
     private enum State {
-        NEW, ACTIVE, STOPPING, REMOVING
+        NEW, ACTIVE, ENDED, REMOVING
     }
 
     private final NodePods node;
-    private final PodAddresses addresses;
-    private final PodContainers containers = new PodContainers(this);
+    private final PodSandbox sandbox = new PodSandbox();
+    private final PodContainers containers;
     private final PodWrites writes = new PodWrites(this);
-    private final PodCommandState commands = new PodCommandState(this);
+    private @Nullable PodCommandState commands;
+    private @Nullable ReferenceLookups lookups;
+    private @Nullable PodResize resize;
     /** The pod as last received from the API server. */
-    private PodView original;
-    /** The pod with the outcomes of its commands applied. */
     private PodView pod;
+    /** The pod's spec, with the resources that the node has allocated. */
+    private PodSpec allocated;
     private State state = State.NEW;
-    private String address = "";
-    private Instant accepted = Instant.EPOCH;
-    private final PodAllocation allocation;
     private @Nullable PodFailure failure;
     /** Whether the pod failed with an unexpected error, leaving the state of its containers unknown. */
     private boolean abandoned;
-    /** The exit code of containers that the kubelet has stopped or killed, otherwise 0. */
-    private int signalExitCode;
-    /** Fires at the pod's active deadline or, during termination, when the containers stop. */
+    /** When the kubelet admitted the pod, or 0. */
+    private long accepted;
+    /** When the pod's readiness last changed, or when it ended. */
+    private long lastTransition;
+    /** The time of the last sync. It keeps timers going if the clock is set back. */
+    private long time;
+    /** Whether the status has changed since the last write was scheduled. */
+    private boolean changed;
     private TimingWheel.@Nullable Timer timer;
-    /** Whether the last written status has been observed. If so, any later difference is another client's change. */
-    private boolean lastWriteObserved;
-    /** Whether the status in the API is known to be current. Lets {@link #review} skip idle pods cheaply. */
-    private boolean statusInSync;
-    /** Whether the last review found a difference, which may have been due to a write not yet observed. */
-    private boolean mismatchSuspected;
 
-    PodWorker(PodView pod, NodePods node, PodAddresses addresses) {
-        this.original = pod;
+    PodWorker(PodView pod, NodePods node) {
         this.pod = pod;
-        this.allocation = new PodAllocation(pod.spec());
         this.node = node;
-        this.addresses = addresses;
+        ReportedStatus.Allocated reported = pod.reported().allocated();
+        this.allocated = reported == null
+                ? pod.spec()
+                : pod.spec().withResources(reported.total(), pod.spec().memoryLimit(), reported.containers());
+        this.containers = new PodContainers(pod, allocated);
     }
 
     NodePods node() {
@@ -77,71 +71,331 @@ final class PodWorker {
         return pod;
     }
 
-    /** Returns the IP allocated to the pod, even if it has no sandbox yet. */
-    String address() {
-        return address;
+    /** Returns the pod's spec with the resources that the node has allocated. */
+    PodSpec allocated() {
+        return allocated;
     }
 
-    /** Returns when the kubelet admitted the pod. */
-    Instant accepted() {
-        return accepted;
+    PodSandbox sandbox() {
+        return sandbox;
     }
+
+    @Nullable
+    PodCommandState commands() {
+        return commands;
+    }
+
+    ReferenceLookups lookups() {
+        if (lookups == null) {
+            lookups = new ReferenceLookups(this);
+        }
+        return lookups;
+    }
+
+    /** Whether the pod counts against the node's resources and host ports. The scheduler ignores terminal pods. */
+    boolean holdsResources() {
+        return state == State.ACTIVE && !pod.hasEnded();
+    }
+
+    /** Whether the pod is active, and its containers are not being stopped for good. */
+    boolean isEvictable() {
+        return state == State.ACTIVE && !containers.areEnding();
+    }
+
+    // ---- inputs
 
     /** Handles the addition or an update of the pod. */
-    void seen(PodView seen) {
+    void seen(PodView now) {
         PodView before = pod;
-        original = seen;
-        pod = seen; // needed if the next line throws
-        PodView now = abandoned ? seen : commands.complete(seen);
         pod = now;
         if (!now.problem().isEmpty()) {
             abandon(now.problem());
         }
-        if (state == State.NEW && !now.address().isEmpty()) {
-            node.context.mounts().adopt(this); // a pod with an IP already has its volumes mounted
-        }
-        if (now.terminating() && (state == State.NEW || state == State.ACTIVE)) {
-            stop();
-            return;
-        }
-        if (state == State.NEW) {
-            // A pod adopted between two runs restarts immediately, so wait for its commands to tell which container
-            // exits.
-            if (!commands.isPending() || !now.phase().equals("Running") || now.runs()) {
-                begin();
-            }
-        } else if (state == State.ACTIVE) {
-            switch (containers.state()) {
-                case RUNNING -> follow(before, now);
-                case HELD, CRASHED -> reconsider(before, now);
-                case CREATING, ENDED -> {
-                }
+        switch (state) {
+            case NEW -> admit(node.view(), false);
+            case ACTIVE -> follow(before);
+            case ENDED -> removeIfTerminating();
+            case REMOVING -> {
             }
         }
         compare();
     }
 
-    /** Applies the outcomes of the pod's commands. */
+    /**
+     * Admits, adopts or rejects a new pod.
+     *
+     * @param current whether the Node was read after the pod was seen. Otherwise it is read before a rejection, because
+     *        the scheduler may have seen a newer Node than this kubelet.
+     */
+    void admit(NodeView view, boolean current) {
+        if (state != State.NEW) {
+            return;
+        }
+        if (pod.hasEnded()) {
+            end();
+            return;
+        }
+        PodRequirements required = pod.terminating() ? null : pod.requirements();
+        if (required != null) {
+            allocated = pod.spec();
+            PodAdmission admission = node.admission(view, this);
+            PodFailure rejection = admission.check(allocated, required);
+            if (rejection != null && !current) {
+                node.admitAfterReadingNode(this);
+                return;
+            }
+            if (rejection != null) {
+                reject(rejection);
+                return;
+            }
+            admission.reportUnlistedResources(allocated, required);
+            reportInvalidAnnotations();
+        }
+        state = State.ACTIVE;
+        sync(this::begin);
+    }
+
+    private void reject(PodFailure why) {
+        failure = new PodFailure(why.reason(), "Pod was rejected: " + why.message());
+        node.events.warning(pod, why.reason(), why.message());
+        report();
+        end();
+    }
+
+    private void begin(PodSync sync) {
+        accepted = pod.startTimeMillis() > 0 ? pod.startTimeMillis() : sync.now;
+        lastTransition = Math.max(accepted, pod.startedMillis());
+        if (pod.address().isEmpty()) {
+            sandbox.createAt(sync.now + node.context.profile().podStartMillis());
+            sync.change();
+        } else {
+            sandbox.adopt(this, lastTransition);
+            writes.assumeObserved();
+        }
+        requestCommands();
+        if (pod.reported().allocated() != null) {
+            allocate(sync);
+            sync.change();
+        }
+        stopIfTerminating(sync);
+    }
+
+    private void follow(PodView before) {
+        boolean specChanged = !before.spec().equals(pod.spec());
+        if (requestCommands() || specChanged || before.terminating() != pod.terminating() || pod.hasEnded()) {
+            sync(sync -> {
+                if (specChanged) {
+                    applySpec(sync);
+                }
+                stopIfTerminating(sync);
+            });
+        }
+        if (state != State.ACTIVE || containers.areEnding()) {
+            return;
+        }
+        if (!before.gateProblem().equals(pod.gateProblem()) && containers.areReady()) {
+            lastTransition = now();
+            writes.patchPart(() -> PodStatuses.readiness(pod, run()));
+        } else if (!specChanged && before.generation() != pod.generation()) {
+            writes.patchPart(() -> PodStatuses.generation(pod));
+        }
+    }
+
+    private void applySpec(PodSync sync) {
+        boolean annotated = !allocated.behavior().equals(pod.spec().behavior());
+        if (resize != null || !pod.spec().hasResourcesOf(allocated)) {
+            allocate(sync);
+        } else {
+            allocated = pod.spec();
+        }
+        if (annotated) {
+            reportInvalidAnnotations();
+            containers.annotationsChanged(allocated);
+        }
+        sync.change();
+    }
+
+    private void allocate(PodSync sync) {
+        if (resize == null) {
+            resize = new PodResize();
+        }
+        allocated = resize.allocate(this, sync);
+    }
+
+    /** Retries a resize that waits for room on the node. */
+    void retryResize() {
+        if (resize != null && resize.isDeferred()) {
+            sync(this::allocate);
+        }
+    }
+
+    private void reportInvalidAnnotations() {
+        for (String problem : pod.spec().behavior().problems()) {
+            node.events.warning(pod, "InvalidAnnotation", problem);
+        }
+    }
+
+    /** Has the pod's commands interpreted if they are new. Returns whether they are. */
+    private boolean requestCommands() {
+        PodCommands wanted = pod.commands();
+        if (wanted == null || (commands != null && commands.isFor(wanted))) {
+            return false;
+        }
+        cancelCommands();
+        commands = new PodCommandState(this, wanted);
+        return true;
+    }
+
+    private void cancelCommands() {
+        if (commands != null) {
+            commands.cancel();
+            commands = null;
+        }
+    }
+
+    /** Applies the outcome of the pod's commands. */
     void commandsRun(NodeInput.CommandsRun result) {
-        CommandOutcomes ends = result.ends();
-        guard(worker -> {
-            if (ends == null) {
-                abandon(result.problem());
-                return;
-            }
-            commands.learn(ends);
-            if (state == State.NEW) {
-                seen(original);
-                return;
-            }
-            pod = commands.complete(original);
-            if (isRunning()) {
-                containers.applyBehavior();
-            }
+        if (commands == null || commands.learn(result.outcome(), now())) {
+            sync();
+        } else {
+            abandon(result.problem());
+        }
+    }
+
+    /** Ends a running container whose process has exited in a session of a client. */
+    void containerExited(String container, int exitCode) {
+        sync(sync -> containers.exit(container, exitCode, sync));
+    }
+
+    /** Restarts the containers as their restart rules allow, because the node has rebooted. */
+    void reboot() {
+        sync(containers::reboot);
+    }
+
+    /** Evicts the pod as under a hard eviction threshold, which grants no grace period. */
+    void evict(PodFailure why) {
+        if (isEvictable()) {
+            sync(sync -> fail(why, EventType.WARNING, 0, sync));
+        }
+    }
+
+    // ---- syncing
+
+    /** Takes the steps that are due. */
+    void sync() {
+        sync(sync -> {});
+    }
+
+    /** Applies a change, then takes the steps that are due. */
+    private void sync(Consumer<PodSync> change) {
+        if (state != State.ACTIVE) {
+            return;
+        }
+        PodSync sync = new PodSync(this, now());
+        boolean wasReady = isReady();
+        change.accept(sync);
+        failIfDue(sync);
+        if (!containers.areEnding()) {
+            sandbox.sync(this, sync);
+        }
+        containers.sync(sandbox.isCreated(), sync);
+        if (resize != null) {
+            resize.sync(this, containers.all(), sync);
+        }
+        if (lookups != null && lookups.isIdle()) {
+            lookups = null;
+        }
+        boolean ended = containers.haveEnded();
+        if (ended || wasReady != isReady()) {
+            lastTransition = sync.now;
+        }
+        changed |= sync.hasChanged();
+        if (changed && (ended || !sync.awaitsLookup())) {
+            report();
+        }
+        if (ended) {
+            end();
+        } else {
+            wakeAt(sync.next());
+        }
+    }
+
+    private void failIfDue(PodSync sync) {
+        if (containers.areEnding()) {
+            return;
+        }
+        long deadline = allocated.activeDeadlineSeconds();
+        if (deadline >= 0 && sync.isDue(accepted + PodSync.millis(deadline))) {
+            fail(PodFailure.DEADLINE_EXCEEDED, EventType.NORMAL, allocated.graceMillis(), sync);
+        } else if (sync.isDue(containers.evictionTime(allocated.behavior()))) {
+            fail(PodFailure.EVICTED, EventType.WARNING, 0, sync);
+            containers.kill(sync);
+        }
+    }
+
+    private void fail(PodFailure why, EventType type, long graceMillis, PodSync sync) {
+        failure = why;
+        node.events.record(pod, type, why.reason(), why.message());
+        containers.stop(graceMillis, sync);
+        sync.change();
+    }
+
+    private void stopIfTerminating(PodSync sync) {
+        if (pod.terminating() || pod.hasEnded()) {
+            containers.stop(pod.terminating() ? PodSync.millis(pod.graceSeconds()) : allocated.graceMillis(), sync);
+        }
+    }
+
+    private long now() {
+        time = Math.max(time, node.context.clock().millis());
+        return time;
+    }
+
+    private void wakeAt(long due) {
+        if (timer != null) {
+            timer.cancel();
+        }
+        timer = due == PodSync.NEVER ? null : after(due - time, () -> {
+            time = Math.max(time, due);
+            sync();
         });
     }
 
-    // ---- unexpected errors
+    /** Sets a timer whose task is {@linkplain #guard guarded}. */
+    TimingWheel.Timer after(long delayMillis, Runnable task) {
+        return node.context.wheel().after(delayMillis, () -> guard(worker -> task.run()));
+    }
+
+    // ---- ending
+
+    /** Releases what the pod holds, and deletes it if it is terminating. */
+    private void end() {
+        release();
+        removeIfTerminating();
+    }
+
+    private void release() {
+        boolean active = state == State.ACTIVE;
+        state = State.ENDED;
+        wakeAt(PodSync.NEVER);
+        cancelCommands();
+        if (active) {
+            sandbox.release(this);
+        }
+    }
+
+    private void removeIfTerminating() {
+        if (pod.terminating()) {
+            state = State.REMOVING;
+            writes.delete();
+        }
+    }
+
+    /** Stops simulating the pod, because it was removed from the API or its node is no longer simulated here. */
+    void gone() {
+        writes.close();
+        release();
+    }
 
     /** Runs an action for this pod. An exception fails only this pod. */
     void guard(Consumer<PodWorker> action) {
@@ -150,11 +404,6 @@ final class PodWorker {
         } catch (RuntimeException | Error e) {
             abandon(e);
         }
-    }
-
-    /** Sets a timer whose task is {@linkplain #guard guarded}. */
-    TimingWheel.Timer after(long delayMillis, Runnable task) {
-        return node.context.wheel().after(delayMillis, () -> guard(worker -> task.run()));
     }
 
     void abandon(Throwable error) {
@@ -169,16 +418,10 @@ final class PodWorker {
         abandoned = true;
         PodFailure why = PodFailure.unexpected(error);
         failure = why;
-        commands.cancel();
-        state = State.ACTIVE;
-        setTimer(0, null);
-        containers.close();
         if (!pod.hasEnded()) {
             report();
         }
-        if (pod.terminating()) {
-            remove(false);
-        }
+        end();
         try {
             node.events.warning(pod, why.reason(), why.message());
         } catch (RuntimeException | Error e) {
@@ -186,334 +429,84 @@ final class PodWorker {
         }
     }
 
-    // ---- status reconciliation
+    // ---- status
 
     /** Immediately reverts status changes made by other clients. */
     void compare() {
-        statusInSync = isStatusCurrent();
-        if (statusInSync) {
-            lastWriteObserved = true;
-            mismatchSuspected = false;
-        } else if (lastWriteObserved && node.isReported() && !writes.isPending()) {
+        if (writes.isOverwritten(isStatusCurrent()) && node.isReported()) {
             correct();
         }
     }
 
-    /**
-     * Periodic check for status differences that no watch event revealed. Corrects a difference seen twice in a row.
-     */
+    /** Periodic check for status differences that no watch event revealed. */
     void review() {
-        if (statusInSync && allocation.problem().isEmpty()) {
-            return;
-        }
-        if (!allocation.problem().isEmpty() && isRunning()) {
-            resize();
-        }
-        boolean differs = !writes.isPending() && !isStatusCurrent();
-        if (differs && mismatchSuspected) {
+        retryResize();
+        if (!writes.isInSync() && writes.isLost(isStatusCurrent())) {
             correct();
         }
-        mismatchSuspected = differs && !mismatchSuspected;
     }
 
     private boolean isStatusCurrent() {
         return switch (state) {
-            case NEW, STOPPING -> true;
-            case ACTIVE -> switch (containers.state()) {
-                case CREATING -> true;
-                case HELD, CRASHED -> pod.phase().equals(phase()) && pod.startedMillis() == 0 && !pod.ready();
-                case RUNNING -> runsAsKnown()
-                        && pod.ready() == (containers.areReady() && pod.gateProblem().isEmpty());
-                case ENDED -> pod.hasEnded();
-            };
+            case NEW -> true;
+            case ACTIVE -> !sandbox.isCreated() || containers.areEnding()
+                    || (areContainersAsReported() && pod.ready() == (isReady() && pod.gateProblem().isEmpty()));
+            case ENDED -> pod.hasEnded();
             // With a grace period of zero, only finalizers keep the pod.
             case REMOVING -> pod.graceSeconds() == 0;
         };
     }
 
-    private boolean isRunning() { return state == State.ACTIVE && containers.state() == PodContainers.State.RUNNING; }
-
-    private boolean runsAsKnown() {
-        return pod.phase().equals("Running") && pod.startedMillis() > 0 && pod.address().equals(address);
+    private boolean areContainersAsReported() {
+        return pod.phase().equals(phase()) && containers.areRunning() == (pod.startedMillis() > 0)
+                && pod.address().equals(sandbox.address());
     }
 
     private void correct() {
         if (state == State.REMOVING) {
             writes.delete();
-        } else if (isRunning() && runsAsKnown()) {
-            containers.recordTransition();
-            write(() -> PodStatuses.readiness(pod, now()));
+        } else if (state == State.ACTIVE && isReady() && areContainersAsReported()) {
+            lastTransition = now();
+            writes.patchPart(() -> PodStatuses.readiness(pod, run()));
         } else {
             report();
         }
     }
 
-    /** Returns a snapshot of the pod's runtime state. */
-    private PodRun now() {
-        return new PodRun(allocation.spec(), phase(), failure, signalExitCode, node.hostAddresses(),
-                containers.haveSandbox() ? allAddresses() : List.of(), accepted, allocation.problem(),
-                containers.now());
-    }
-
-    private List<String> allAddresses() {
-        return pod.spec().hostNetwork() ? node.hostAddresses() : addresses.withOtherFamily(address);
-    }
+    private boolean isReady() { return failure == null && containers.areReady(); }
 
     private String phase() {
-        if (state == State.STOPPING) {
-            return "Running";
-        }
-        return switch (containers.state()) {
-            case CREATING, HELD -> "Pending";
-            case CRASHED -> containers.areInitializing() ? "Pending" : "Running";
-            case RUNNING -> "Running";
-            case ENDED -> failure != null || containers.haveFailed()
-                    || signalExitCode != 0 && !pod.spec().unaffectedContainers().isEmpty() ? "Failed" : "Succeeded";
-        };
-    }
-
-    // ---- admission and start
-
-    private void begin() {
-        state = State.ACTIVE;
         if (pod.hasEnded()) {
-            containers.haveEnded(pod.phase().equals("Failed") ? 1 : 0);
-            return;
+            return pod.phase();
         }
-        accept();
-        planDeadline();
-        if (pod.runs()) {
-            adopt();
-            return;
-        }
-        reportInvalidAnnotations();
-        if (pod.startTimeMillis() == 0 && !pod.spec().hostPorts().isEmpty()
-                && node.hasHostPortConflict(this, pod.spec().hostPorts())) {
-            reject(PodFailure.PORTS_TAKEN);
-            return;
-        }
-        if (pod.address().isEmpty()) {
-            address = pod.spec().hostNetwork() ? node.hostAddresses().getFirst() : addresses.allocate();
-        } else {
-            address = pod.address();
-            addresses.reserve(address);
-        }
-        if (pod.phase().equals("Running")) {
-            containers.restartAfter(pod.restartCount());
-        } else {
-            containers.create();
-        }
+        return failure != null && containers.haveEnded() ? "Failed" : containers.phase();
     }
 
-    private void reportInvalidAnnotations() {
-        for (String problem : pod.spec().behavior().problems()) {
-            node.events.warning(pod, "InvalidAnnotation", problem);
-        }
+    private PodRun run() {
+        List<String> addresses = allocated.hostNetwork()
+                ? node.hostAddresses()
+                : node.addresses().withOtherFamily(sandbox.address());
+        return new PodRun(allocated, phase(), failure, node.hostAddresses(),
+                sandbox.isCreated() ? addresses : List.of(), accepted, sandbox.createdAt(), lastTransition, containers,
+                resize, !allocated.windows() && !node.isWindows());
     }
-
-    private void accept() {
-        accepted = pod.startTimeMillis() > 0 ? Timestamps.ofSeconds(pod.startTimeMillis() / 1_000) : clock();
-    }
-
-    private void adopt() {
-        address = pod.address();
-        addresses.reserve(address);
-        lastWriteObserved = true;
-        containers.adopt(pod);
-    }
-
-    private void reject(PodFailure why) {
-        ended();
-        containers.close();
-        PodFailure rejection = new PodFailure(why.reason(), "Pod was rejected: " + why.message());
-        failure = rejection;
-        node.events.warning(pod, why.reason(), why.message());
-        write(() -> PodStatuses.rejected(pod, rejection));
-    }
-
-    /** Returns the host ports that the pod holds until it terminates. */
-    List<HostPort> hostPorts() {
-        return isUsingNode() ? pod.spec().hostPorts() : List.of();
-    }
-
-    /** Returns the resource requests allocated to the pod, or a missing node if it is not active. */
-    JsonNode requests() {
-        return isUsingNode() ? allocation.spec().resources().path("requests") : MissingNode.getInstance();
-    }
-
-    private boolean isUsingNode() { return state != State.NEW && containers.state() != PodContainers.State.ENDED; }
-
-    // ---- changes
-
-    private void follow(PodView before, PodView now) {
-        PodSpec was = before.spec();
-        PodSpec wanted = now.spec();
-        if (!was.hasImagesOf(wanted)) {
-            allocation.accept(wanted);
-            containers.replace();
-        } else if (!was.equals(wanted)) {
-            planDeadline();
-            containers.startEphemeral();
-            if (!was.behavior().equals(wanted.behavior())) {
-                reportInvalidAnnotations();
-                containers.applyBehavior();
-            }
-            if (was.resources().equals(wanted.resources()) && allocation.problem().isEmpty()) {
-                allocation.accept(wanted);
-                report();
-            } else {
-                resize();
-            }
-        } else if (!before.gateProblem().equals(now.gateProblem())) {
-            containers.recordTransition();
-            writePart(() -> PodStatuses.readiness(pod, now()));
-        } else if (before.generation() != now.generation()) {
-            writePart(() -> PodStatuses.generation(pod));
-        }
-    }
-
-    /** Handles an update of a pod that is not running; the change may let it start. */
-    private void reconsider(PodView before, PodView now) {
-        PodSpec was = before.spec();
-        PodSpec wanted = now.spec();
-        if (was.equals(wanted)) {
-            if (before.generation() != now.generation()) {
-                writePart(() -> PodStatuses.generation(pod));
-            }
-            return;
-        }
-        allocation.accept(wanted);
-        planDeadline();
-        if (was.hasImagesOf(wanted) && was.behavior().equals(wanted.behavior())) {
-            report();
-        } else {
-            containers.retry();
-        }
-    }
-
-    private void resize() {
-        if (allocation.resize(this)) {
-            report();
-        }
-    }
-
-    // ---- termination
-
-    private void planDeadline() {
-        setTimer(0, null);
-        long seconds = pod.spec().activeDeadlineSeconds();
-        if (seconds >= 0) {
-            long active = clock().toEpochMilli() - accepted.toEpochMilli();
-            setTimer(Math.max(0, seconds * 1_000 - active), () -> {
-                node.events.normal(pod, PodFailure.DEADLINE_EXCEEDED.reason(),
-                        PodFailure.DEADLINE_EXCEEDED.message());
-                fail(PodFailure.DEADLINE_EXCEEDED);
-            });
-        }
-    }
-
-    /** Evicts the pod as if the node were under memory pressure. */
-    void evict() {
-        node.events.warning(pod, PodFailure.EVICTED.reason(), PodFailure.EVICTED.message());
-        fail(PodFailure.EVICTED);
-    }
-
-    private void fail(PodFailure why) {
-        failure = why;
-        signalExitCode = ContainerState.KILLED;
-        containers.kill();
-    }
-
-    /** Cancels the active deadline once the containers have terminated and will not restart. */
-    void ended() {
-        setTimer(0, null);
-    }
-
-    private void stop() {
-        if (state == State.NEW && pod.runs()) {
-            accept();
-            adopt();
-        }
-        boolean runs = containers.state() == PodContainers.State.RUNNING;
-        if (!runs) {
-            remove(containers.state() == PodContainers.State.CRASHED && !containers.areInitializing());
-            return;
-        }
-        state = State.STOPPING;
-        containers.stop();
-        setTimer(Math.min(node.context.profile().podStopMillis(), pod.graceSeconds() * 1_000), () -> remove(true));
-    }
-
-    /** Writes the final status if the containers ran, then deletes the pod. */
-    private void remove(boolean ran) {
-        setTimer(0, null);
-        state = State.REMOVING;
-        statusInSync = false;
-        if (ran) {
-            signalExitCode = pod.graceSeconds() * 1_000.0 > node.context.profile().podStopMillis()
-                    ? ContainerState.STOPPED
-                    : ContainerState.KILLED;
-            containers.stopped(signalExitCode);
-            report();
-        } else {
-            containers.close();
-        }
-        writes.delete();
-    }
-
-    /** Releases the pod's resources after it was removed from the API. */
-    void gone() {
-        setTimer(0, null);
-        commands.cancel();
-        writes.close();
-        containers.close();
-        addresses.release(address);
-    }
-
-    // ---- writing
 
     /** Returns a patch with the complete status. */
     ObjectNode status() {
-        if (abandoned && failure != null) {
-            return PodStatuses.abandoned(pod, failure, clock());
+        if (failure != null && abandoned) {
+            return PodStatuses.abandoned(pod, failure, now());
         }
-        ObjectNode patch = PodStatuses.of(pod, now());
-        if (allocation.hasCaughtUp()) {
-            PodStatuses.resized(patch);
-        }
-        return patch;
+        return failure != null && accepted == 0
+                ? PodStatuses.rejected(pod, failure, now())
+                : PodStatuses.of(pod, run());
     }
 
-    /** Writes the complete status. */
-    void report() {
-        write(this::status);
+    private void report() {
+        changed = false;
+        writes.patch(this::status);
     }
 
-    private void write(Supplier<ObjectNode> patch) {
-        lastWriteObserved = false;
-        statusInSync = false;
-        writes.patch(patch);
-    }
-
-    private void writePart(Supplier<ObjectNode> patch) {
-        lastWriteObserved = false;
-        statusInSync = false;
-        writes.patchPart(patch);
-    }
-
-    /** Handles the response to the in-flight write: an HTTP status code, or 0 if there was no response. */
-    void written(int code) {
-        writes.answered(code);
-    }
-
-    private Instant clock() {
-        return node.context.clock().instant();
-    }
-
-    private void setTimer(long delayMillis, @Nullable Runnable task) {
-        if (timer != null) {
-            timer.cancel();
-        }
-        timer = task == null ? null : after(delayMillis, task);
+    PodWrites writes() {
+        return writes;
     }
 }

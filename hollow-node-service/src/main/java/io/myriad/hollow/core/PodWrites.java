@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Serializes the writes of one pod: at most one is in flight. A newer status replaces a pending one, and the deletion
- * is sent last. Confined to the {@link NodeLoop} thread.
+ * is sent last. Also tracks whether the API shows what was written. Confined to the {@link NodeLoop} thread.
  */
 final class PodWrites {
     private static final long RETRY_MILLIS = 500;
@@ -21,17 +21,48 @@ final class PodWrites {
     private @Nullable Supplier<ObjectNode> next;
     private boolean deletes;
     private boolean closed;
+    /** Whether the last written status has been observed. If so, any later difference is another client's change. */
+    private boolean observed;
+    /** Whether the status in the API is known to be current. Lets the periodic review skip idle pods cheaply. */
+    private boolean inSync;
+    /** Whether the last review found a difference, which may have been due to a write not yet observed. */
+    private boolean suspected;
 
     PodWrites(PodWorker pod) {
         this.pod = pod;
     }
 
     /** Whether a write is pending or in flight. */
-    boolean isPending() { return busy || next != null; }
+    private boolean isPending() { return busy || next != null; }
+
+    boolean isInSync() { return inSync; }
+
+    /** Treats the status of an adopted pod as one that was written and observed. */
+    void assumeObserved() {
+        observed = true;
+    }
+
+    /** Notes whether the observed status is current. Returns whether another client has changed it. */
+    boolean isOverwritten(boolean current) {
+        inSync = current;
+        observed |= current;
+        suspected &= !current;
+        return !current && observed && !isPending();
+    }
+
+    /** Notes the result of a periodic review. Returns whether the status has differed in two reviews in a row. */
+    boolean isLost(boolean current) {
+        boolean differs = !current && !isPending();
+        boolean lost = differs && suspected;
+        suspected = differs && !suspected;
+        return lost;
+    }
 
     /** Schedules a patch of the complete status, which is built when it is sent. */
     void patch(Supplier<ObjectNode> patch) {
         next = patch;
+        observed = false;
+        inSync = false;
         send();
     }
 
@@ -43,6 +74,7 @@ final class PodWrites {
     /** Deletes the pod once its last status is written. */
     void delete() {
         deletes = true;
+        inSync = false;
         send();
     }
 
@@ -51,8 +83,13 @@ final class PodWrites {
         closed = true;
     }
 
+    /** Sends what was held back while the node was suspended. */
+    void resume() {
+        send();
+    }
+
     private void send() {
-        if (!busy && (next != null || deletes)) {
+        if (!busy && !pod.node().isSuspended() && (next != null || deletes)) {
             busy = true;
             pod.node().context.podWrites().add(this);
         }
@@ -60,7 +97,8 @@ final class PodWrites {
 
     /** Sends the pending write. Returns false if no request was sent. */
     boolean write() {
-        if (closed) {
+        if (closed || pod.node().isSuspended()) {
+            busy = false;
             return false;
         }
         current = next;

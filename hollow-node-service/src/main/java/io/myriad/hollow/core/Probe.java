@@ -1,42 +1,74 @@
 package io.myriad.hollow.core;
 
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+import io.myriad.api.value.GoDuration;
+import io.myriad.hollow.shell.ContainerOutcome.Handler;
+import io.myriad.hollow.shell.Ending;
 
 /**
- * A container probe, used to simulate when and how it fails.
+ * A container probe.
  *
  * @param handler the probe as given in the container's spec
  * @param port the port that it connects to, if any
  * @param delayMillis the initial delay after the container's start
+ * @param graceMillis the grace period of a container that fails the probe, or -1 for the pod's
  * @param failureThreshold the number of consecutive failures after which the kubelet acts
  */
-record Probe(Kind kind, JsonNode handler, int port, long delayMillis, long periodMillis, int failureThreshold) {
+record Probe(Kind kind, JsonNode handler, int port, long delayMillis, long periodMillis, long timeoutMillis,
+        long graceMillis, int successThreshold, int failureThreshold) {
     private static final int PERIOD_SECONDS = 10;
     private static final int FAILURES = 3;
+    private static final List<Probe> DEFAULTS = Stream.of(Kind.values())
+            .map(kind -> of(kind, MissingNode.getInstance())).toList();
 
     /** The probe type. */
     enum Kind {
-        STARTUP("startupProbe", "Startup"),
-        LIVENESS("livenessProbe", "Liveness"),
-        READINESS("readinessProbe", "Readiness");
+        STARTUP("startupProbe", "Startup", Handler.STARTUP),
+        LIVENESS("livenessProbe", "Liveness", Handler.LIVENESS),
+        READINESS("readinessProbe", "Readiness", Handler.READINESS);
 
         /** The field name in a container's spec. */
         final String field;
         /** The name in event messages. */
         final String text;
+        final Handler handler;
 
-        Kind(String field, String text) {
+        Kind(String field, String text, Handler handler) {
+            this.handler = handler;
             this.field = field;
             this.text = text;
         }
     }
 
-    /** Reads a probe from a container's spec, using defaults if it has none. */
-    static Probe of(Kind kind, JsonNode container) {
+    /** Reads the probes in a container's spec. */
+    static List<Probe> allOf(JsonNode container) {
+        return Stream.of(Kind.values()).filter(kind -> container.has(kind.field)).map(kind -> of(kind, container))
+                .toList();
+    }
+
+    /** Returns the probe that an annotation fails if the container has none. */
+    static Probe byDefault(Kind kind) {
+        return DEFAULTS.get(kind.ordinal());
+    }
+
+    private static Probe of(Kind kind, JsonNode container) {
         JsonNode probe = container.path(kind.field);
         return new Probe(kind, probe, port(probe.path("tcpSocket").path("port"), container.path("ports")),
                 probe.path("initialDelaySeconds").asInt(0) * 1_000L,
                 Math.max(1, probe.path("periodSeconds").asInt(PERIOD_SECONDS)) * 1_000L,
+                Math.max(1, probe.path("timeoutSeconds").asInt(1)) * 1_000L,
+                probe.has("terminationGracePeriodSeconds")
+                        ? PodSync.millis(probe.path("terminationGracePeriodSeconds").asLong(0))
+                        : -1,
+                Math.max(1, probe.path("successThreshold").asInt(1)),
                 Math.max(1, probe.path("failureThreshold").asInt(FAILURES)));
     }
 
@@ -58,17 +90,32 @@ record Probe(Kind kind, JsonNode handler, int port, long delayMillis, long perio
                 : delayMillis + ((millis - delayMillis) / periodMillis + 1) * periodMillis;
     }
 
-    /** Returns the kubelet's failure message for a pod with the given IP. */
-    String failure(String address) {
-        String output = "HTTP probe failed with statuscode: 503";
+    boolean isExec() { return handler.has("exec"); }
+
+    /** Returns the output of a probe that fails because of an annotation, for a pod with the given IP. */
+    String refusal(String address) {
         if (handler.has("tcpSocket")) {
             String host = handler.path("tcpSocket").path("host").asString(address);
-            output = "dial tcp " + host + ":" + port + ": connect: connection refused";
-        } else if (handler.has("grpc")) {
-            output = "service unhealthy (responded with \"NOT_SERVING\")";
-        } else if (handler.has("exec")) {
-            output = ""; // an exec probe's output
+            return "dial tcp " + host + ":" + port + ": connect: connection refused";
         }
-        return kind.text + " probe failed: " + output;
+        if (handler.has("grpc")) {
+            return "service unhealthy (responded with \"NOT_SERVING\")";
+        }
+        return isExec() ? "" : "HTTP probe failed with statuscode: 503";
+    }
+
+    /** Returns the output of an exec probe whose command ends as given, or null if the probe succeeds. */
+    @Nullable
+    String failure(Ending ending) {
+        if (ending instanceof Ending.Exit exit && exit.millis() <= timeoutMillis) {
+            return exit.code() == 0 ? null : exit.message();
+        }
+        if (ending instanceof Ending.Exit || ending instanceof Ending.Never) {
+            String command = handler.path("exec").path("command").valueStream().map(word -> word.asString(""))
+                    .collect(Collectors.joining(" "));
+            return "command timed out: \"" + command + "\" timed out after "
+                    + GoDuration.format(TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
+        }
+        return ending instanceof Ending.StartError error ? error.message() : null;
     }
 }

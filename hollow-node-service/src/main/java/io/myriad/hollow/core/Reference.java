@@ -3,13 +3,28 @@ package io.myriad.hollow.core;
 /**
  * A reference to an object that must exist before a pod can start.
  *
+ * @param object the object; without a name for the claim of an ephemeral volume, which is named after its pod
  * @param key the required data key, or empty
  * @param volume the volume that mounts the object, or empty for an environment variable
  */
 record Reference(ObjectName object, String key, String volume) {
+    /** Returns the reference with the name that its object has for the given pod. */
+    Reference forPod(String pod) {
+        return object.name().isEmpty()
+                ? new Reference(new ObjectName(object.kind(), object.namespace(), pod + "-" + volume), key, volume)
+                : this;
+    }
+
+    /** Returns the kubelet's message for a claim that is not bound. */
+    String unboundClaim() {
+        return message("PVC is not bound");
+    }
+
     /** Returns the kubelet's message for a missing object. */
     String missingObject() {
-        return message(object.notFound());
+        return message(object.kind() == ObjectName.Kind.CLAIM
+                ? "failed to fetch PVC from API server: " + object.notFound()
+                : object.notFound());
     }
 
     /** Returns the kubelet's message for a missing key. */
@@ -31,7 +46,7 @@ record Reference(ObjectName object, String key, String volume) {
         if (object.kind() == ObjectName.Kind.CLAIM) {
             return "Unable to attach or mount volumes: unmounted volumes=[" + volume
                     + "], unattached volumes=[], failed to process volumes=[" + volume + "]: error processing PVC "
-                    + object.namespace() + "/" + object.name() + ": failed to fetch PVC from API server: " + problem;
+                    + object.namespace() + "/" + object.name() + ": " + problem;
         }
         return "MountVolume.SetUp failed for volume \"" + volume + "\" : " + problem;
     }

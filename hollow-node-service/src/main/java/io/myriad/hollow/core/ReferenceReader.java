@@ -1,7 +1,6 @@
 package io.myriad.hollow.core;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,14 +19,14 @@ final class ReferenceReader {
         this.namespace = namespace;
     }
 
-    static List<Reference> read(String namespace, JsonNode spec) {
+    /** Returns the objects that the mounted volumes in a pod's spec require. */
+    static List<Reference> ofVolumes(String namespace, JsonNode spec) {
         ReferenceReader reader = new ReferenceReader(namespace);
         Set<String> mounted = new HashSet<>();
         for (String list : List.of("initContainers", "containers")) {
             for (JsonNode container : spec.path(list)) {
                 container.path("volumeMounts").forEach(mount -> mounted.add(mount.path("name").asString("")));
                 container.path("volumeDevices").forEach(device -> mounted.add(device.path("name").asString("")));
-                reader.environment(container);
             }
         }
         for (JsonNode volume : spec.path("volumes")) {
@@ -36,8 +35,13 @@ final class ReferenceReader {
                 reader.volume(name, volume);
             }
         }
-        // A kubelet mounts the volumes before it resolves the environment.
-        reader.found.sort(Comparator.comparing(reference -> reference.volume().isEmpty()));
+        return List.copyOf(reader.found);
+    }
+
+    /** Returns the objects that a container's environment variables require. */
+    static List<Reference> ofEnvironment(String namespace, JsonNode container) {
+        ReferenceReader reader = new ReferenceReader(namespace);
+        reader.environment(container);
         return List.copyOf(reader.found);
     }
 
@@ -61,6 +65,9 @@ final class ReferenceReader {
         items(ObjectName.Kind.CONFIG_MAP, volume.path("configMap"), "name", name);
         items(ObjectName.Kind.SECRET, volume.path("secret"), "secretName", name);
         add(ObjectName.Kind.CLAIM, volume.path("persistentVolumeClaim"), "claimName", "", name);
+        if (volume.has("ephemeral")) {
+            found.add(new Reference(new ObjectName(ObjectName.Kind.CLAIM, namespace, ""), "", name));
+        }
         for (JsonNode source : volume.path("projected").path("sources")) {
             items(ObjectName.Kind.CONFIG_MAP, source.path("configMap"), "name", name);
             items(ObjectName.Kind.SECRET, source.path("secret"), "name", name);

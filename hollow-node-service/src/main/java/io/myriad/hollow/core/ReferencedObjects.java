@@ -20,7 +20,7 @@ final class ReferencedObjects {
     /** Maximum number of cached objects. */
     private static final int KNOWN_MAX = 4_096;
     private static final long FRESH_MILLIS = 10_000;
-    /** Missing objects are cached only briefly, since they may be created soon. */
+    /** Missing objects and unbound claims are cached only briefly, since they may change soon. */
     private static final long MISSING_MILLIS = 1_000;
 
     /** The cached lookup result of an object, and the callbacks waiting for it. */
@@ -30,11 +30,9 @@ final class ReferencedObjects {
         private int code;
         private Set<String> keys = Set.of();
         private String exclusiveVolume = "";
+        private boolean unbound;
         private long freshUntil = Long.MIN_VALUE;
     }
-
-    /** An unresolved reference, with the kubelet's message. */
-    record Missing(Reference reference, String message) {}
 
     /** Not a Caffeine cache: an entry that is being read holds the waiting pods and must not be evicted. */
     private final Map<ObjectName, Entry> known = new LinkedHashMap<>(16, 0.75f, true);
@@ -47,17 +45,17 @@ final class ReferencedObjects {
         this.wheel = wheel;
     }
 
-    /** Calls back, possibly later, with the first unresolved reference, or with null if all are resolved. */
-    void check(int node, List<Reference> references, Consumer<@Nullable Missing> then) {
+    /** Calls back, possibly later, with the kubelet's message for the first unresolved reference, or else empty. */
+    void check(int node, List<Reference> references, Consumer<String> then) {
         check(node, references, 0, then);
     }
 
-    private void check(int node, List<Reference> references, int first, Consumer<@Nullable Missing> then) {
+    private void check(int node, List<Reference> references, int first, Consumer<String> then) {
         for (int i = first; i < references.size(); i++) {
             int index = i;
             Reference reference = references.get(index);
             if (!ObjectName.isPossible(reference.object().name())) {
-                then.accept(new Missing(reference, reference.missingObject()));
+                then.accept(reference.missingObject());
                 return;
             }
             Entry entry = known.computeIfAbsent(reference.object(), added -> new Entry());
@@ -67,15 +65,19 @@ final class ReferencedObjects {
                 return;
             }
             if (entry.code == 404) {
-                then.accept(new Missing(reference, reference.missingObject()));
+                then.accept(reference.missingObject());
+                return;
+            }
+            if (entry.unbound) {
+                then.accept(reference.unboundClaim());
                 return;
             }
             if (entry.code == 200 && !reference.key().isEmpty() && !entry.keys.contains(reference.key())) {
-                then.accept(new Missing(reference, reference.missingKey()));
+                then.accept(reference.missingKey());
                 return;
             }
         }
-        then.accept(null);
+        then.accept("");
     }
 
     /**
@@ -130,7 +132,8 @@ final class ReferencedObjects {
         entry.code = read.code();
         entry.keys = read.keys();
         entry.exclusiveVolume = read.exclusiveVolume();
-        entry.freshUntil = wheel.millis() + (read.code() == 404 ? MISSING_MILLIS : FRESH_MILLIS);
+        entry.unbound = read.unbound();
+        entry.freshUntil = wheel.millis() + (read.code() == 404 || read.unbound() ? MISSING_MILLIS : FRESH_MILLIS);
         List<Runnable> waiting = List.copyOf(entry.waiting);
         entry.waiting.clear();
         waiting.forEach(Runnable::run);

@@ -125,7 +125,8 @@ final class VolumeMounts {
         List<Reference> references = pod.pod().spec().references();
         return references.isEmpty()
                 ? List.of()
-                : references.stream().map(Reference::object).filter(object -> object.kind() == ObjectName.Kind.CLAIM)
+                : references.stream().map(reference -> reference.forPod(pod.pod().name()).object())
+                        .filter(object -> object.kind() == ObjectName.Kind.CLAIM)
                         .toList();
     }
 }

@@ -158,6 +158,11 @@ final class FakeNodeApi implements NodeApi, PodApi {
     }
 
     @Override
+    public void readNode(int node, String name) {
+        call("get node " + name);
+    }
+
+    @Override
     public void readObject(int node, ObjectName object) {
         call("read " + object.kind() + " " + object.namespace() + "/" + object.name());
     }
@@ -173,7 +178,7 @@ final class FakeNodeApi implements NodeApi, PodApi {
     }
 
     @Override
-    public Future<?> runCommands(int node, String namespace, PodCommands wanted) {
+    public Future<?> runCommands(int node, PodView pod, PodCommands wanted) {
         failIfWanted("run commands");
         return commands.computeIfAbsent(wanted, added -> new CompletableFuture<>());
     }

@@ -162,13 +162,15 @@ class NodeLoopPodsTest extends NodeLoopFixture {
     void aPodDeletedBeforeItRanGoesAtOnce() {
         registered();
         tell(new NodeInput.PodSeen(0, null, web(",'deletionTimestamp':'2026-01-01T00:00:00Z'", "'phase':'Pending'")));
-        assertThat(podCalls()).containsExactly("delete web");
+        answerPod(200);
+        assertThat(podCalls()).containsExactly("pod web Failed", "delete web");
     }
 
     @Test
     void aFailedDeletionIsTriedAgain() {
         registered();
         tell(new NodeInput.PodSeen(0, null, web(",'deletionTimestamp':'2026-01-01T00:00:00Z'", "")));
+        answerPod(200);
         podCalls();
         answerPod(503);
         pass(1_000);
@@ -328,6 +330,8 @@ class NodeLoopPodsTest extends NodeLoopFixture {
         PodView pod = running();
         tell(new NodeInput.PodSeen(0, pod, view("{'metadata':{'name':'web','generation':2},'spec':{'containers':"
                 + "[{'name':'c','image':'nginx:2'}]},'status':{'phase':'Running'}}")));
+        answerPod(200);
+        pass(250);
         JsonNode container = lastStatus().path("containerStatuses").path(0);
         assertThat(container.path("restartCount").asInt()).isOne();
         assertThat(container.path("image").asString()).isEqualTo("nginx:2");

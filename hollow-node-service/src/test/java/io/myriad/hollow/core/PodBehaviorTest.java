@@ -94,8 +94,8 @@ class PodBehaviorTest {
 
     /** The Job would be complete if the pod succeeded. */
     @ParameterizedTest
-    @CsvSource({"30, 143", "0, 137"})
-    void allContainersOfADeletedPodFail(int graceSeconds, int exitCode) {
+    @CsvSource({"30, 30", "0, 2"})
+    void allContainersOfADeletedPodFail(int graceSeconds, int stopSeconds) {
         String spec = """
                 'restartPolicy':'Never','initContainers':[{'name':'s','image':'app','restartPolicy':'Always'}],
                 'containers':[{'name':'a','image':'app','command':['sleep','900']},{'name':'b','image':'app'}]""";
@@ -103,9 +103,9 @@ class PodBehaviorTest {
         node.pass(2_000);
         node.see(annotations("container", "a") + ",'deletionTimestamp':'2026-01-01T00:00:02Z',"
                 + "'deletionGracePeriodSeconds':" + graceSeconds, spec, "'phase':'Running'");
-        node.pass(300);
+        node.pass(stopSeconds * 1_000L + 300);
         assertThat(phase()).isEqualTo("Failed");
-        assertThat(node.status().findValues("exitCode")).hasSize(3).allMatch(code -> code.asInt() == exitCode);
+        assertThat(node.status().findValuesAsString("exitCode")).containsExactly("143", "137", "143");
     }
 
     @Test
@@ -283,7 +283,9 @@ class PodBehaviorTest {
         assertThat(node.container().path("started").asBoolean()).isFalse();
         assertThat(node.events()).last().asString()
                 .isEqualTo("web/c Unhealthy: Startup probe failed: HTTP probe failed with statuscode: 503");
-        node.pass(3_000);
+        node.pass(4_800);
+        assertThat(isReady()).isFalse();
+        node.pass(200);
         assertThat(isReady()).isTrue();
         assertThat(node.container().path("started").asBoolean()).isTrue();
 

@@ -22,12 +22,12 @@ class PodLifeTest {
         node.pass(4_800);
         assertThat(phase()).isEqualTo("Running");
         node.events();
-        node.pass(300);
+        node.pass(500);
         assertThat(phase()).isEqualTo("Failed");
         assertThat(node.status().path("reason").asString()).isEqualTo("DeadlineExceeded");
         assertThat(node.status().path("message").asString())
                 .isEqualTo("Pod was active on the node longer than the specified deadline");
-        assertThat(node.container().path("state").path("terminated").path("exitCode").asInt()).isEqualTo(137);
+        assertThat(node.container().path("state").path("terminated").path("exitCode").asInt()).isEqualTo(143);
         assertThat(node.events()).first().asString().startsWith("web DeadlineExceeded: ");
     }
 
@@ -48,7 +48,7 @@ class PodLifeTest {
         node.see("", CONTAINERS, "");
         node.pass(3_000);
         node.see("'generation':2", CONTAINERS + ",'activeDeadlineSeconds':2", "");
-        node.pass(100);
+        node.pass(300);
         assertThat(phase()).isEqualTo("Failed");
     }
 
@@ -133,7 +133,7 @@ class PodLifeTest {
     void aPodInAPauseIsRestartedWhenThisProcessBegins() {
         node.see("'annotations':{'myriad.io/exit-code':'1'}", CONTAINERS, "'phase':'Running','podIP':'10.128.0.9',"
                 + "'startTime':'2025-12-31T00:00:00Z','containerStatuses':[{'name':'c','restartCount':4,"
-                + "'state':{'waiting':{}}}]");
+                + "'state':{'waiting':{}},'lastState':{'terminated':{'exitCode':1}}}]");
         assertThat(phase()).isEqualTo("Running");
         assertThat(restarts()).isEqualTo(5);
         assertThat(node.status().path("podIP").asString()).isEqualTo("10.128.0.9");

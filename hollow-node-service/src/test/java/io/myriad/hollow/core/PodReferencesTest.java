@@ -2,6 +2,7 @@ package io.myriad.hollow.core;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
@@ -26,11 +27,13 @@ class PodReferencesTest {
     }
 
     private void answer(int code, String... keys) {
-        node.tell(new NodeInput.ObjectRead(0, CONFIG, code, Set.of(keys), ""));
+        node.tell(new NodeInput.ObjectRead(0, CONFIG, code, Set.of(keys), "", false));
     }
 
     private static List<Reference> references(TestNode node, String spec) {
-        return node.pod("web", "", spec, "").spec().references();
+        PodSpec read = node.pod("web", "", spec, "").spec();
+        return Stream.concat(read.references().stream(),
+                read.containers().stream().flatMap(container -> container.launch().references().stream())).toList();
     }
 
     @Test
@@ -59,8 +62,8 @@ class PodReferencesTest {
         assertThat(phase()).isEqualTo("Pending");
         assertThat(waiting("reason")).isEqualTo("CreateContainerConfigError");
         assertThat(waiting("message")).isEqualTo("couldn't find key x in ConfigMap default/settings");
-        assertThat(node.events())
-                .containsExactly("web/c Failed: Error: couldn't find key x in ConfigMap default/settings");
+        assertThat(node.events()).hasSize(2).last()
+                .isEqualTo("web/c Failed: Error: couldn't find key x in ConfigMap default/settings");
         node.pass(11_000);
         answer(200, "x");
         assertThat(phase()).isEqualTo("Running");
@@ -137,7 +140,9 @@ class PodReferencesTest {
         String spec = "'containers':[{'name':'c','ports':[{'containerPort':80,'hostPort':80,'protocol':'%s'}]}]";
         PodView first = node.pod("first", "", spec.formatted("TCP"), "");
         node.tell(new NodeInput.PodSeen(0, null, first));
+        node.pass(200);
         node.see("", spec.formatted("TCP"), "");
+        node.pass(10);
         assertThat(phase()).isEqualTo("Failed");
         assertThat(node.status().path("reason").asString()).isEqualTo("NodePorts");
         assertThat(node.status().path("message").asString()).isEqualTo("Pod was rejected: Predicate NodePorts failed:"

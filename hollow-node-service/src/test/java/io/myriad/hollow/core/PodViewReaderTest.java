@@ -38,16 +38,4 @@ class PodViewReaderTest {
         assertThat(two.address()).isEqualTo("10.0.0.2");
     }
 
-    @Test
-    void aCommandThatLooksAtThePodIsReadForEach() {
-        String pod = """
-                {'metadata':{'name':'%s','namespace':'ns'},'spec':{'restartPolicy':'Never','containers':[
-                  {'name':'c','image':'busybox','command':['sh','-c','exit $CODE'],'env':[
-                    {'name':'CODE','valueFrom':{'fieldRef':{'fieldPath':'metadata.name'}}}]}]}}""";
-        PodCommands three = read(pod.formatted("3")).commands();
-        PodCommands four = read(pod.formatted("4")).commands();
-        assertThat(three.key()).isNotEqualTo(four.key());
-        assertThat(three.run(() -> {}).all().getFirst().exitCode()).isEqualTo(3);
-        assertThat(four.run(() -> {}).all().getFirst().exitCode()).isEqualTo(4);
-    }
 }

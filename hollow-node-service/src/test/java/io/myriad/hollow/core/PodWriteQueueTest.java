@@ -22,7 +22,8 @@ class PodWriteQueueTest {
     }
 
     private PodView pod(int number, String metadata) {
-        return node.pod("web-" + number, metadata, CONTAINERS, "");
+        // With a start time, the pod is not subject to admission, which would refuse this many.
+        return node.pod("web-" + number, metadata, CONTAINERS, "'startTime':'2026-01-01T00:00:00Z'");
     }
 
     private void answer(int number, int code) {

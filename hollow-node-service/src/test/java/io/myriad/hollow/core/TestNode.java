@@ -12,6 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.testing.Encodings;
+import io.myriad.hollow.shell.PodInterpreter;
 
 /** One registered node whose API answers every write at once, and the time that passes for it. */
 final class TestNode {
@@ -51,12 +52,15 @@ final class TestNode {
             if (!executorIsBusy && !api.commands.isEmpty()) {
                 List<PodCommands> waiting = List.copyOf(api.commands.keySet());
                 api.commands.clear();
-                waiting.forEach(one -> tell(new NodeInput.CommandsRun(0, one.key(), one.run(() -> {}), "")));
+                waiting.forEach(one -> tell(
+                        new NodeInput.CommandsRun(0, one.key(), PodInterpreter.shared(one.inputs(), () -> {}), "")));
             }
             for (String call : api.take()) {
                 String[] words = call.split(" ", -1);
                 if (words[0].equals("pod") || words[0].equals("delete")) {
                     tell(new NodeInput.PodWritten(0, "uid-" + words[1], 200));
+                } else if (call.startsWith("get node")) {
+                    tell(new NodeInput.NodeRead(0, 404, null));
                 }
             }
         }

@@ -63,7 +63,8 @@ class VolumeMountsTest extends NodeLoopFixture {
                     tell(NodeInput.ObjectRead.of(0, new ObjectName(ObjectName.Kind.CLAIM, words[2], words[3]), 200,
                             JsonMapper.shared().readTree("""
                                     {"metadata": {"annotations": {"volume.kubernetes.io/storage-provisioner": "%s"}},
-                                     "spec": {"accessModes": ["%s"], "volumeName": "pv-%s"}}"""
+                                     "spec": {"accessModes": ["%s"], "volumeName": "pv-%s"},
+                                     "status": {"phase": "Bound"}}"""
                                     .formatted(provisioner, mode, words[3]))));
                 } else if (words[0].equals("pod")) {
                     phases.put(words[1], words[2]);

@@ -55,6 +55,24 @@ public record QuantityWave(Quantity low, Quantity high, long periodMillis) {
         return Quantity.ofMilli(between(low.milliValue(), high.milliValue(), part), high.format());
     }
 
+    /**
+     * Returns the first time from the given one at which the quantity exceeds a limit, in epoch milliseconds, or
+     * {@link Long#MAX_VALUE} if it never does.
+     */
+    public long firstAbove(double limit, long fromMillis) {
+        if (at(Instant.ofEpochMilli(fromMillis)).value() > limit) {
+            return fromMillis;
+        }
+        double start = low.value();
+        double middle = high.value();
+        if (Math.max(start, middle) <= limit) {
+            return Long.MAX_VALUE;
+        }
+        long crossing = (long) ((limit - start) / (middle - start) * periodMillis / 2);
+        long rising = start < middle ? crossing : periodMillis - crossing;
+        return fromMillis + Math.floorMod(rising - fromMillis, periodMillis);
+    }
+
     /** Returns the integral between two times, in the quantity's unit times seconds. */
     public double sum(Instant from, Instant to) {
         return integrate(from, to, millis -> millis * value(millis / 2));

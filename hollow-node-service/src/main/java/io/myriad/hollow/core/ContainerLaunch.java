@@ -1,0 +1,106 @@
+package io.myriad.hollow.core;
+
+import org.jspecify.annotations.Nullable;
+
+import io.myriad.hollow.shell.ContainerOutcome;
+import io.myriad.hollow.shell.Ending;
+
+/** The kubelet's steps up to the start of a container, with their events: getting the image and creating it. */
+record ContainerLaunch(Container container, PodSync sync) {
+    /** The waiting reason right after a failed pull. */
+    static final String PULL_ERROR = "ErrImagePull";
+    /** The waiting reason until the next pull. */
+    static final String PULL_BACK_OFF = "ImagePullBackOff";
+
+    /**
+     * Returns why the image is not available, or null if it is. A problem that the container's current state already
+     * shows is not reported again.
+     */
+    ContainerState.@Nullable Waiting getImage(ContainerState current) {
+        String invalid = container.launch().imageProblem();
+        if (!invalid.isEmpty()) {
+            return refuse(current, "InspectFailed", new ContainerState.Waiting("InvalidImageName", invalid));
+        }
+        if (sync.spec().behavior().of(container).fault() != Behavior.Fault.IMAGE_PULL) {
+            return null;
+        }
+        if (container.launch().neverPulls()) {
+            return refuse(current, "ErrImageNeverPull", new ContainerState.Waiting("ErrImageNeverPull",
+                    "Container image " + image() + " is not present with pull policy of Never"));
+        }
+        String error = "rpc error: code = NotFound desc = failed to pull and unpack image " + image()
+                + ": failed to resolve reference " + image() + ": " + container.image() + ": not found";
+        if (current instanceof ContainerState.Waiting waiting && waiting.reason().equals(PULL_ERROR)) {
+            sync.normal(container, "BackOff", "Back-off pulling image " + image());
+            fail(PULL_BACK_OFF);
+            return new ContainerState.Waiting(PULL_BACK_OFF,
+                    "Back-off pulling image " + image() + ": " + PULL_ERROR + ": " + error);
+        }
+        sync.normal(container, "Pulling", "Pulling image " + image());
+        sync.warning(container, "Failed", "Failed to pull image " + image() + ": " + error);
+        fail(PULL_ERROR);
+        return new ContainerState.Waiting(PULL_ERROR, error);
+    }
+
+    private ContainerState.Waiting refuse(ContainerState current, String eventReason, ContainerState.Waiting problem) {
+        if (!problem.equals(current)) {
+            sync.warning(container, eventReason, problem.message());
+            fail(problem.reason());
+        }
+        return problem;
+    }
+
+    /**
+     * Returns why the container's configuration is unusable, or null if it is not.
+     *
+     * @param unresolved the problem with the objects that its variables refer to, or empty
+     */
+    ContainerState.@Nullable Waiting configure(ContainerState current, String unresolved) {
+        String message = unresolved.isEmpty() && container.launch().breaksNonRoot()
+                ? "container's runAsUser breaks non-root policy (pod: \"" + sync.pod().fullName() + "\", container: "
+                        + container.name() + ")"
+                : unresolved;
+        if (message.isEmpty()) {
+            return null;
+        }
+        ContainerState.Waiting problem = new ContainerState.Waiting("CreateContainerConfigError", message);
+        if (!problem.equals(current)) {
+            reportImage();
+            fail(message);
+        }
+        return problem;
+    }
+
+    /**
+     * Records the creation and the start.
+     *
+     * @param first whether this is the container's first run
+     * @param outcome what its command does, if that is known already
+     */
+    void start(boolean first, @Nullable ContainerOutcome outcome) {
+        if (first && container.launch().neverPulls()) {
+            sync.normal(container, "ImageAssumedPresent", "Assuming that image " + image() + " is present on the node,"
+                    + " as its pull policy of Never requires; to change that, set the annotation "
+                    + BehaviorReader.PREFIX + "fail=image-pull");
+        }
+        reportImage();
+        sync.normal(container, "Created", "Container created");
+        if (outcome == null || !(outcome.ending() instanceof Ending.StartError)) {
+            sync.normal(container, "Started", "Container started");
+        }
+    }
+
+    /** Records an error that keeps the container from starting. */
+    void fail(String error) {
+        sync.warning(container, "Failed", "Error: " + error);
+    }
+
+    private void reportImage() {
+        sync.normal(container, "Pulled",
+                "Container image " + image() + " already present on machine and can be accessed by the pod");
+    }
+
+    private String image() {
+        return '"' + container.image() + '"';
+    }
+}

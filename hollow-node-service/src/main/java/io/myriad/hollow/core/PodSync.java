@@ -1,0 +1,131 @@
+package io.myriad.hollow.core;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.myriad.hollow.shell.ContainerOutcome;
+import io.myriad.hollow.shell.PodOutcome;
+
+/**
+ * One pass over a pod, which brings its sandbox and containers up to date with the current time. The pass gives them
+ * their inputs, and collects whether the status has changed and when the next pass is due.
+ */
+final class PodSync {
+    /** A time that is never reached. */
+    static final long NEVER = Long.MAX_VALUE;
+    /** The delay after which a kubelet syncs a pod again whose containers have exited or failed to start. */
+    static final long PERIOD_MILLIS = 1_000;
+
+    /** The time of the pass, in epoch milliseconds. */
+    final long now;
+    private final PodWorker worker;
+    private long next = NEVER;
+    private boolean changed;
+    private boolean awaitsLookup;
+
+    PodSync(PodWorker worker, long now) {
+        this.worker = worker;
+        this.now = now;
+    }
+
+    /** Converts seconds from a spec, limited so that adding them to a time cannot overflow. */
+    static long millis(long seconds) {
+        return Math.clamp(seconds, 0, Integer.MAX_VALUE) * 1_000L;
+    }
+
+    /** Returns the time after a delay, or {@link #NEVER} if that overflows. */
+    static long after(long time, long delayMillis) {
+        return delayMillis > NEVER - time ? NEVER : time + delayMillis;
+    }
+
+    // ---- inputs
+
+    PodView pod() {
+        return worker.pod();
+    }
+
+    /** Returns the pod's spec with the allocated resources. */
+    PodSpec spec() {
+        return worker.allocated();
+    }
+
+    String address() {
+        return worker.sandbox().address();
+    }
+
+    /** Returns how long a process takes to exit on SIGTERM. */
+    long stopMillis() {
+        return worker.node().context.profile().podStopMillis();
+    }
+
+    /** Returns what the commands of a container's run do, or null until they are interpreted. Another pass follows. */
+    @Nullable
+    ContainerOutcome outcome(Container container, int restarts) {
+        PodCommandState commands = worker.commands();
+        if (commands == null) {
+            return ContainerOutcome.ENTRYPOINT;
+        }
+        PodOutcome outcome = commands.outcome(this);
+        return outcome == null ? null : outcome.of(container.name(), restarts);
+    }
+
+    /**
+     * Returns the kubelet's message for the first unresolved reference, or empty if there is none. Returns null while
+     * the objects are being read; another pass follows.
+     *
+     * @param owner the name of the container that has the references, or empty for the pod's volumes
+     */
+    @Nullable
+    String unresolved(String owner, List<Reference> references) {
+        String problem = references.isEmpty() ? "" : worker.lookups().take(owner, references);
+        awaitsLookup |= problem == null;
+        return problem;
+    }
+
+    // ---- effects
+
+    /** Whether the time has come. If not, another pass follows at that time. */
+    boolean isDue(long time) {
+        if (time > now) {
+            wakeAt(time);
+        }
+        return time <= now;
+    }
+
+    /** Requests another pass at the given time. */
+    void wakeAt(long time) {
+        next = Math.min(next, time);
+    }
+
+    /** Notes that the pod's status has changed. */
+    void change() {
+        changed = true;
+    }
+
+    /** Records a Normal event about a container. */
+    void normal(Container container, String reason, String message) {
+        worker.node().events.record(pod(), container, EventType.NORMAL, reason, message);
+    }
+
+    /** Records a Warning event about a container. */
+    void warning(Container container, String reason, String message) {
+        worker.node().events.record(pod(), container, EventType.WARNING, reason, message);
+    }
+
+    // ---- results
+
+    /** Returns when the next pass is due, or {@link #NEVER}. */
+    long next() {
+        return next;
+    }
+
+    boolean hasChanged() {
+        return changed;
+    }
+
+    /** Whether the pass has stopped to read referenced objects. */
+    boolean awaitsLookup() {
+        return awaitsLookup;
+    }
+}
