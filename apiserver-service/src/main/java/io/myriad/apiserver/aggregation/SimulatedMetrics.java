@@ -35,10 +35,12 @@ public final class SimulatedMetrics {
                     resource("pods", "PodMetrics", true, "get", "list")));
 
     private final ObjectLookup lookup;
+    private final SimulatedPods simulated;
     private final InstantSource clock;
 
     public SimulatedMetrics(ObjectLookup lookup, InstantSource clock) {
         this.lookup = lookup;
+        this.simulated = new SimulatedPods(lookup);
         this.clock = clock;
     }
 
@@ -88,7 +90,7 @@ public final class SimulatedMetrics {
     }
 
     private @Nullable ObjectNode node(ObjectNode node) {
-        if (!SimulatedPods.isSimulated(node)) {
+        if (!simulated.isReachableAndSimulated(node)) {
             return null;
         }
         String name = node.path("metadata").path("name").asString("");
@@ -103,7 +105,7 @@ public final class SimulatedMetrics {
 
     private @Nullable ObjectNode pod(ObjectNode pod) {
         ObjectNode node = lookup.cached(NODES, "", pod.path("spec").path("nodeName").asString(""));
-        if (node == null || !SimulatedPods.isSimulated(node) || !SimulatedUsage.isRunning(pod)) {
+        if (node == null || !simulated.isReachableAndSimulated(node) || !SimulatedUsage.isRunning(pod)) {
             return null;
         }
         ObjectNode metrics = described(pod);

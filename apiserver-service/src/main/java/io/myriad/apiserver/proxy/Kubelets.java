@@ -8,22 +8,29 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 
 import io.netty.handler.codec.http.DefaultHttpHeaders;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.api.codec.ObjectView;
 import io.myriad.apiserver.client.HttpsClients;
 import io.myriad.apiserver.client.SimulatedPods;
 import io.myriad.apiserver.storage.ObjectLookup;
+import io.myriad.model.simulation.NodeOutage;
+import io.myriad.model.simulation.SimulatedNodes;
 
 /**
- * Resolves the kubelet of a node from the node's status. Simulated nodes share one server, at the InternalDNS address
- * of each; their other addresses are never connected to. Thread-safe; may block on DNS.
+ * Resolves the kubelet of a node. That of a real node is at an address in the node's status. That of a simulated node is
+ * the simulator process that holds its Lease: the status may come from a manifest and name real machines. Thread-safe;
+ * may block on DNS.
  */
 public final class Kubelets {
     /** Tells the server of simulated nodes which node the request was authorized for. Real kubelets ignore it. */
@@ -31,7 +38,9 @@ public final class Kubelets {
 
     private static final GroupVersionResource NODES = new GroupVersionResource("", "v1", "nodes");
     private static final int DEFAULT_PORT = 10250;
+    /** Where simulators that do not annotate Leases name their host. */
     private static final List<String> SIMULATED_ADDRESS_TYPES = List.of("InternalDNS");
+    private static final Pattern HOST_AND_PORT = Pattern.compile("\\[?([-\\w.:]+)]?:(\\d{1,5})");
     /** The declared feature of nodes whose kubelet supports all streaming protocols over WebSockets. */
     private static final String WEB_SOCKETS = "ExtendWebSocketsToKubelet";
 
@@ -47,7 +56,10 @@ public final class Kubelets {
         }
     }
 
+    private record Endpoint(String host, int port) {}
+
     private final ObjectLookup lookup;
+    private final SimulatedPods simulation;
     private final KubeletClientConfig config;
     /**
      * TLS contexts by whether certificates are verified. Created lazily, as most servers never connect to a kubelet.
@@ -56,6 +68,7 @@ public final class Kubelets {
 
     public Kubelets(ObjectLookup lookup, KubeletClientConfig config) {
         this.lookup = lookup;
+        this.simulation = new SimulatedPods(lookup);
         this.config = config;
     }
 
@@ -78,7 +91,7 @@ public final class Kubelets {
         Kubelet kubelet = find(requested.name(), true, true);
         int port = requested.portNumber();
         if (!requested.port().isEmpty() && port != kubelet.backend.address().getPort()
-                && !(port == DEFAULT_PORT && new SimulatedPods(lookup).isSimulated(requested.name()))) {
+                && !(port == DEFAULT_PORT && simulation.isSimulated(requested.name()))) {
             throw new StatusException(
                     Status.badRequest(
                             "port " + requested.port() + " of node " + requested.name() + " is not its kubelet's"));
@@ -91,10 +104,17 @@ public final class Kubelets {
         if (node == null) {
             throw new StatusException(Status.notFound("nodes", name));
         }
-        boolean simulated = SimulatedPods.isSimulated(node);
+        boolean simulated = simulation.isSimulated(node);
         JsonNode status = node.path("status");
-        String host = host(name, status, simulated);
-        int port = status.path("daemonEndpoints").path("kubeletEndpoint").path("Port").intValue(0);
+        Endpoint endpoint = simulated ? simulator(name, node) : inStatus(name, status, config.addressTypes());
+        if (endpoint == null) {
+            throw simulated
+                    ? new StatusException(Status.badRequest("the kubelet of simulated node " + name
+                            + " serves no requests: the nodes were started without --secure-port or --advertise-address"))
+                    : unreachable(name, "no preferred addresses found; known addresses: []");
+        }
+        String host = endpoint.host;
+        int port = endpoint.port;
         boolean webSockets = simulated || status.path("declaredFeatures").valueStream()
                 .anyMatch(feature -> feature.asString("").equals(WEB_SOCKETS));
         try {
@@ -116,22 +136,38 @@ public final class Kubelets {
         }
     }
 
-    private String host(String name, JsonNode status, boolean simulated) {
-        for (String type : simulated ? SIMULATED_ADDRESS_TYPES : config.addressTypes()) {
+    /** Returns the kubelet API of the process that simulates a node, or null if it serves none. */
+    private @Nullable Endpoint simulator(String name, JsonNode node) {
+        if (SimulatedPods.isDown(node)) {
+            throw unreachable(name, "the node is down (annotation " + NodeOutage.ANNOTATION + ")");
+        }
+        JsonNode lease = simulation.lease(node);
+        JsonNode annotations = lease.path("metadata").path("annotations");
+        if (annotations.has(SimulatedNodes.SIMULATOR)) {
+            Matcher endpoint = HOST_AND_PORT.matcher(annotations.path(SimulatedNodes.KUBELET_ENDPOINT).asString(""));
+            return endpoint.matches() ? new Endpoint(endpoint.group(1), Integer.parseInt(endpoint.group(2))) : null;
+        }
+        ObjectView view = ObjectView.of(node);
+        if (!SimulatedNodes.hasSimulatedStatus(view) || lease.isMissingNode() && SimulatedNodes.isMarked(view)) {
+            throw unreachable(name, "no simulator runs this node yet");
+        }
+        return inStatus(name, node.path("status"), SIMULATED_ADDRESS_TYPES);
+    }
+
+    private static @Nullable Endpoint inStatus(String name, JsonNode status, List<String> addressTypes) {
+        for (String type : addressTypes) {
             for (JsonNode address : status.path("addresses")) {
                 if (address.path("type").asString("").equals(type)) {
                     String host = address.path("address").asString("");
                     if (!host.matches("[-\\w.:]+")) {
                         throw unreachable(name, "invalid address " + host);
                     }
-                    return host;
+                    return new Endpoint(host,
+                            status.path("daemonEndpoints").path("kubeletEndpoint").path("Port").intValue(0));
                 }
             }
         }
-        throw simulated
-                ? new StatusException(Status.badRequest("the kubelet of simulated node " + name
-                        + " serves no requests: the nodes were started without --secure-port or --advertise-address"))
-                : unreachable(name, "no preferred addresses found; known addresses: []");
+        return null;
     }
 
     private synchronized SSLContext tls(boolean verified) throws IOException {

@@ -353,6 +353,47 @@ class KubeletProxyTest {
                 "GET /containerLogs/default/q/c HTTP/1.1", "GET /podProxy/default/q/81/a%20b?c=d HTTP/1.1");
     }
 
+    /** The status names the test's kubelet, which stands for a real machine, until the Lease does. */
+    @Test
+    void theStatusOfAMarkedNodeIsNotDialed() throws Exception {
+        send("POST", "/api/v1/nodes",
+                """
+                        {"metadata": {"name": "imported", "annotations": {"kwok.x-k8s.io/node": "fake"}},
+                         "status": {"nodeInfo": {"containerRuntimeVersion": "containerd://2"},
+                          "addresses": [{"type": "InternalIP", "address": "127.0.0.1"}, {"type": "InternalDNS", "address": "127.0.0.1"}],
+                          "daemonEndpoints": {"kubeletEndpoint": {"Port": %d}}}}"""
+                        .formatted(kubelet.getLocalPort()));
+        send("POST", "/api/v1/namespaces/default/pods", """
+                {"metadata": {"name": "i"}, "spec": {"nodeName": "imported", "automountServiceAccountToken": false,
+                 "containers": [{"name": "c", "image": "i"}]}}""");
+        awaitLog("no simulator runs this node yet");
+
+        String leases = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
+        send("POST", leases,
+                """
+                        {"metadata": {"name": "imported"}, "spec": {"leaseDurationSeconds": 40, "renewTime": "2020-01-01T00:00:00.000000Z"}}""");
+        awaitLog("no simulator runs this node yet");
+        send("PATCH", leases + "/imported", "{\"metadata\": {\"annotations\": {\"myriad.io/simulator\": \"node-*\"}}}");
+        awaitLog("serves no requests");
+        assertThat(requests).doesNotContain("Myriad-Node: imported");
+
+        send("PATCH", "/api/v1/nodes/imported/status",
+                "{\"status\": {\"addresses\": null, \"daemonEndpoints\": null}}");
+        send("PATCH", leases + "/imported", """
+                {"metadata": {"annotations": {"myriad.io/kubelet-endpoint": "127.0.0.1:%d"}}}"""
+                .formatted(kubelet.getLocalPort()));
+        awaitLog("lines");
+        send("PATCH", "/api/v1/nodes/imported",
+                "{\"metadata\": {\"annotations\": {\"myriad.io/fail\": \"unreachable\"}}}");
+        awaitLog("error dialing backend imported: the node is down");
+    }
+
+    private void awaitLog(String text) throws Exception {
+        Await.until(text, Duration.ofSeconds(20), () -> new String(
+                server.client().send("GET", "/api/v1/namespaces/default/pods/i/log", Map.of(), null).body(),
+                StandardCharsets.UTF_8).contains(text));
+    }
+
     /** Whatever the namespace is called. */
     @ParameterizedTest
     @ValueSource(strings = {"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"})

@@ -12,8 +12,6 @@ import io.myriad.model.simulation.NodeOutage;
  * restart of the simulator.
  */
 final class NodeOutages {
-    /** The longest reboot or start: one year. */
-    private static final int SECONDS_MAX = 365 * 24 * 3_600;
     private static final NodeState.Annotations NONE = new NodeState.Annotations("", "", "");
 
     private final Kubelet kubelet;
@@ -88,7 +86,8 @@ final class NodeOutages {
     }
 
     private static boolean isSeconds(String text) {
-        return !text.isEmpty() && text.matches("\\d{1,9}(\\.\\d{1,9})?") && Double.parseDouble(text) <= SECONDS_MAX;
+        return !text.isEmpty() && text.matches("\\d{1,9}(\\.\\d{1,9})?")
+                && Double.parseDouble(text) <= NodeOutage.SECONDS_MAX;
     }
 
     /** Records an event for each invalid annotation value, once. */
@@ -104,7 +103,7 @@ final class NodeOutages {
 
     private void checkSeconds(String annotation, String before, String now) {
         if (!now.equals(before) && !now.isEmpty() && !isSeconds(now)) {
-            invalid(annotation, now, "a number of seconds from 0 to " + SECONDS_MAX);
+            invalid(annotation, now, "a number of seconds from 0 to " + NodeOutage.SECONDS_MAX);
         }
     }
 

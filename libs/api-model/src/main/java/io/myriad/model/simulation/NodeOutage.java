@@ -26,6 +26,8 @@ public enum NodeOutage {
     public static final String REBOOT_SECONDS = "myriad.io/reboot-seconds";
     /** The default duration of a reboot. It exceeds the node lifecycle controller's default grace period. */
     public static final int REBOOT_SECONDS_DEFAULT = 60;
+    /** The longest duration in an annotation of a Node: one year. */
+    public static final int SECONDS_MAX = 365 * 24 * 3_600;
 
     private final String text = name().toLowerCase(Locale.ROOT).replace('_', '-');
 

@@ -1,5 +1,9 @@
 package io.myriad.model.simulation;
 
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.api.codec.ObjectView;
 
 /** The labels and annotations that identify simulated Nodes and the process that simulates them. */
@@ -25,9 +29,16 @@ public final class SimulatedNodes {
     public static boolean isMarked(ObjectView node) {
         ObjectView metadata = node.at("metadata");
         ObjectView label = metadata.at("labels").at(LABEL);
-        return label.isPresent()
-                ? label.text().equals("true")
-                : metadata.at("annotations").at(KWOK_ANNOTATION).text().equals("fake");
+        return isMarked(label.isPresent() ? label.text() : null, metadata.at("annotations").at(KWOK_ANNOTATION).text());
+    }
+
+    /** Like {@link #isMarked(ObjectView)}, for a Node with these labels and annotations. */
+    public static boolean isMarked(Map<String, String> labels, Map<String, String> annotations) {
+        return isMarked(labels.get(LABEL), annotations.getOrDefault(KWOK_ANNOTATION, ""));
+    }
+
+    private static boolean isMarked(@Nullable String label, String kwokAnnotation) {
+        return label == null ? kwokAnnotation.equals("fake") : label.equals("true");
     }
 
     /** Whether a simulator has written the Node's status. */
