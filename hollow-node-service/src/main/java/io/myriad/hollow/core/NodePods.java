@@ -29,6 +29,8 @@ final class NodePods {
     private List<PodWorker> awaitingNextRead = List.of();
     /** The newest version of each pod that has changed while the node is suspended; null while it is not. */
     private @Nullable Map<String, PodView> unseen;
+    /** Whether the node has gone down for a reboot, and is still suspended. */
+    private boolean rebooting;
 
     NodePods(Kubelet kubelet, KubeletContext context) {
         this.index = kubelet.index;
@@ -198,14 +200,22 @@ final class NodePods {
             unseen = null;
             // Known pods come first: those that were deleted or have failed make room for the new ones.
             missed.values().stream().sorted(Comparator.comparing(pod -> pod.requirements() != null)).forEach(this::see);
+            if (rebooting) {
+                rebooting = false;
+                forEach(PodWorker::reboot); // also reaches the pods that were adopted just now
+            }
             forEach(pod -> pod.writes().resume());
         }
     }
 
-    /** Loses all running containers, and restarts them as their restart rules allow. */
+    /** Loses all running containers. They restart as their restart rules allow, once the node is not suspended. */
     void reboot() {
+        rebooting = isSuspended();
         forEach(PodWorker::reboot);
     }
+
+    /** Whether containers cannot start because the node is down. */
+    boolean isRebooting() { return rebooting; }
 
     /**
      * A pod that the kubelet may evict under node pressure, with the inputs of its ranking. Amounts are bytes.

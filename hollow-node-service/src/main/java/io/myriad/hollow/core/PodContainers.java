@@ -141,11 +141,15 @@ final class PodContainers {
 
     // ---- running
 
-    /** Takes the steps that are due. Containers start only in a sandbox. */
-    void sync(boolean hasSandbox, PodSync sync) {
+    /**
+    * Takes the steps that are due.
+    *
+    * @param mayStart whether the pod has a sandbox in which containers can start
+    */
+    void sync(boolean mayStart, PodSync sync) {
         if (mode == Mode.RUNNING) {
             addEphemeral(sync.spec());
-            run(hasSandbox, sync);
+            run(mayStart, sync);
             sync.wakeAt(mode == Mode.RUNNING ? evictionTime(sync.spec().behavior()) : PodSync.NEVER);
         }
         if ((mode == Mode.RESTARTING_ALL || mode == Mode.STOPPING) && syncStops(sync)) {
@@ -168,10 +172,10 @@ final class PodContainers {
         }
     }
 
-    private void run(boolean hasSandbox, PodSync sync) {
+    private void run(boolean mayStart, PodSync sync) {
         PodSpec spec = sync.spec();
         // A kubelet starts containers one at a time, so a postStart hook holds up those that follow.
-        boolean free = hasSandbox;
+        boolean free = mayStart;
         boolean restartAll = false;
         for (int i = 0; i < lives.size(); i++) {
             ContainerLife life = lives.get(i);

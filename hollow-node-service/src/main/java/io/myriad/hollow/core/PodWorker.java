@@ -298,7 +298,7 @@ final class PodWorker {
         if (!containers.areEnding()) {
             sandbox.sync(this, sync);
         }
-        containers.sync(sandbox.isCreated(), sync);
+        containers.sync(sandbox.isCreated() && !node.isRebooting(), sync);
         if (resize != null) {
             resize.sync(this, containers.all(), sync);
         }

@@ -24,6 +24,9 @@ final class TestNode {
     long clockError;
     /** Commands are not run while the executor is busy. */
     boolean executorIsBusy;
+    /** The Node as the API server has it. The kubelet sees changes after {@link #watchNode}, or when it gets it. */
+    final ObjectNode stored;
+    private long nodeVersion = 1;
     private @Nullable PodView seen;
 
     TestNode() {
@@ -39,10 +42,16 @@ final class TestNode {
                 () -> Instant.parse("2026-01-01T00:00:00Z").plusMillis(now + clockError),
                 new Random(1), now);
         pass(10);
-        tell(FakeNodeApi.seen(FakeNodeApi.manifest(profile, 0), 1));
+        stored = FakeNodeApi.manifest(profile, 0);
+        watchNode();
         tell(new NodeInput.NodesListed(Map.of()));
         tell(new NodeInput.LeaseWritten(0, 201, FakeNodeApi.lease("1")));
         api.events.clear();
+    }
+
+    /** Delivers the stored Node through the watch. */
+    void watchNode() {
+        tell(FakeNodeApi.seen(stored, nodeVersion++));
     }
 
     /** Lets time pass; each write of a pod succeeds. */
@@ -60,7 +69,7 @@ final class TestNode {
                 if (words[0].equals("pod") || words[0].equals("delete")) {
                     tell(new NodeInput.PodWritten(0, "uid-" + words[1], 200));
                 } else if (call.startsWith("get node")) {
-                    tell(new NodeInput.NodeRead(0, 404, null));
+                    tell(new NodeInput.NodeRead(0, 200, stored.deepCopy()));
                 }
             }
         }

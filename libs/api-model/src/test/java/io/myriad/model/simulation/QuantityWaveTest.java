@@ -13,6 +13,16 @@ class QuantityWaveTest {
     }
 
     @Test
+    void findsWhenALimitIsFirstExceeded() {
+        QuantityWave rising = QuantityWave.parse("100..300/100s");
+        assertThat(rising.firstAbove(200, 0)).isEqualTo(25_000);
+        assertThat(rising.firstAbove(200, 40_000)).isEqualTo(40_000);
+        assertThat(rising.firstAbove(200, 80_000)).isEqualTo(125_000);
+        assertThat(rising.firstAbove(300, 0)).isEqualTo(Long.MAX_VALUE);
+        assertThat(QuantityWave.parse("300..100/100s").firstAbove(250, 50_000)).isEqualTo(87_500);
+    }
+
+    @Test
     void aQuantityIsAlwaysTheSame() {
         assertThat(at("250m", 0)).isEqualTo("250m");
         assertThat(at("64Mi", 77)).isEqualTo("64Mi");
