@@ -25,7 +25,8 @@ final class Kubelet {
     private final NodeLease lease;
     private final NodeStatusWriter status;
     private final NodeOutages outages;
-    private final NodePods pods;
+    private NodePods pods;
+    private @Nullable PressureEvictions evictions;
     private NodeState state;
     /** The Node's resources when they last needed no correction. */
     private NodeResources settled;
@@ -39,6 +40,7 @@ final class Kubelet {
     private long patchedVersion;
     private boolean lacksAddresses;
     private boolean createdLease;
+    private boolean podsListed;
 
     /** Receives the changes of a kubelet that concern its owner. */
     interface Listener {
@@ -83,6 +85,9 @@ final class Kubelet {
         if (patchRetry != null) {
             patchRetry.cancel();
         }
+        if (evictions != null) {
+            evictions.stop();
+        }
         pods.close();
         context.network().remove(name);
         context.api().closeNode(index);
@@ -103,8 +108,16 @@ final class Kubelet {
     void handle(NodeInput.ForKubelet input) {
         switch (input) {
             case NodeInput.LeaseWritten written -> lease.answered(written);
-            case NodeInput.StatusWritten written -> status.answered(written);
+            case NodeInput.StatusWritten written -> {
+                status.answered(written);
+                connectPods();
+            }
             case NodeInput.NodePatched patched -> patched(patched);
+            case NodeInput.PodsListed listed -> {
+                podsListed = true;
+                pods.handle(listed);
+                connectPods();
+            }
             case NodeInput.ForPods forPods -> pods.handle(forPods);
         }
     }
@@ -186,6 +199,7 @@ final class Kubelet {
         }
         if (isActive()) {
             status.flush();
+            connectPods();
             pods.review();
         } else {
             createdLease |= created;
@@ -203,13 +217,20 @@ final class Kubelet {
 
     /** Called whenever the Lease is found to be held by another program. */
     void standBy() {
-        status.rebooted("");
-        context.pods().mounts().podsListed(index);
+        status.rebooted(""); // a reboot is the holder's to simulate
+        pods.close();
+        pods = new NodePods(this, context.pods());
         listener.changed(this);
     }
 
     void statusCorrected() {
+        connectPods();
         pods.compare();
+    }
+
+    void rebootBegan() {
+        pods.suspend(true);
+        pods.reboot();
     }
 
     void rebooted(String bootId) {
@@ -233,7 +254,23 @@ final class Kubelet {
         } else if (lease.isConfirmed() && isPrepared()) {
             activate();
         }
+        connectPods();
         listener.changed(this);
+    }
+
+    /**
+     * Suspends the pods while the node is down or not ready. They resume only after the status is reported, because the
+     * node lifecycle controller would mark them as not ready again.
+     */
+    private void connectPods() {
+        if (outages.isDown() || !health().isReady()) {
+            pods.suspend(true);
+        } else if (pods.isSuspended() && mayWrite() && isReported() && podsListed) {
+            pods.suspend(false);
+            pods.compare();
+        }
+        evictions = PressureEvictions.follow(evictions, isActive() && !pods.isSuspended() ? health() : NodeHealth.HEALTHY,
+                this, pods);
     }
 
     private void update(PodAddresses addresses) {

@@ -35,6 +35,9 @@ final class NodeOutages {
     void start(@Nullable Instant lastRenewal) {
         Instant now = context.now();
         outage = NodeOutage.of(kubelet.state().annotations().fail());
+        if (outage == NodeOutage.REBOOT) {
+            kubelet.rebootBegan();
+        }
         sinceMillis = (lastRenewal != null && lastRenewal.isBefore(now) ? lastRenewal : now).toEpochMilli();
         follow();
     }
@@ -54,6 +57,9 @@ final class NodeOutages {
         long bootMillis = (outage == NodeOutage.REBOOT ? sinceMillis : now)
                 + millis(node.annotations().rebootSeconds(), NodeOutage.REBOOT_SECONDS_DEFAULT);
         boolean wasRebooting = outage == NodeOutage.REBOOT || wanted == NodeOutage.REBOOT && !finishedReboot;
+        if (wasRebooting && outage != NodeOutage.REBOOT) {
+            kubelet.rebootBegan();
+        }
         finishedReboot = wanted == NodeOutage.REBOOT && (finishedReboot || bootMillis <= now);
         NodeOutage next = finishedReboot ? null : wanted;
         if (wasRebooting && next != NodeOutage.REBOOT) {
