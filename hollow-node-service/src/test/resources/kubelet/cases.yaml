@@ -102,6 +102,7 @@ non-root-as-user-1000:
 never-pull-absent-image:
   containers: [{sh: sleep 900, image: "absent:1", imagePullPolicy: Never}]
 never-pull-beside-running:
+  annotations: {myriad.io/fail: image-pull, myriad.io/container: main2}
   containers: [{sh: sleep 900}, {sh: sleep 900, image: "absent:1", imagePullPolicy: Never}]
 invalid-image-name:
   containers: [{sh: sleep 900, image: "Not:Valid:Name"}]
@@ -456,9 +457,9 @@ delete-during-init:
   containers: [{sh: sleep 900}]
   actions: [{at: 6, delete: 6}]
 delete-before-start:
-  seconds: 20
-  containers: [{sh: sleep 900, image: "absent:1", imagePullPolicy: Never}]
-  actions: [{at: 10, delete: 30}]
+  seconds: 24
+  containers: [{sh: sleep 900, securityContext: {runAsNonRoot: true, runAsUser: 0}}]
+  actions: [{at: 12, delete: 30}]
 evict:
   restartPolicy: Never
   terminationGracePeriodSeconds: 6
@@ -565,8 +566,8 @@ resize-in-place:
   containers: [{sh: sleep 900, resources: {requests: {cpu: 10m}}}]
   actions: [{at: 6, resize: {requests: {cpu: 20m}}}]
 resize-restarts:
-  terminationGracePeriodSeconds: 2
-  seconds: 20
+  terminationGracePeriodSeconds: 7
+  seconds: 24
   containers:
     - command: [sleep, "900"]
       resources: {requests: {memory: 32Mi}, limits: {memory: 64Mi}}
