@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ class DocExamplesTest {
         checkClusters();
         checkFailures();
         checkWorkloads();
-        return tests("simulated-nodes.md");
+        return tests("simulated-nodes.md", "simulated-pods.md");
     }
 
     @TestFactory
@@ -183,10 +184,17 @@ class DocExamplesTest {
         return example.file().isPresent() || example.text().startsWith(CREATE);
     }
 
-    private Stream<DynamicTest> tests(String page) throws IOException {
-        List<DocExample> examples = DocExample.of(page);
-        assertThat(examples).as("examples of %s", page).hasSameSizeAs(checks.keySet());
-        return examples.stream()
+    private Stream<DynamicTest> tests(String... pages) throws IOException {
+        List<DynamicTest> tests = new ArrayList<>();
+        for (String page : pages) {
+            testsOf(page).forEach(tests::add);
+        }
+        assertThat(tests).as("examples of %s", List.of(pages)).hasSameSizeAs(checks.keySet());
+        return tests.stream();
+    }
+
+    private Stream<DynamicTest> testsOf(String page) throws IOException {
+        return DocExample.of(page).stream()
                 .map(example -> DynamicTest.dynamicTest(example.text().lines().findFirst().orElseThrow(), () -> {
                     List<String> keys = checks.keySet().stream().filter(example.text()::contains).toList();
                     assertThat(keys).as("checks for%n%s", example.text()).hasSize(1);
