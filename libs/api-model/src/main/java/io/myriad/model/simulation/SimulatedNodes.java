@@ -10,6 +10,8 @@ import io.myriad.api.codec.ObjectView;
 public final class SimulatedNodes {
     /** The label of simulated Nodes, with the value {@code true}; also the key of their optional taint. */
     public static final String LABEL = "myriad.io/simulated";
+    /** The Node annotation with the time that a node needs to become ready after its creation. */
+    public static final String START_SECONDS = "myriad.io/start-seconds";
     /** The prefix of {@code containerRuntimeVersion} in a status that a simulator has written. */
     public static final String RUNTIME_PREFIX = "hollow://";
     /** The namespace of the nodes' Leases. */
