@@ -350,6 +350,7 @@ hollow-nodes:
   - node-name-prefix
   - shard-count
   - shard-index
+  - pools
   - cpu
   - memory
   - pods

@@ -4,15 +4,17 @@ import io.myriad.control.client.ClientConnection;
 import io.myriad.control.serving.Serving;
 import io.myriad.hollow.core.NodeProfile;
 import io.myriad.hollow.core.Shard;
+import io.myriad.model.pool.NodePools;
 
 /**
  * The validated settings of the simulated nodes.
  *
  * @param separateConnections whether each node has a connection of its own
+ * @param pools the nodes that all shards together register
  * @param shard the share of the nodes that this process simulates
  * @param profile the properties that all nodes share
  * @param serving the port of the kubelet API; 0 disables it
  */
-public record HollowNodeOptions(ClientConnection api, boolean separateConnections, int nodes, Shard shard,
+public record HollowNodeOptions(ClientConnection api, boolean separateConnections, NodePools pools, Shard shard,
         NodeProfile profile,
         BehaviorFile behavior, Serving serving) {}

@@ -1,5 +1,7 @@
 package io.myriad.hollow;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -11,6 +13,7 @@ import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Quantity;
 import io.myriad.control.client.ClientConnection;
 import io.myriad.control.serving.Serving;
+import io.myriad.files.TextFile;
 import io.myriad.flags.FlagValues;
 import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
@@ -18,6 +21,8 @@ import io.myriad.hollow.core.NodeProfile;
 import io.myriad.hollow.core.Shard;
 import io.myriad.hollow.properties.ConnectionProperties;
 import io.myriad.hollow.properties.NodeProperties;
+import io.myriad.model.pool.NodePool;
+import io.myriad.model.pool.NodePools;
 import io.myriad.starter.flags.PropertyConversion;
 
 /** Converts the configuration properties into the options of the simulated nodes. */
@@ -34,15 +39,49 @@ final class HollowNodeOptionsConfiguration {
                 nodes.nodeStatusUpdateFrequency().toMillis(), nodes.podStartDelay().toMillis(),
                 nodes.podStopDelay().toMillis(), nodes.taint(), kubeletHost(connection.advertiseAddress(), serving),
                 serving.port(), clusterRanges(nodes.clusterCidr()));
-        if (profile.clusterRanges().isEmpty()) {
-            FlagValues.requireRange("--nodes", nodes.nodes(), 0, profile.nodesMax());
-        } else if (nodes.nodes() > profile.nodesMax()) {
-            throw new InvalidFlagException("--cluster-cidr has room for " + profile.nodesMax() + " nodes with "
-                    + profile.pods() + " pods each, but --nodes is " + nodes.nodes() + ": use a larger range");
-        }
+        NodePools pools = pools(nodes);
+        requireAddresses(nodes, pools, profile);
         return new HollowNodeOptions(new ClientConnection(connection.kubeconfig(), connection.servers()),
-                connection.separateConnections(), nodes.nodes(), new Shard(nodes.shardIndex(), nodes.shardCount()),
+                connection.separateConnections(), pools, new Shard(nodes.shardIndex(), nodes.shardCount()),
                 profile, behavior(nodes), serving);
+    }
+
+    private static NodePools pools(NodeProperties nodes) {
+        NodePool defaults = NodePool.ofDefault(nodes.nodes(), nodes.nodeNamePrefix());
+        Path file = nodes.pools();
+        try {
+            return file == null
+                    ? NodePools.of(defaults)
+                    : NodePools.parse(file.toString(), TextFile.read(file), defaults);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new InvalidFlagException("--pools: " + e.getMessage());
+        }
+    }
+
+    /** Checks that the cluster CIDRs have a pod CIDR for every node. */
+    private static void requireAddresses(NodeProperties nodes, NodePools pools, NodeProfile profile) {
+        if (nodes.pools() == null) {
+            int nodesMax = profile.nodesMax(profile.pods());
+            if (profile.clusterRanges().isEmpty()) {
+                FlagValues.requireRange("--nodes", nodes.nodes(), 0, nodesMax);
+            } else if (nodes.nodes() > nodesMax) {
+                throw new InvalidFlagException("--cluster-cidr has room for " + nodesMax + " nodes with "
+                        + profile.pods() + " pods each, but --nodes is " + nodes.nodes() + ": use a larger range");
+            }
+            return;
+        }
+        long free = profile.nodesMax(1); // in pod CIDRs of the smallest size
+        for (NodePool pool : pools.all()) {
+            int pods = Integer.parseInt(pool.template().resources().getOrDefault("pods", "" + profile.pods()));
+            int nodesMax = profile.nodesMax(pods);
+            long size = nodesMax == 0 ? Integer.MAX_VALUE : profile.nodesMax(1) / nodesMax;
+            if (pool.count() > free / size) {
+                throw new InvalidFlagException("count of pool '" + pool.name() + "': the cluster CIDR has room for "
+                        + free / size + " of its " + pool.count() + " nodes with " + pods
+                        + " pods each; lower count or resources.pods, or use a larger --cluster-cidr");
+            }
+            free -= pool.count() * size;
+        }
     }
 
     private static BehaviorFile behavior(NodeProperties nodes) {

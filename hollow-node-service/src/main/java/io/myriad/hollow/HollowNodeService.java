@@ -21,12 +21,17 @@ import io.myriad.control.events.EventRecorder;
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
 import io.myriad.hollow.core.NodeLoop;
+import io.myriad.hollow.core.NodeObjects;
 import io.myriad.hollow.core.NodeRegistration;
 import io.myriad.hollow.core.SimulatedNetwork;
+import io.myriad.hollow.pool.PoolApi;
+import io.myriad.hollow.pool.PoolReconciler;
+import io.myriad.hollow.pool.PoolSync;
 import io.myriad.hollow.program.ProgramExecutor;
 import io.myriad.hollow.server.KubeletServer;
 import io.myriad.hollow.stage.Stage;
 import io.myriad.hollow.stage.StagePlayer;
+import io.myriad.model.pool.PoolNodes;
 import io.myriad.starter.Service;
 
 /** Runs all simulated nodes on a single loop. */
@@ -39,6 +44,7 @@ public final class HollowNodeService implements Service {
     private final NodeClients clients;
     private final NodeLoop loop;
     private final Thread thread;
+    private final PoolSync pools;
     private final ApiSender sender;
     private final ApiPodWriter podWriter;
     private final HollowNodeOptions options;
@@ -62,6 +68,9 @@ public final class HollowNodeService implements Service {
                 new ApiNodeWriter(clients, sender, options.behavior()), podWriter, Clock.systemUTC(),
                 ThreadLocalRandom.current(), millis());
         this.thread = Thread.ofPlatform().name("hollow-nodes").unstarted(() -> loop.run(HollowNodeService::millis));
+        this.pools = new PoolSync(new PoolReconciler(PoolApi.of(clients.client()), options.pools(),
+                new PoolNodes(options.profile().namePrefix()), options.shard()::owns,
+                name -> NodeObjects.node(options.profile(), name)), loop::hasStarted);
         this.events = options.behavior().stages().isEmpty()
                 ? null
                 : new EventRecorder(clients.client(), EventRecorder.Api.CORE, "kubelet", "", Clock.systemUTC(),
@@ -82,8 +91,11 @@ public final class HollowNodeService implements Service {
     }
 
     private static List<NodeRegistration> registrations(HollowNodeOptions options) {
-        return IntStream.range(0, options.nodes())
-                .mapToObj(index -> new NodeRegistration(options.profile().namePrefix() + index, index, node -> {}))
+        PoolNodes poolNodes = new PoolNodes(options.profile().namePrefix());
+        return options.pools().all().stream()
+                .flatMap(pool -> IntStream.range(0, pool.count()).mapToObj(index -> new NodeRegistration(
+                        pool.nodeName(index), pool.isDefault() ? index : -1,
+                        node -> poolNodes.apply(pool, index, node))))
                 .toList();
     }
 
@@ -111,6 +123,7 @@ public final class HollowNodeService implements Service {
         }
         sender.answerTo(loop::submit);
         thread.start();
+        pools.start();
         players.forEach(player -> player.start(clients.informers()));
     }
 
@@ -122,9 +135,9 @@ public final class HollowNodeService implements Service {
     @Override
     public boolean isLive() { return loop.isLive(); }
 
-    /** Whether all nodes have been registered and ready at some time since the start. */
+    /** Whether the pools are applied, and all nodes have been registered and ready at some time since the start. */
     boolean hasStarted() {
-        return loop.hasStarted();
+        return loop.hasStarted() && pools.isSettled();
     }
 
     /** Returns the number of nodes whose Lease this process holds, or that are down on purpose. */
@@ -143,6 +156,7 @@ public final class HollowNodeService implements Service {
         if (server != null) {
             server.close();
         }
+        pools.close();
         programs.close();
         clients.closeInformers();
         players.forEach(StagePlayer::close);

@@ -13,6 +13,7 @@ import io.myriad.control.client.ClientOptions;
 import io.myriad.control.client.KubeConfig;
 import io.myriad.control.component.ComponentCertificates;
 import io.myriad.control.informer.InformerFactory;
+import io.myriad.hollow.pool.PoolSync;
 
 /**
  * The API clients of the simulated nodes. Nodes either share a few connections or have one each, like real kubelets.
@@ -40,7 +41,7 @@ final class NodeClients implements AutoCloseable {
         this.separate = told.separateConnections();
         // The sum of all per-kind limits, so that no kind of request waits for another.
         this.client = ApiClient.create(options.withConnections(REQUEST_CONNECTIONS)
-                .withRequestsMax(ApiNodeWriter.CALLS_MAX + ApiPodWriter.CALLS_MAX), registry);
+                .withRequestsMax(ApiNodeWriter.CALLS_MAX + ApiPodWriter.CALLS_MAX + PoolSync.CALLS_MAX), registry);
         // Disable metrics for the watch client: series for thousands of watches would swamp all others.
         silent.config().meterFilter(MeterFilter.deny());
         this.watchClient = ApiClient.create(options.withConnections(1), silent);

@@ -33,12 +33,29 @@ class HollowNodeOptionsTest {
                 "--memory", "1Gi", "--pods=20", "--servers=https://a:1", "--pod-start-delay=2s",
                 "--node-name-prefix=x-");
         assertThat(options.api().kubeconfig()).isEqualTo(Path.of("/k"));
-        assertThat(options.nodes()).isEqualTo(3);
+        assertThat(options.pools().nodes()).isEqualTo(3);
         assertThat(options.api().servers()).containsExactly(URI.create("https://a:1"));
         assertThat(options.profile())
                 .isEqualTo(
                         new NodeProfile("x-", 500, 1L << 30, 20, 40, 300_000, 2_000, 100, false, "127.0.0.1", 10250,
                                 List.of()));
+    }
+
+    @Test
+    void readsPoolsAndChecksThatTheirPodsHaveAddresses(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("pools.yaml"), """
+                apiVersion: config.myriad.io/v1alpha1
+                kind: NodePools
+                pools: [{name: large, count: 3, resources: {pods: 250}}]
+                """);
+
+        assertThat(TestOptions.parse("--pools=" + file, "--nodes=2", "--cluster-cidr=10.0.0.0/21").pools().nodes())
+                .isEqualTo(5);
+        assertThat(TestOptions.parse("--pools=").pools().nodes()).as("as Compose passes it").isEqualTo(10);
+        assertThatThrownBy(() -> TestOptions.parse("--pools=" + file, "--nodes=3", "--cluster-cidr=10.0.0.0/21"))
+                .hasMessageStartingWith("count of pool 'large': the cluster CIDR has room for 2 of its 3 nodes");
+        assertThatThrownBy(() -> TestOptions.parse("--pools=" + file, "--node-name-prefix=large-"))
+                .hasMessageStartingWith("--pools: " + file + ":3: pools[0].namePattern: the node name 'large-0'");
     }
 
     /** As Windows' editors and PowerShell save it. */
@@ -93,6 +110,7 @@ class HollowNodeOptionsTest {
     @CsvSource({"--nonsense=1,--nonsense", "--nodes=-1,--nodes", "--nodes=x,--nodes", "--nodes=600000,--nodes",
             "--cpu=much,--cpu", "--memory=0,--memory", "--pods=0,--pods", "--pod-start-delay=soon,--pod-start-delay",
             "--servers=ftp://a,--servers", "--tls-cert-file=a,--tls-private-key-file", "--behavior=/none,--behavior",
+            "--pools=/none,--pools",
             "--cluster-cidr=10.0.0.0,--cluster-cidr", "'--cluster-cidr=10.0.0.0/8,11.0.0.0/8',each IP family",
             "--cluster-cidr=10.0.0.0/22,room for 4 nodes"})
     void namesTheFlagThatIsWrong(String flag, String named) {

@@ -12,14 +12,14 @@ import io.myriad.api.value.Cidr;
 import io.myriad.model.simulation.SimulatedNodes;
 
 /** Builds Node manifests, and strategic merge patches of a Node's metadata and spec. */
-final class NodeObjects {
+public final class NodeObjects {
     private static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
     private static final int LABEL_VALUE_LENGTH_MAX = 63;
 
     private NodeObjects() {}
 
     /** Builds the manifest of a default node, without its addresses and conditions. */
-    static ObjectNode node(NodeProfile profile, String name) {
+    public static ObjectNode node(NodeProfile profile, String name) {
         ObjectNode node = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Node");
         ObjectNode metadata = node.putObject("metadata").put("name", name);
         metadata.putObject("labels").put("beta.kubernetes.io/arch", "amd64").put("beta.kubernetes.io/os", "linux")

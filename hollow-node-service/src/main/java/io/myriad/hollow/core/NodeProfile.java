@@ -57,9 +57,9 @@ public record NodeProfile(String namePrefix, long milliCpu, long memoryBytes, in
                 "pods", Quantity.of(pods, Quantity.Format.DECIMAL_SI), "ephemeral-storage", EPHEMERAL_STORAGE);
     }
 
-    /** Returns the maximum number of nodes for which every pod can get a unique IP. */
-    public int nodesMax() {
-        return Addresses.nodesMax(clusterRanges, pods);
+    /** Returns the maximum number of nodes with this pod capacity for which every pod can get a unique IP. */
+    public int nodesMax(int capacity) {
+        return Addresses.nodesMax(clusterRanges, capacity);
     }
 
     /** Returns the pod CIDRs with which a node registers. */

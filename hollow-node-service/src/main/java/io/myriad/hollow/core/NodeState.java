@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.myriad.model.simulation.SimulatedNodes;
+
 /**
  * The fields of a Node that its simulation depends on. Parts that are equal among nodes are shared.
  *
@@ -15,7 +17,7 @@ public record NodeState(String name, String uid, long version, long createdMilli
         Map<String, String> labels, List<NodeView.Taint> taints, Annotations annotations, NodeAddresses addresses,
         NodeResources resources, Reported reported, long heartbeatMillis) {
     /** The annotation with the time that a node needs to become ready after its creation. */
-    static final String START_SECONDS = "myriad.io/start-seconds";
+    static final String START_SECONDS = SimulatedNodes.START_SECONDS;
     static final String OS_LABEL = "kubernetes.io/os";
     static final String ARCH_LABEL = "kubernetes.io/arch";
 

@@ -89,7 +89,8 @@ record NodeStatus(NodeProfile profile, NodeState node, NodeResources resources, 
     }
 
     private Map<String, String> defaultInfo() {
-        String machine = UUID.nameUUIDFromBytes(node.name().getBytes(StandardCharsets.UTF_8)).toString();
+        // Only a Node that the simulator registers has no UID yet. The default pool recognizes its Nodes by the result.
+        String machine = UUID.nameUUIDFromBytes((node.name() + node.uid()).getBytes(StandardCharsets.UTF_8)).toString();
         return Map.of("machineID", machine.replace("-", ""), "systemUUID", machine, "bootID", machine,
                 "kernelVersion", System.getProperty("os.version", "unknown"), "osImage", "Myriad hollow node",
                 "kubeletVersion", NodeProfile.KUBELET_VERSION, "operatingSystem", node.os(),

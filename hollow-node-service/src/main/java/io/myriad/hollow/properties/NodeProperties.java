@@ -17,6 +17,7 @@ public record NodeProperties(
         String nodeNamePrefix,
         int shardIndex,
         int shardCount,
+        @Nullable Path pools,
         String cpu,
         String memory,
         int pods,
