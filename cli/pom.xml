@@ -41,6 +41,17 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- For the format of node pools. -->
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>api-model</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>com.github.ben-manes.caffeine</groupId>
+          <artifactId>caffeine</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- For users' kubeconfig files and for host clusters; not loaded by the commands that manage a local cluster. -->
     <dependency>
       <groupId>io.fabric8</groupId>

@@ -61,6 +61,7 @@ final class Commands {
     private static final Map<String, List<String>> EXAMPLES = Map.ofEntries(
             Map.entry("", List.of("myriad create cluster", "myriad status", "myriad delete cluster")),
             Map.entry("create cluster", List.of("myriad create cluster --nodes 100",
+                    "myriad create cluster --nodes 12 --node-cpu 96 --node-gpus 8 --zones 3",
                     "myriad create cluster --name ha --stores 3 --apiservers 2 --controllers 2 --schedulers 2",
                     "myriad create cluster --listen 192.0.2.10 --nodes 1000 --taint",
                     "myriad create cluster --apiserver-flag audit-policy-file=policy.yaml --apiserver-flag audit-log-path=audit.log",
@@ -76,7 +77,7 @@ final class Commands {
             Map.entry("get kubeconfig", List.of("myriad get kubeconfig > myriad.kubeconfig")),
             Map.entry("delete cluster", List.of("myriad delete cluster --name ha")),
             Map.entry("delete clusters", List.of("myriad delete clusters one two", "myriad delete clusters --all")),
-            Map.entry("scale nodes", List.of("myriad scale nodes 500")),
+            Map.entry("scale nodes", List.of("myriad scale nodes 500", "myriad scale nodes 16 --pool gpu")),
             Map.entry("restart", List.of("myriad restart apiserver", "myriad restart store-2 --name ha --kill")),
             Map.entry("logs", List.of("myriad logs apiserver", "myriad logs scheduler -f")),
             Map.entry("kubectl", List.of("myriad kubectl get pods -A", "myriad kubectl --name ha logs deploy/web")),
@@ -95,8 +96,8 @@ final class Commands {
         CommandSpec root = group("myriad", "A Kubernetes control plane for ten thousand nodes.");
         root.addSubcommand("create", with(group("create", "Create a cluster."), "cluster", create()));
         root.addSubcommand("get",
-                with(with(group("get", "Get clusters or a kubeconfig."), "clusters", getClusters()), "kubeconfig",
-                        getKubeconfig()));
+                group("get", "Get clusters, node pools or a kubeconfig.").addSubcommand("clusters", getClusters())
+                        .addSubcommand("pools", getPools()).addSubcommand("kubeconfig", getKubeconfig()));
         root.addSubcommand("start",
                 named(command(new StartCommand(), "Start a stopped cluster.")).addOption(waiting()));
         root.addSubcommand("stop", named(command(new StopCommand(), "Stop a cluster and keep its data.")));
@@ -182,10 +183,11 @@ final class Commands {
                     ? option.arity("0..1").fallbackValue("true").build()
                     : option.build());
         }
+        PoolOptions.addTo(spec);
         ServiceFlagOptions.addTo(spec);
         spec.addOption(OptionSpec.builder(CONFIG).type(Path.class).paramLabel("FILE")
                 .description(
-                        "a YAML file with these settings: 'apiVersion: config.myriad.io/v1alpha1', 'kind: Cluster', the names above as keys, and 'extraFlags' by service. Flags override variables, and variables override the file")
+                        "a YAML file with these settings: 'apiVersion: config.myriad.io/v1alpha1', 'kind: Cluster', the names of the options that have a variable as keys, 'pools' as a list, and 'extraFlags' by service. Flags override variables, and variables override the file")
                 .build());
         spec.addOption(OptionSpec.builder(FROM_SNAPSHOT).type(Path.class).paramLabel("FILE")
                 .description("start with the data, keys and settings of a snapshot; other settings override its own")
@@ -195,6 +197,10 @@ final class Commands {
 
     private static CommandSpec getClusters() {
         return command(new GetClustersCommand(), "List the clusters on this machine.").addOption(outputOption());
+    }
+
+    private static CommandSpec getPools() {
+        return named(command(new GetPoolsCommand(), "List the node pools of a cluster.")).addOption(outputOption());
     }
 
     private static CommandSpec getKubeconfig() {
@@ -235,8 +241,9 @@ final class Commands {
     }
 
     private static CommandSpec scaleNodes() {
-        return named(command(new ScaleNodesCommand(), "Change the number of nodes of a cluster."))
+        return named(command(new ScaleNodesCommand(), "Change the number of nodes of a pool."))
                 .addPositional(positional("N", "the new number of nodes"))
+                .addOption(text(ScaleNodesCommand.POOL, "NAME", "a name from 'myriad get pools' (default)"))
                 .addOption(waiting());
     }
 

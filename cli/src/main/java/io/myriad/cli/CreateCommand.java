@@ -44,7 +44,8 @@ final class CreateCommand implements Action {
             throws IOException, InterruptedException {
         ClusterSettings settings = ClusterSettings.resolve(Commands.settings(arguments), session.environment(),
                 Commands.file(arguments, Commands.CONFIG),
-                clone.map(present -> present.settings(session.clusters())).orElse(ConfigFile.NONE))
+                clone.map(present -> present.settings(session.clusters())).orElse(ConfigFile.NONE),
+                PoolOptions.read(arguments))
                 .with(ServiceFlagOptions.read(arguments));
         Path kubeconfig = session.kubeconfig(Commands.file(arguments, Commands.KUBECONFIG));
         Clusters clusters = session.clusters();

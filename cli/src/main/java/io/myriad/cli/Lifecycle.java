@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.StatusException;
 import io.myriad.cli.api.Management;
 import io.myriad.cli.api.NodeCount;
+import io.myriad.cli.api.PoolReadiness;
 import io.myriad.cli.cluster.AdminClients;
 import io.myriad.cli.cluster.AllInOneArguments;
 import io.myriad.cli.cluster.BootstrapObjects;
@@ -36,9 +37,10 @@ import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.TransportException;
 import io.myriad.files.FileErrors;
+import io.myriad.files.TextFile;
 
 /**
- * Starts, scales, restarts and deletes a cluster. The caller holds the cluster's lock.
+ * Starts, restarts and deletes a cluster. The caller holds the cluster's lock.
  *
  * <p>To save time, the all-in-one process is started before its arguments are written, and the user's certificate is
  * issued while the services start.
@@ -159,7 +161,7 @@ final class Lifecycle {
         issueUser();
         BootstrapObjects.write(cluster.directory().bootstrapObjects(), cluster.directory().pki(),
                 cluster.apiServerUrls().getFirst(), cluster.serviceRange(), moved);
-        AllInOneArguments.write(state);
+        writeArguments();
         if (!cluster.size().inOneProcess()) {
             supervisor.start();
         }
@@ -172,7 +174,7 @@ final class Lifecycle {
         // context.
         mergeContext();
         if (waitLimit.isPositive()) {
-            awaitReplicas(exits, waitLimit);
+            awaitReplicas(exits, waitLimit.plus(longestNodeStart()));
             awaitNodes(exits, waitLimit);
         }
     }
@@ -239,7 +241,7 @@ final class Lifecycle {
         }
         progress.step("Waiting for " + nodes(wanted) + " to be ready", step -> {
             try (ApiClient client = AdminClients.of(cluster)) {
-                pollNodes(client, exits, limit, step);
+                pollNodes(client, exits, limit.plus(longestNodeStart()), step);
             }
             return "";
         });
@@ -247,6 +249,7 @@ final class Lifecycle {
 
     private void pollNodes(ApiClient client, int exits, Duration limit, Progress.Step step)
             throws IOException, InterruptedException {
+        PoolReadiness readiness = new PoolReadiness(client, cluster.size().pools());
         int wanted = cluster.size().nodes();
         long deadlineNanos = System.nanoTime() + limit.toNanos();
         int ready = 0;
@@ -254,7 +257,7 @@ final class Lifecycle {
             long startNanos = System.nanoTime();
             String problem = "";
             try {
-                ready = NodeCount.of(client).ready();
+                ready = readiness.settled();
             } catch (StatusException | TransportException e) {
                 // A busy API server responds late, or closes connections with a slow handshake.
                 problem = " (" + e.getMessage() + ")";
@@ -390,7 +393,7 @@ final class Lifecycle {
             // Redefine the process only for a new build or edited flags, so that manual edits of its command, such as a
             // debugger's, survive.
             if (newBuild || whole && supervisor.isDefinedBefore(process.name(), cluster.directory().state())) {
-                AllInOneArguments.write(state);
+                writeArguments();
                 supervisor.define(process.name(), java.of(process, cluster.size()));
             }
             if (whole) {
@@ -400,7 +403,7 @@ final class Lifecycle {
             } else {
                 state = state.withRestart(component);
                 state.write();
-                AllInOneArguments.write(state);
+                writeArguments();
                 awaitApplied(API_LIMIT, supervisor.exits().size());
             }
             if (waitLimit.isPositive()) {
@@ -430,49 +433,48 @@ final class Lifecycle {
         }
     }
 
-    /** Changes the number of nodes of a running cluster. */
-    void scale(int nodes, Duration waitLimit) throws IOException, InterruptedException {
-        Cluster resized = session.clusters().resized(cluster, cluster.size().withNodes(nodes), session.random());
-        ServiceCheck.run(session, resized, resized.components().map(Component::kind)
-                .filter(kind -> kind == ServiceKind.HOLLOW_NODES || resized.size().inOneProcess()));
-        // Restart even if the number is unchanged, which registers deleted nodes again.
-        ClusterState changed = resized.components(ServiceKind.HOLLOW_NODES).findFirst().map(state::withRestart)
-                .orElse(state).with(resized);
-        changed.write();
-        Lifecycle next = new Lifecycle(session, changed);
-        next.runNodes(cluster.size());
-        if (waitLimit.isPositive()) {
-            next.awaitNodes(supervisor.exits().size(), waitLimit);
-        }
-        if (nodes > JavaCommand.SMALL_CLUSTER_NODES && cluster.size().nodes() <= JavaCommand.SMALL_CLUSTER_NODES) {
-            progress.line(
-                    "The services keep the settings of a small cluster. To adapt them to the new size, run 'myriad stop'"
-                            + " and 'myriad start'.");
-        }
-        if (nodes < cluster.size().nodes()) {
-            SurplusNodes.delete(resized, progress);
-        }
-    }
-
-    /** Runs the simulated nodes' service with the cluster's current number of nodes, or stops it for zero. */
-    private void runNodes(ClusterSize before) throws IOException, InterruptedException {
-        Optional<Component> component = cluster.components(ServiceKind.HOLLOW_NODES).findFirst();
-        progress.step("Scaling from " + nodes(before.nodes()) + " to " + nodes(cluster.size().nodes()), step -> {
+    /** Runs the simulators with the cluster's current pools and, unless the limit is zero, waits for the nodes. */
+    void restartSimulators(String title, Duration waitLimit) throws IOException, InterruptedException {
+        List<Component> simulators = cluster.components(ServiceKind.HOLLOW_NODES).toList();
+        progress.step(title, step -> {
+            writeArguments();
             if (cluster.size().inOneProcess()) {
-                AllInOneArguments.write(state);
                 awaitApplied(API_LIMIT, supervisor.exits().size());
-            } else if (component.isPresent()) {
-                String name = component.get().name();
-                supervisor.define(name, session.java().get().of(cluster.process(component.get()), cluster.size()));
-                supervisor.start();
-                if (before.nodes() > 0) {
-                    supervisor.restart(name, "number of nodes changed", STOP_GRACE);
+                return "";
+            }
+            List<String> defined = supervisor.names();
+            for (Component simulator : simulators) {
+                supervisor.define(simulator.name(),
+                        session.java().get().of(cluster.process(simulator), cluster.size()));
+            }
+            supervisor.start();
+            for (Component simulator : simulators) {
+                if (defined.contains(simulator.name())) {
+                    supervisor.restart(simulator.name(), "number of nodes changed", STOP_GRACE);
                 }
-            } else {
-                supervisor.remove(ServiceKind.HOLLOW_NODES.key(), STOP_GRACE);
             }
             return "";
         });
+        if (waitLimit.isPositive()) {
+            int exits = supervisor.exits().size();
+            // A simulator is ready once it has also updated its Nodes and their ResourceSlices.
+            await(waitLimit.plus(longestNodeStart()), exits, simulators);
+            awaitNodes(exits, waitLimit);
+        }
+    }
+
+    /** Writes the files from which the services read their part of the cluster's state. */
+    private void writeArguments() throws IOException {
+        if (cluster.size().definesPools()) {
+            TextFile.replace(cluster.directory().pools(), cluster.size().pools().fileText());
+        }
+        AllInOneArguments.write(state);
+    }
+
+    /** Returns the longest time that a pool's nodes take to become ready, which does not count against a limit. */
+    private Duration longestNodeStart() {
+        return cluster.size().pools().all().stream().filter(pool -> pool.count() > 0)
+                .map(pool -> pool.template().readyAfter()).max(Duration::compareTo).orElse(Duration.ZERO);
     }
 
     /** Describes the cluster, such as "store, API server, controllers, scheduler and 10 nodes". */
@@ -498,7 +500,7 @@ final class Lifecycle {
         return count == 1 ? one : count + " " + several;
     }
 
-    private static String nodes(int count) {
+    static String nodes(int count) {
         return count == 1 ? "1 node" : count + " nodes";
     }
 }

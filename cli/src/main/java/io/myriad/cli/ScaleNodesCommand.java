@@ -2,15 +2,26 @@ package io.myriad.cli;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
 
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Clusters;
+import io.myriad.cli.cluster.Component;
+import io.myriad.cli.cluster.JavaCommand;
+import io.myriad.cli.cluster.ServiceKind;
+import io.myriad.cli.error.UserError;
+import io.myriad.cli.settings.PoolSettings;
 import io.myriad.cli.settings.Setting;
+import io.myriad.model.pool.NodePool;
+import io.myriad.model.pool.NodePools;
 
 /** {@code scale nodes N}. */
 final class ScaleNodesCommand implements Action {
+    static final String POOL = "--pool";
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
@@ -20,7 +31,40 @@ final class ScaleNodesCommand implements Action {
         Clusters clusters = session.clusters();
         try (Clusters.Lock lock = clusters.lock(name)) {
             ClusterState state = clusters.loadRunning(name);
-            new Lifecycle(session, state).scale(nodes, wait);
+            scale(session, state, pool(state.cluster(), arguments.matchedOptionValue(POOL, NodePool.DEFAULT)), nodes,
+                    wait);
+        }
+    }
+
+    private static NodePool pool(Cluster cluster, String name) {
+        NodePools pools = cluster.size().pools();
+        return pools.named(name).orElseThrow(() -> new UserError("cluster '" + cluster.name() + "' has no pool '" + name
+                + "'; it has: " + pools.all().stream().map(NodePool::name).collect(Collectors.joining(", "))));
+    }
+
+    /** Changes the size of a pool of a running cluster. The caller holds the cluster's lock. */
+    static void scale(Session session, ClusterState state, NodePool pool, int nodes, Duration wait)
+            throws IOException, InterruptedException {
+        Cluster cluster = state.cluster();
+        NodePools pools = PoolSettings.checked(() -> cluster.size().pools().withCount(pool.name(), nodes,
+                "cannot scale to " + Lifecycle.nodes(nodes)));
+        Cluster resized = session.clusters().resized(cluster, cluster.size().with(pools), session.random());
+        ServiceCheck.run(session, resized, resized.components().map(Component::kind)
+                .filter(kind -> kind == ServiceKind.HOLLOW_NODES || resized.size().inOneProcess()));
+        // Restart even if the number is unchanged, which registers deleted nodes again.
+        List<Component> simulators = resized.components(ServiceKind.HOLLOW_NODES).toList();
+        ClusterState changed = state.withRestart(simulators.getFirst()).with(resized);
+        changed.write();
+        Lifecycle lifecycle = new Lifecycle(session, changed);
+        lifecycle.restartSimulators("Scaling " + (pools.others().isEmpty() ? "" : "pool " + pool.name() + " ") + "from "
+                + Lifecycle.nodes(pool.count()) + " to " + Lifecycle.nodes(nodes), wait);
+        if (pools.nodes() > JavaCommand.SMALL_CLUSTER_NODES
+                && cluster.size().nodes() <= JavaCommand.SMALL_CLUSTER_NODES) {
+            session.progress().line("The services keep the settings of a small cluster. To adapt them to the new size,"
+                    + " run 'myriad stop' and 'myriad start'.");
+        }
+        if (nodes < pool.count()) {
+            SurplusNodes.delete(resized, pool, nodes, session.progress());
         }
     }
 }

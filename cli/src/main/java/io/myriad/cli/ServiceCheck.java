@@ -2,6 +2,7 @@ package io.myriad.cli;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,6 +12,8 @@ import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.JavaCommand;
 import io.myriad.cli.cluster.ServiceKind;
 import io.myriad.cli.error.UserError;
+import io.myriad.cli.settings.ExtraFlags;
+import io.myriad.files.TextFile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -36,13 +39,21 @@ final class ServiceCheck {
             return;
         }
         cluster.directory().pki().ensureServices(cluster.certificates(), session.clock());
+        Cluster checked = cluster.withEveryService(session.random());
+        if (cluster.size().definesPools()) {
+            // A simulator that restarts must not read pools that the check then rejects.
+            Path pools = cluster.directory().pools().resolveSibling("checked-pools.yaml");
+            cluster.directory().prepare();
+            TextFile.replace(pools, cluster.size().pools().fileText());
+            checked = checked.withDefault(ServiceKind.HOLLOW_NODES, new ExtraFlags.Flag("pools", pools.toString()));
+        }
         JavaCommand java = session.java().get();
         List<String> command = new ArrayList<>(java.start(java.smallProcessFlags()));
         command.add(MAIN_CLASS);
         Process check = new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
         try {
             try (OutputStream input = check.getOutputStream()) {
-                input.write(AllInOneArguments.render(cluster.withEveryService(session.random()), configured)
+                input.write(AllInOneArguments.render(checked, configured)
                         .getBytes(UTF_8));
             }
             List<String> errors = new String(check.getErrorStream().readAllBytes(), UTF_8).lines().toList();

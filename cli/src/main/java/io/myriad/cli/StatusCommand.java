@@ -115,6 +115,9 @@ final class StatusCommand implements Action {
                     Long.toString(failures));
         }
         text.append(table);
+        if (cluster.size().definesPools()) {
+            text.append('\n').append(GetPoolsCommand.table(cluster.size().pools()));
+        }
         services.forEach(service -> service.problem().ifPresent(problem -> text.append('\n')
                 .append(service.component().name()).append(" is not ready: ").append(problem).append('\n')));
         if (running && cluster.size().inOneProcess()) {
@@ -153,6 +156,7 @@ final class StatusCommand implements Action {
         json.put("context", cluster.contextName());
         json.put("servers", cluster.apiServerUrls());
         json.put("nodes", cluster.size().nodes());
+        json.put("pools", GetPoolsCommand.json(cluster.size().pools()));
         json.put("running", services.stream().anyMatch(ServiceStatus::running));
         json.put("supervisorPid", guard.map(ProcessIdentity::pid).orElse(0L));
         json.put("services", services.stream().map(service -> json(cluster, service)).toList());

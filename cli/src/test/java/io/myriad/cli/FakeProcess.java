@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -150,6 +151,12 @@ public final class FakeProcess {
                 Files.write(directory.resolve("fake-nodes"),
                         nodes.stream().filter(node -> !path.endsWith("/" + node)).toList());
                 answer(exchange, 200, "{}");
+            } else if (exchange.getRequestURI().getPath().startsWith("/api/v1/nodes/")) {
+                String name = exchange.getRequestURI().getPath().substring("/api/v1/nodes/".length());
+                answer(exchange, 200, """
+                        {"metadata":{"name":"%s","labels":{"myriad.io/simulated":"true","myriad.io/pool":"default"}},
+                         "status":{"nodeInfo":{"systemUUID":"%s"}}}""".formatted(name,
+                        UUID.nameUUIDFromBytes(name.getBytes(UTF_8))));
             } else {
                 answer(exchange, 200, nodes.stream().map(node -> "{\"cells\":[\"" + node + "\",\"Ready\"]}")
                         .collect(Collectors.joining(",", "{\"metadata\":{},\"rows\":[", "]}")));
@@ -157,6 +164,7 @@ public final class FakeProcess {
         });
         Map<String, String> secrets = new ConcurrentSkipListMap<>();
         server.createContext(SECRETS, exchange -> answerSecrets(exchange, secrets));
+        server.createContext("/apis/coordination.k8s.io/v1/", exchange -> answer(exchange, 200, "{}"));
         server.createContext("/apis/rbac.authorization.k8s.io/v1/", exchange -> answer(exchange, 201, "{}"));
         server.start();
         return server;

@@ -278,9 +278,21 @@ final class MyriadTest {
                 .contains("cluster 'ha' has no service 'scheduler'; it has: store-1, store-2, store-3, apiserver-1");
 
         assertThat(myriad("scale", "nodes", "0", "--name", "ha")).as(err()).isZero();
-        assertThat(cluster.directory().supervisor().process("hollow-nodes")).isEmpty();
+        assertThat(cluster.directory().supervisor().process("hollow-nodes")).as("for Nodes that others create")
+                .isPresent();
         assertThat(myriad("scale", "nodes", "4", "--name", "ha")).as(err()).isZero();
         assertThat(Files.readAllLines(cluster.directory().root().resolve("fake-nodes"))).hasSize(4);
+    }
+
+    @Test
+    void rejectsAWrongFlagOfThePoolBeforeAnythingIsCreated() throws Exception {
+        assertThat(complaint("create", "cluster", "--node-memory", "64GB"))
+                .startsWith("myriad: --node-memory: resources.memory: '64GB' is not valid");
+        assertThat(complaint("create", "cluster", "--node-label", "a=b,c"))
+                .startsWith("myriad: --node-label: 'c' is not");
+        assertThat(complaint("create", "cluster", "--node-taint", "a=b")).contains("must be KEY=VALUE:EFFECT");
+        assertThat(complaint("create", "cluster", "--zones", "0")).startsWith("myriad: --zones: zones: '0' is not");
+        assertThat(output("get", "clusters")).isEmpty();
     }
 
     @Test
@@ -486,8 +498,8 @@ final class MyriadTest {
                 .isEqualTo("myriad: unknown command 'kubect'; did you mean 'kubectl'? (see 'myriad --help')\n");
         assertThat(complaint("craete", "cluster")).contains("did you mean 'create'?");
         assertThat(complaint("help", "statsu")).contains("did you mean 'status'?");
-        assertThat(complaint("get", "pods"))
-                .isEqualTo("myriad: unknown command 'pods' (see 'myriad get --help')\n");
+        assertThat(complaint("get", "secrets"))
+                .isEqualTo("myriad: unknown command 'secrets' (see 'myriad get --help')\n");
         assertThat(complaint("stop", "ha"))
                 .isEqualTo("myriad: unexpected argument 'ha'; did you mean '--name ha'? (see 'myriad stop --help')\n");
         assertThat(complaint("create", "cluster", "--scheduling", directory.toString()))
@@ -519,7 +531,7 @@ final class MyriadTest {
         assertThat(output("completion", "zsh")).startsWith("#compdef myriad");
         assertThat(output("completion", "fish"))
                 .contains("complete -c myriad -n '__fish_use_subcommand' -a create -d 'Create a cluster.'",
-                        "and __fish_seen_subcommand_from cluster' -l nodes -x -d 'number of simulated nodes'")
+                        "and __fish_seen_subcommand_from cluster' -l nodes -x -d 'number of simulated nodes")
                 .doesNotContain("train");
     }
 

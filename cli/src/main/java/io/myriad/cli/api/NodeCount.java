@@ -29,13 +29,17 @@ public record NodeCount(int total, int ready) {
 
     /** Counts the nodes. */
     public static NodeCount of(ApiClient client) {
-        List<NodeSummary> nodes = read(client.send(TABLE).body());
+        List<NodeSummary> nodes = list(client);
         return new NodeCount(nodes.size(), (int) nodes.stream().filter(NodeSummary::ready).count());
     }
 
     /** Returns the names of all nodes. */
     public static List<String> names(ApiClient client) {
-        return read(client.send(TABLE).body()).stream().map(NodeSummary::name).toList();
+        return list(client).stream().map(NodeSummary::name).toList();
+    }
+
+    static List<NodeSummary> list(ApiClient client) {
+        return read(client.send(TABLE).body());
     }
 
     /**

@@ -32,8 +32,6 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
         ClusterDirectory directory) {
     /** The loopback address, to which all services except the API servers are restricted. */
     public static final String ADDRESS = "127.0.0.1";
-    /** Nodes are named {@code node-0}, {@code node-1}, and so on. */
-    public static final String NODE_NAME_PREFIX = "node-";
     private static final String IPV4_PODS = "10.128.0.0/9";
     private static final String IPV6_PODS = "fd00:10:128::/48";
     /** The name of the single process of a cluster with one replica of each service. */
@@ -57,8 +55,9 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
 
     /** Returns a copy with at least one instance of every service. */
     public Cluster withEveryService(RandomGenerator random) {
-        ClusterSize full = new ClusterSize(Math.max(1, size.nodes()), size.stores(), size.apiservers(),
-                Math.max(1, size.controllers()), Math.max(1, size.schedulers()), size.separate());
+        ClusterSize full = new ClusterSize(size.pools(), size.stores(), size.apiservers(),
+                Math.max(1, size.controllers()), Math.max(1, size.schedulers()), Math.max(1, size.simulators()),
+                size.separate());
         return with(full, ports.withPortsFor(components(full), listen, Set.of(), random));
     }
 
@@ -66,8 +65,14 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
     public boolean isConfigured(ServiceKind kind) {
         return !extraFlags.of(kind.key()).isEmpty()
                 || kind == ServiceKind.HOLLOW_NODES
-                        && (Files.exists(directory.behavior()) || simulatedPodRanges().isPresent())
+                        && (Files.exists(directory.behavior()) || simulatedPodRanges().isPresent()
+                                || mayLackPodAddresses())
                 || kind == ServiceKind.SCHEDULER && Files.exists(directory.scheduling());
+    }
+
+    /** Whether a pool has its own pod capacity, for which only the simulator knows if the addresses suffice. */
+    private boolean mayLackPodAddresses() {
+        return size.pools().all().stream().anyMatch(pool -> pool.template().resources().containsKey("pods"));
     }
 
     /** Returns the hosts and names for which the cluster's certificates are issued. */

@@ -89,6 +89,11 @@ public record ClusterDirectory(Path root) {
         return run().resolve("arguments");
     }
 
+    /** Returns the simulators' file with the pools, which is generated from the cluster's state. */
+    public Path pools() {
+        return run().resolve("pools.yaml");
+    }
+
     /** Returns the log file of a process. */
     public Path log(String process) {
         return logs().resolve(process + ".log");

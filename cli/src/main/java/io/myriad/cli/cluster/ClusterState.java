@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 import org.yaml.snakeyaml.nodes.MappingNode;
@@ -17,9 +18,11 @@ import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.ClusterSize;
 import io.myriad.cli.settings.ExtraFlags;
 import io.myriad.cli.settings.ExtraFlagsYaml;
+import io.myriad.cli.settings.PoolSettings;
 import io.myriad.cli.settings.Setting;
 import io.myriad.cli.settings.YamlNodes;
 import io.myriad.files.TextFile;
+import io.myriad.model.pool.NodePools;
 
 /**
  * The persistent state of a cluster, in {@code cluster.yaml}.
@@ -65,12 +68,13 @@ public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map
     /** Writes the state file atomically. */
     public void write() throws IOException {
         StringBuilder text = new StringBuilder(
-                "# Kept by the myriad command. Only extraFlags may be edited.\nformat: " + FORMAT + "\nname: "
+                "# Kept by the myriad command. Only pools and extraFlags may be edited.\nformat: " + FORMAT + "\nname: "
                         + cluster.name() + "\n");
         cluster.size().values()
                 .forEach((setting, value) -> text.append(setting.key()).append(": ").append(value).append('\n'));
         text.append(Setting.LISTEN.key()).append(": ").append(cluster.listen()).append('\n');
         text.append(Setting.TAINT.key()).append(": ").append(cluster.taint()).append('\n');
+        text.append(cluster.size().definesPools() ? cluster.size().pools().listText() : "");
         text.append(ExtraFlagsYaml.write(cluster.extraFlags()));
         text.append("kubeconfig: '").append(kubeconfig.toString().replace("'", "''")).append("'\n");
         text.append("generation: ").append(generation).append('\n');
@@ -99,6 +103,7 @@ public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map
         Map<String, Integer> restarts = new TreeMap<>();
         Map<String, Integer> ports = new TreeMap<>();
         ExtraFlags extraFlags = ExtraFlags.NONE;
+        Optional<PoolSettings> pools = Optional.empty();
         try {
             List<Node> documents = YamlNodes.documents(file, TextFile.read(file));
             if (documents.size() != 1 || !(documents.getFirst() instanceof MappingNode root)) {
@@ -108,6 +113,7 @@ public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map
                 switch (text(entry.getKeyNode())) {
                     case "restarts" -> readNumbers(entry.getValueNode(), restarts);
                     case ExtraFlags.KEY -> extraFlags = ExtraFlagsYaml.read(entry.getValueNode(), file);
+                    case NodePools.KEY -> pools = Optional.of(PoolSettings.read(file, entry.getValueNode()));
                     case "ports" -> readNumbers(entry.getValueNode(), ports);
                     default -> values.put(text(entry.getKeyNode()), text(entry.getValueNode()));
                 }
@@ -123,7 +129,7 @@ public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map
                     settings.put(setting, setting.check(value, file + ": " + setting.key()));
                 }
             }
-            Cluster cluster = new Cluster(directory.name(), ClusterSize.of(settings),
+            Cluster cluster = new Cluster(directory.name(), size(settings, pools, file),
                     settings.getOrDefault(Setting.LISTEN, Setting.LISTEN.defaultValue()),
                     Boolean.parseBoolean(settings.getOrDefault(Setting.TAINT, "")), extraFlags, new Ports(ports),
                     directory);
@@ -132,6 +138,21 @@ public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map
         } catch (IOException | IllegalArgumentException e) {
             throw new UserError(file + " is damaged: " + e.getMessage(), e);
         }
+    }
+
+    private static ClusterSize size(Map<Setting, String> settings, Optional<PoolSettings> defined, Path file) {
+        int nodes = Integer.parseInt(defined.flatMap(PoolSettings::count)
+                .orElse(settings.getOrDefault(Setting.NODES, Setting.NODES.defaultValue())));
+        NodePools pools = defined.map(present -> present.withNodes(nodes))
+                .orElse(NodePools.of(ClusterSize.defaultPool(nodes)));
+        // An earlier version ran a simulator, and chose its ports, only for a cluster with nodes.
+        settings.putIfAbsent(Setting.SIMULATORS, settings.getOrDefault(Setting.NODES, "").equals("0") ? "0" : "1");
+        ClusterSize size = ClusterSize.of(settings, pools);
+        if (size.simulators() == 0 && size.nodes() > 0) {
+            throw new UserError(file + ": pools: the cluster has no simulator; remove the pools, and first add one with"
+                    + " 'myriad scale nodes 0'");
+        }
+        return size;
     }
 
     private static String required(Map<String, String> values, String key, Path file) {

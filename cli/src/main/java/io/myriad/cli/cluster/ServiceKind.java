@@ -136,17 +136,25 @@ public enum ServiceKind {
             return client(cluster, component, Pki.Identity.SCHEDULER, own);
         }
     },
-    /** The simulated kubelets: one process for all nodes. */
+    /** The simulated kubelets: each instance simulates a share of the nodes. */
     HOLLOW_NODES("hollow-nodes", "io.myriad.hollow.HollowNodeApplication", 10, List.of(Port.SECURE, Port.MANAGEMENT)) {
         @Override
         public int count(ClusterSize size) {
-            return size.nodes() > 0 ? 1 : 0;
+            return size.simulators();
         }
 
         @Override
         List<String> flags(Cluster cluster, Component component) {
             List<String> own = new ArrayList<>(
-                    List.of("--nodes=" + cluster.size().nodes(), "--node-name-prefix=" + Cluster.NODE_NAME_PREFIX));
+                    List.of("--nodes=" + cluster.size().pools().defaultPool().count(),
+                            "--node-name-prefix=" + ClusterSize.NODE_NAME_PREFIX));
+            if (cluster.size().definesPools()) {
+                own.add("--pools=" + cluster.directory().pools());
+            }
+            if (component.count() > 1) {
+                own.add("--shard-index=" + (component.number() - 1));
+                own.add("--shard-count=" + component.count());
+            }
             if (cluster.taint()) {
                 own.add("--taint=true");
             }

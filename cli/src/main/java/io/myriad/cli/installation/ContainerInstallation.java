@@ -15,6 +15,7 @@ import io.myriad.cli.cluster.ServiceKind;
 import io.myriad.cli.cluster.ServiceRange;
 import io.myriad.cli.settings.ConfigFile;
 import io.myriad.cli.settings.ExtraFlags;
+import io.myriad.cli.settings.PoolSettings;
 import io.myriad.cli.settings.Setting;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -63,6 +64,13 @@ abstract sealed class ContainerInstallation implements Installation permits Comp
     public ConfigFile exportSettings(ClusterDirectory target) throws IOException, InterruptedException {
         Map<Setting, String> settings = new EnumMap<>(Setting.class);
         settings.put(Setting.NODES, flag(ServiceKind.HOLLOW_NODES, "nodes").orElse("0"));
+        Optional<PoolSettings> pools = Optional.empty();
+        Path poolsFile = target.root().resolve("pools.yaml");
+        if (copy(ServiceKind.HOLLOW_NODES, "pools", poolsFile)) {
+            pools = Optional.of(PoolSettings.read(poolsFile));
+            pools.get().count().ifPresent(count -> settings.put(Setting.NODES, count));
+            Files.delete(poolsFile);
+        }
         if (copy(ServiceKind.HOLLOW_NODES, "behavior", target.behavior())) {
             settings.put(Setting.BEHAVIOR, target.relative(target.behavior()));
         }
@@ -79,7 +87,7 @@ abstract sealed class ContainerInstallation implements Installation permits Comp
         if (copy(ServiceKind.APISERVER, ExtraFlags.ENCRYPTION, encryption)) {
             flags = flags.plus(apiserver, new ExtraFlags.Flag(ExtraFlags.ENCRYPTION, target.relative(encryption)));
         }
-        return new ConfigFile(settings, flags);
+        return new ConfigFile(settings, flags, pools);
     }
 
     private Optional<String> flag(ServiceKind kind, String name) {
@@ -90,7 +98,7 @@ abstract sealed class ContainerInstallation implements Installation permits Comp
     private boolean copy(ServiceKind kind, String flag, Path target) throws IOException, InterruptedException {
         IOException failure = null;
         for (Instance instance : instances(kind)) {
-            Optional<String> path = instance.flag(flag);
+            Optional<String> path = instance.flag(flag).filter(value -> !value.isEmpty());
             try {
                 if (path.isPresent()) {
                     Files.write(target, readFile(instance, path.get()));

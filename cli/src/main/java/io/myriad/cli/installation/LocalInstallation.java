@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -23,6 +24,7 @@ import io.myriad.cli.cluster.ServiceKind;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.ConfigFile;
 import io.myriad.cli.settings.ExtraFlags;
+import io.myriad.cli.settings.PoolSettings;
 import io.myriad.cli.settings.Setting;
 import io.myriad.cli.terminal.Progress;
 
@@ -86,6 +88,10 @@ public final class LocalInstallation implements Installation {
         Map<Setting, String> settings = new EnumMap<>(Setting.class);
         settings.put(Setting.NAME, cluster.name());
         settings.putAll(cluster.size().values());
+        // Earlier versions reject the key, and a clone needs a simulator to be given nodes.
+        if (cluster.size().simulators() <= 1) {
+            settings.remove(Setting.SIMULATORS);
+        }
         settings.put(Setting.TAINT, Boolean.toString(cluster.taint()));
         if (Files.exists(own.behavior())) {
             settings.put(Setting.BEHAVIOR, target.relative(Files.copy(own.behavior(), target.behavior())));
@@ -102,7 +108,10 @@ public final class LocalInstallation implements Installation {
                 }
             }
         }
-        return new ConfigFile(settings, FlagFiles.copy(inherited, target));
+        return new ConfigFile(settings, FlagFiles.copy(inherited, target),
+                cluster.size().definesPools()
+                        ? Optional.of(new PoolSettings(cluster.size().pools(), own.state().toString()))
+                        : Optional.empty());
     }
 
     @Override

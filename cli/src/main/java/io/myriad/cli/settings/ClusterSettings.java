@@ -3,8 +3,11 @@ package io.myriad.cli.settings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
+import io.myriad.model.pool.NodePools;
 
 /**
  * The settings of a new cluster. The precedence is flags, environment variables, the configuration file, defaults.
@@ -35,21 +38,21 @@ public record ClusterSettings(String name, ClusterSize size, String listen, bool
      */
     public static ClusterSettings resolve(Map<Setting, String> flags, Map<String, String> environment,
             Optional<Path> configFile) {
-        return resolve(flags, environment, configFile, ConfigFile.NONE);
+        return resolve(flags, environment, configFile, ConfigFile.NONE, List.of());
     }
 
-    /** Resolves the settings from all sources, with a snapshot's settings in place of the defaults. */
+    /**
+     * Resolves the settings from all sources, with a snapshot's settings in place of the defaults.
+     *
+     * @param poolFlags the flags that define the default pool
+     */
     public static ClusterSettings resolve(Map<Setting, String> flags, Map<String, String> environment,
-            Optional<Path> configFile, ConfigFile snapshot) {
+            Optional<Path> configFile, ConfigFile snapshot, List<PoolSettings.Change> poolFlags) {
         Map<Setting, String> values = new EnumMap<>(Setting.class);
-        for (Setting setting : Setting.values()) {
-            values.put(setting, setting.defaultValue());
-        }
         ConfigFile config = configFile
                 .or(() -> Optional.ofNullable(environment.get(CONFIG_VARIABLE)).filter(file -> !file.isEmpty())
                         .map(Path::of))
                 .map(ConfigFile::read).orElse(ConfigFile.NONE);
-        values.putAll(snapshot.settings());
         values.putAll(config.settings());
         for (Setting setting : Setting.values()) {
             String value = environment.get(setting.variable());
@@ -58,7 +61,13 @@ public record ClusterSettings(String name, ClusterSize size, String listen, bool
             }
         }
         flags.forEach((setting, value) -> values.put(setting, setting.check(value, setting.flag())));
-        return of(values, snapshot.extraFlags().overriddenBy(config.extraFlags()));
+        String poolsFile = UserPaths.resolve(Path.of(""), text(values, Setting.POOLS));
+        PoolSettings pools = poolsFile.isEmpty()
+                ? config.pools().or(snapshot::pools).orElse(PoolSettings.NONE)
+                : PoolSettings.read(Path.of(poolsFile));
+        pools.count().ifPresent(count -> values.putIfAbsent(Setting.NODES, count));
+        snapshot.settings().forEach(values::putIfAbsent);
+        return of(values, pools.resolve(values, poolFlags), snapshot.extraFlags().overriddenBy(config.extraFlags()));
     }
 
     /** Returns a copy with service flags from the command line, which replace those of the same name from the file. */
@@ -67,8 +76,9 @@ public record ClusterSettings(String name, ClusterSize size, String listen, bool
                 extraFlags.overriddenBy(UserPaths.resolve(Path.of("").toAbsolutePath(), given)), waitLimit);
     }
 
-    private static ClusterSettings of(Map<Setting, String> values, ExtraFlags extraFlags) {
-        return new ClusterSettings(text(values, Setting.NAME), ClusterSize.of(values), text(values, Setting.LISTEN),
+    private static ClusterSettings of(Map<Setting, String> values, NodePools pools, ExtraFlags extraFlags) {
+        return new ClusterSettings(text(values, Setting.NAME), ClusterSize.of(values, pools),
+                text(values, Setting.LISTEN),
                 Boolean.parseBoolean(text(values, Setting.TAINT)),
                 UserPaths.resolve(Path.of(""), text(values, Setting.BEHAVIOR)),
                 UserPaths.resolve(Path.of(""), text(values, Setting.SCHEDULING)), extraFlags,

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -16,6 +17,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
+import io.myriad.api.codec.YamlDocuments;
 import io.myriad.cli.error.UserError;
 import io.myriad.files.TextFile;
 
@@ -35,8 +37,9 @@ import io.myriad.files.TextFile;
  *
  * @param settings the settings in the file
  * @param extraFlags the service flags in the file
+ * @param pools the list of pools in the file
  */
-public record ConfigFile(Map<Setting, String> settings, ExtraFlags extraFlags) {
+public record ConfigFile(Map<Setting, String> settings, ExtraFlags extraFlags, Optional<PoolSettings> pools) {
     /** The empty configuration, used if no file is given. */
     public static final ConfigFile NONE = new ConfigFile(Map.of(), ExtraFlags.NONE);
     static final String API_VERSION = "config.myriad.io/v1alpha1";
@@ -44,6 +47,11 @@ public record ConfigFile(Map<Setting, String> settings, ExtraFlags extraFlags) {
     /** The YAML 1.1 booleans, which Kubernetes tools accept. */
     private static final Map<String, String> BOOLEANS = Map.of("true", "true", "yes", "true", "y", "true", "on", "true",
             "false", "false", "no", "false", "n", "false", "off", "false");
+
+    /** Creates a configuration without a list of pools. */
+    public ConfigFile(Map<Setting, String> settings, ExtraFlags extraFlags) {
+        this(settings, extraFlags, Optional.empty());
+    }
 
     /**
      * Reads a configuration file.
@@ -63,7 +71,7 @@ public record ConfigFile(Map<Setting, String> settings, ExtraFlags extraFlags) {
         StringBuilder text = new StringBuilder("apiVersion: " + API_VERSION + "\nkind: " + KIND + "\n");
         settings.forEach((setting, value) -> text.append(setting.key()).append(": '").append(value.replace("'", "''"))
                 .append("'\n"));
-        return text + ExtraFlagsYaml.write(extraFlags);
+        return text + pools.map(defined -> defined.pools().listText()).orElse("") + ExtraFlagsYaml.write(extraFlags);
     }
 
     /** Parses the text of a configuration file. */
@@ -83,6 +91,7 @@ public record ConfigFile(Map<Setting, String> settings, ExtraFlags extraFlags) {
         Path directory = file.toAbsolutePath().resolveSibling("");
         Map<Setting, String> settings = new EnumMap<>(Setting.class);
         ExtraFlags extraFlags = ExtraFlags.NONE;
+        Optional<PoolSettings> pools = Optional.empty();
         Set<String> seen = new HashSet<>();
         for (NodeTuple entry : root.getValue()) {
             String place = YamlNodes.place(file, entry.getKeyNode());
@@ -92,15 +101,21 @@ public record ConfigFile(Map<Setting, String> settings, ExtraFlags extraFlags) {
             }
             if (key.equals(ExtraFlags.KEY)) {
                 extraFlags = UserPaths.resolve(directory, ExtraFlagsYaml.read(entry.getValueNode(), file));
+            } else if (key.equals(Setting.POOLS.key()) && !(entry.getValueNode() instanceof ScalarNode)) {
+                pools = Optional.of(PoolSettings.read(file, entry.getValueNode()));
             } else if (!key.equals("apiVersion") && !key.equals("kind")) {
                 Setting setting = Setting.of(key).orElseThrow(() -> new UserError(
                         place + ": unknown key '" + key + "'; known keys: apiVersion, kind, " + knownKeys()));
-                if (!YamlNodes.isNull(entry.getValueNode())) {
+                if (!YamlDocuments.isNull(entry.getValueNode())) {
                     settings.put(setting, value(setting, entry.getValueNode(), directory, place + ": " + key));
                 }
             }
         }
-        return new ConfigFile(settings, extraFlags);
+        if (settings.containsKey(Setting.NODES) && pools.flatMap(PoolSettings::count)
+                .filter(count -> !count.equals(settings.get(Setting.NODES))).isPresent()) {
+            throw new UserError(file + ": nodes: differs from the count of pool 'default'; set only one of them");
+        }
+        return new ConfigFile(settings, extraFlags, pools);
     }
 
     private static String value(Setting setting, Node node, Path directory, String place) {

@@ -38,11 +38,12 @@ public record ExtraFlags(Map<String, List<Flag>> byService) {
                 "listen-client-urls",
                 "advertise-client-urls", "listen-peer-urls", "initial-advertise-peer-urls", "initial-cluster",
                 "etcd-servers",
-                "bind-address", "secure-port", "management-port", "kubeconfig", "servers", "node-name-prefix", "help",
+                "bind-address", "secure-port", "management-port", "kubeconfig", "servers", "node-name-prefix",
+                "shard-index", "shard-count", "help",
                 "version");
         private static final Map<String, Setting> SETTINGS = Map.of("nodes", Setting.NODES, "behavior",
                 Setting.BEHAVIOR,
-                "config", Setting.SCHEDULING);
+                "config", Setting.SCHEDULING, "pools", Setting.POOLS);
         private static final List<String> INPUT_SUFFIXES = List.of("file", "-config", "-certificate", "-client-key",
                 "-certificate-authority", "bootstrap-objects", "initial-snapshot");
 

@@ -9,6 +9,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
+import io.myriad.api.codec.YamlDocuments;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.ExtraFlags.Flag;
 
@@ -34,7 +35,7 @@ public final class ExtraFlagsYaml {
      * @throws UserError naming file and line
      */
     public static ExtraFlags read(Node node, Path file) {
-        if (YamlNodes.isNull(node)) {
+        if (YamlDocuments.isNull(node)) {
             return ExtraFlags.NONE;
         }
         if (!(node instanceof MappingNode services)) {
@@ -72,7 +73,7 @@ public final class ExtraFlagsYaml {
                         YamlNodes.scalar(pair.getKeyNode(), place) + "=" + YamlNodes.scalar(pair.getValueNode(), place),
                         place);
             }
-        } else if (!YamlNodes.isNull(node)) {
+        } else if (!YamlDocuments.isNull(node)) {
             throw new UserError(place(file, node) + ": " + service + " must be a list of flags");
         }
         return flags;

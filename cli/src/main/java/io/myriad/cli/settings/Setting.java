@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 
 import io.myriad.api.value.IpAddresses;
 import io.myriad.cli.error.UserError;
+import io.myriad.model.pool.NodePools;
 
 /**
  * The settings of a new cluster. Each defines a flag, a {@code MYRIAD_*} variable, a key of the configuration file,
@@ -22,10 +23,16 @@ public enum Setting {
                     : "must be at most 50 lower-case letters, digits and '-', starting and ending with a letter or digit";
         }
     },
-    NODES("nodes", "N", "10", "number of simulated nodes") {
+    NODES("nodes", "N", "10", "number of simulated nodes in the default pool; 0 if only other pools are defined") {
         @Override
         String complaint(String value) {
-            return numberComplaint(value, 0, Limits.NODES);
+            return numberComplaint(value, 0, NodePools.NODES_MAX);
+        }
+    },
+    POOLS("pools", "FILE", "", "file of kind NodePools with pools of simulated nodes") {
+        @Override
+        String complaint(String value) {
+            return "";
         }
     },
     STORES("stores", "1|3", "1", "number of store members, 1 or 3") {
@@ -47,6 +54,12 @@ public enum Setting {
         }
     },
     SCHEDULERS("schedulers", "N", "1", "number of scheduler replicas, one of which is the leader; 0 for none") {
+        @Override
+        String complaint(String value) {
+            return numberComplaint(value, 0, Limits.REPLICAS);
+        }
+    },
+    SIMULATORS("simulators", "N", "1", "number of processes that share the simulated nodes; 0 for none") {
         @Override
         String complaint(String value) {
             return numberComplaint(value, 0, Limits.REPLICAS);
@@ -99,7 +112,6 @@ public enum Setting {
 
     /** Upper bounds that keep a typo from starting a thousand processes. */
     static final class Limits {
-        static final int NODES = 100_000;
         static final int REPLICAS = 9;
 
         private Limits() {}
@@ -131,7 +143,7 @@ public enum Setting {
     }
 
     /** Whether its value is the path of a file. */
-    boolean isFile() { return placeholder.equals("FILE"); }
+    public boolean isFile() { return placeholder.equals("FILE"); }
 
     /** Returns the flag, including its dashes. */
     public String flag() {

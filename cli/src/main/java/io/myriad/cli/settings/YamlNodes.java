@@ -1,18 +1,12 @@
 package io.myriad.cli.settings;
 
-import java.io.StringReader;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
-import org.yaml.snakeyaml.nodes.Tag;
 
+import io.myriad.api.codec.YamlDocuments;
 import io.myriad.cli.error.UserError;
 
 /** Parses YAML into nodes, which carry their line numbers, and reports errors to the user. */
@@ -25,23 +19,11 @@ public final class YamlNodes {
      * @throws UserError naming file and line, if the text is not YAML
      */
     public static List<Node> documents(Path file, String text) {
-        List<Node> documents = new ArrayList<>();
         try {
-            new Yaml(new LoaderOptions()).composeAll(new StringReader(text)).forEach(documents::add);
-        } catch (MarkedYAMLException e) {
-            int line = e.getProblemMark() == null ? 1 : e.getProblemMark().getLine() + 1;
-            throw new UserError(file + ":" + line + ": invalid YAML: " + e.getProblem(), e);
-        } catch (YAMLException | IllegalArgumentException e) { // the latter for invalid Unicode escapes
-            throw new UserError(
-                    file + ": invalid YAML: " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""), e);
+            return YamlDocuments.parse(file.toString(), text);
+        } catch (IllegalArgumentException e) {
+            throw new UserError(String.valueOf(e.getMessage()), e);
         }
-        documents.removeIf(YamlNodes::isNull);
-        return documents;
-    }
-
-    /** Whether a node is empty, {@code null} or {@code ~}. */
-    static boolean isNull(Node node) {
-        return node instanceof ScalarNode && node.getTag().equals(Tag.NULL);
     }
 
     /** Returns the value of a scalar node, and rejects any other node. */

@@ -29,7 +29,7 @@ public record Clone(SnapshotFile snapshot) {
             name = number == 1 ? stem : stem + "-" + number;
         }
         settings.put(Setting.NAME, name);
-        return new ConfigFile(settings, snapshot.settings().extraFlags());
+        return new ConfigFile(settings, snapshot.settings().extraFlags(), snapshot.settings().pools());
     }
 
     /** Writes the keys and the data that a new cluster with this many store members starts with. */

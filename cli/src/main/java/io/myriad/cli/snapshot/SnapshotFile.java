@@ -23,7 +23,6 @@ import io.myriad.cli.cluster.ScratchDirectory;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.ConfigFile;
 import io.myriad.cli.settings.ExtraFlags;
-import io.myriad.cli.settings.Setting;
 import io.myriad.cli.terminal.Progress;
 
 /**
@@ -178,7 +177,7 @@ public final class SnapshotFile implements AutoCloseable {
             throw damaged(file, withoutScratch(e));
         }
         config.settings().forEach((setting, value) -> {
-            if ((setting == Setting.BEHAVIOR || setting == Setting.SCHEDULING) && !value.isEmpty()) {
+            if (setting.isFile() && !value.isEmpty()) {
                 inside(value);
             }
         });

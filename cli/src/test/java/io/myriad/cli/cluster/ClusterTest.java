@@ -19,6 +19,7 @@ import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.ClusterSettings;
 import io.myriad.cli.settings.ClusterSize;
 import io.myriad.cli.settings.ExtraFlags;
+import io.myriad.model.pool.NodePools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -196,7 +197,7 @@ final class ClusterTest {
     void nodesThatAreAddedLaterGetPortsAndTheOthersKeepTheirs() throws Exception {
         Cluster bare = create("bare", new ClusterSize(0, 1, 1, 1, 1, false)).cluster();
 
-        Cluster resized = clusters().resized(bare, bare.size().withNodes(5), RANDOM);
+        Cluster resized = clusters().resized(bare, bare.size().with(NodePools.of(ClusterSize.defaultPool(5))), RANDOM);
 
         assertThat(resized.ports().numbers()).containsAllEntriesOf(bare.ports().numbers()).containsKeys(
                 "hollow-nodes/secure",

@@ -1,0 +1,58 @@
+package io.myriad.cli;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import picocli.CommandLine.ParseResult;
+
+import io.myriad.cli.terminal.Json;
+import io.myriad.cli.terminal.TextTable;
+import io.myriad.model.pool.NodePool;
+import io.myriad.model.pool.NodePools;
+import io.myriad.model.pool.NodeTemplate;
+
+/** {@code get pools}. */
+final class GetPoolsCommand implements Action {
+
+    @Override
+    public void run(ParseResult arguments, Session session) throws IOException {
+        NodePools pools = session.clusters().load(Commands.clusterName(arguments, session)).cluster().size().pools();
+        switch (Commands.output(arguments)) {
+            case json -> session.terminal().out().println(Json.of(json(pools)));
+            case text -> session.terminal().out().print(table(pools));
+        }
+    }
+
+    static TextTable table(NodePools pools) {
+        TextTable table = new TextTable("POOL", "NODES", "NAMES", "ZONES", "RESOURCES");
+        for (NodePool pool : pools.all()) {
+            NodeTemplate template = pool.template();
+            Stream<String> resources = Stream.concat(
+                    template.resources().entrySet().stream().map(entry -> entry.getKey() + "=" + entry.getValue()),
+                    template.devices().stream().map(devices -> devices.driver() + "=" + devices.count()));
+            table.row(pool.name(), Integer.toString(pool.count()), pool.namePattern().toString(),
+                    list(template.zones().stream()), list(resources));
+        }
+        return table;
+    }
+
+    private static String list(Stream<String> items) {
+        String text = items.collect(Collectors.joining(","));
+        return text.isEmpty() ? "-" : text;
+    }
+
+    /** Returns the pools in the format of the cluster's file. */
+    static List<Map<String, Object>> json(NodePools pools) {
+        return pools.all().stream().<Map<String, Object>>map(pool -> {
+            Map<String, Object> json = new LinkedHashMap<>();
+            json.put("name", pool.name());
+            json.put("count", pool.count());
+            json.putAll(pool.definition());
+            return json;
+        }).toList();
+    }
+}
