@@ -304,7 +304,9 @@ services:
 
   hollow-nodes:
     <<: *client
-    volumes: ["keys-hollow-nodes:/pki:ro"]
+    volumes:
+      - keys-hollow-nodes:/pki:ro
+      - {type: bind, source: "${POOLS:-/dev/null}", target: /etc/myriad/pools.yaml, read_only: true, bind: {create_host_path: false}}
     image: ${IMAGE_REGISTRY:-myriad}/hollow-nodes:${IMAGE_TAG:-0.3.0}
     build:
       <<: *build
@@ -315,6 +317,7 @@ services:
       - --servers=https://apiserver-1:6443,https://apiserver-2:6443
       - --nodes=${NODES:-10}
       - --node-name-prefix=node-
+      - --pools=${POOLS:+/etc/myriad/pools.yaml}
       - --bind-address=0.0.0.0
       - --advertise-address=hollow-nodes
       - --secure-port=10250

@@ -97,8 +97,12 @@ scheduler:
   extraVolumeMounts: []
 
 hollowNodes:
-  # How many simulated nodes; 0: none, for a control plane with real ones.
+  # The number of simulated nodes in the default pool; 0: none, for a control plane with real nodes or only other pools.
   nodes: 10
+  # Further nodes, as described in docs/node-pools.md, such as [{name: gpu, count: 4, resources: {nvidia.com/gpu: 8}}].
+  pools: []
+  # The number of processes that share the nodes. Unless it is set, there is one, or none without nodes and pools.
+  replicas: null
   resources: {}
   javaOptions: ""
   extraFlags: []

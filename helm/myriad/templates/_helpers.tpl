@@ -267,7 +267,7 @@ controller: {values: controller, secure: 10257, management: 8083}
 {{- if gt (int .Values.scheduler.replicas) 0 }}
 scheduler: {values: scheduler, secure: 10259, management: 8084}
 {{- end }}
-{{- if gt (int .Values.hollowNodes.nodes) 0 }}
+{{- if include "myriad.simulators" . }}
 hollow-nodes: {values: hollowNodes, secure: 10250, management: 8085}
 {{- end }}
 {{- end -}}

@@ -111,7 +111,9 @@ template:
           - --host={{ include "myriad.storeHost" (list $root $i) }}
           {{- end }}
           - --host={{ $name }}-component
-          - --host={{ $name }}-hollow-nodes
+          {{- range uniq (splitList " " (trim (printf "%s-hollow-nodes %s" $name (include "myriad.simulators" .)))) }}
+          - --host={{ . }}
+          {{- end }}
           - --host={{ $name }}-apiserver
           - --host={{ $name }}-apiserver.{{ .Release.Namespace }}
           - --host={{ $name }}-apiserver.{{ .Release.Namespace }}.svc

@@ -40,6 +40,8 @@
 {{- end -}}
 {{- end -}}
 
+{{- include "myriad.validatePools" . -}}
+
 {{- $known := fromYaml (.Files.Get "flags.yaml") -}}
 {{- range $component, $service := $services -}}
 {{- $values := get $.Values $service.values -}}

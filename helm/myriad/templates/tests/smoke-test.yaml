@@ -31,8 +31,8 @@ spec:
         - --pod={{ $name }}-test
         - --pki=/pki
         - --server={{ include "myriad.apiserverUrl" . }}
-        - --nodes={{ int .Values.hollowNodes.nodes }}
-        {{- if and $services.controller $services.scheduler (hasKey $services "hollow-nodes") }}
+        - --nodes={{ include "myriad.nodes" . }}
+        {{- if and $services.controller $services.scheduler (gt (int (include "myriad.nodes" .)) 0) }}
         - --workload
         {{- end }}
       volumeMounts: {{- include "myriad.mounts" dict | nindent 8 }}

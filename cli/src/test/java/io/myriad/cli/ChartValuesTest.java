@@ -18,6 +18,9 @@ import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.myriad.model.pool.NodePool;
+import io.myriad.model.pool.NodePools;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -122,6 +125,79 @@ final class ChartValuesTest {
         assertThat(objects.get("ConfigMap myriad-dashboard-overview").toString()).doesNotContain("\"myriad-apiserver");
     }
 
+    @Test
+    void givesThePoolsToTheSimulatorAndReplacesItWhenTheyChange() throws IOException {
+        String pools = """
+                - {name: default, count: 3, zones: 2}
+                - name: gpu
+                  count: %d
+                  namePattern: 'gpu-{zone}-{index:3}'
+                  resources: {cpu: 0.5, memory: 68719476736, pods: 250, nvidia.com/gpu: 8}
+                  devices: [{driver: gpu.example.com, count: 2, attributes: {a: 1, v: {version: 1.2.0}}, capacity: {memory: 8Gi}}]
+                  labels: {rack: 7, spot: true}
+                  taints: [{key: gpu, effect: NoSchedule}, 'a=b:NoExecute']
+                  zones: [a, b]
+                  region: east
+                  architecture: arm64
+                  os: windows
+                  kubeletVersion: v1.36.4
+                  readyAfter: 1m30s
+                """;
+        String values = "hollowNodes:\n  pools:\n" + pools.indent(2);
+        NodePool defaults = NodePool.ofDefault(10, "node-");
+
+        Map<String, JsonNode> objects = render(values.formatted(4));
+
+        String file = objects.get("ConfigMap myriad-node-pools").at("/data/pools.yaml").asString();
+        assertThat(NodePools.parse("chart", file, defaults)).isEqualTo(NodePools.parse("values",
+                "apiVersion: config.myriad.io/v1alpha1\nkind: NodePools\npools:\n" + pools.formatted(4), defaults));
+        JsonNode pod = objects.get("Deployment myriad-hollow-nodes").at("/spec/template");
+        assertThat(pod.toString()).contains("--pools=/etc/myriad-pools/pools.yaml", "\"/etc/myriad-pools\"",
+                "myriad-node-pools").doesNotContain("shard");
+        assertThat(objects.get("Pod myriad-test").toString()).contains("--nodes=7");
+        assertThat(render(values.formatted(5)).get("Deployment myriad-hollow-nodes").at("/spec/template/metadata"))
+                .isNotEqualTo(pod.path("metadata"));
+    }
+
+    @Test
+    void eachSimulatorHasItsOwnShardAddressAndCertificateName() throws IOException {
+        Map<String, JsonNode> objects = render("hollowNodes: {nodes: 0, replicas: 2}\n" + MONITORING);
+
+        assertThat(objects).doesNotContainKey("Deployment myriad-hollow-nodes");
+        for (int shard = 0; shard < 2; shard++) {
+            String name = "myriad-hollow-nodes-" + (shard + 1);
+            JsonNode deployment = objects.get("Deployment " + name).path("spec");
+            JsonNode service = objects.get("Service " + name);
+            assertThat(deployment.toString()).contains("--shard-index=" + shard, "--shard-count=2",
+                    "--advertise-address=" + name);
+            assertThat(service.at("/spec/selector")).isEqualTo(deployment.at("/selector/matchLabels"));
+            assertThat(service.at("/spec/selector").path("myriad.io/shard").asString()).isEqualTo("" + shard);
+            assertThat(deployment.at("/template/metadata/labels").properties())
+                    .containsAll(service.at("/spec/selector").properties());
+            assertThat(service.at("/metadata/labels").properties()).containsAll(
+                    objects.get("ServiceMonitor myriad-hollow-nodes").at("/spec/selector/matchLabels").properties());
+            assertThat(objects.get("CronJob myriad-pki").toString()).contains("--host=" + name);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            resource: {cpu: 1}                  | resource
+            resources: {memory: 64GB}           | memory
+            resources: {cpu: 0}                 | cpu
+            resources: {gpu: 1}                 | gpu
+            resources: {nvidia.com/gpu: 0.5}    | nvidia.com
+            labels: {a: b c}                    | labels
+            taints: [gpu]                       | taints
+            namePattern: gpu                    | namePattern
+            devices: [{driver: a}]              | count
+            architecture: x86                   | architecture
+            """)
+    void theSchemaRejectsAWrongPool(String field, String named) {
+        assertThatThrownBy(() -> render("hollowNodes: {pools: [{name: a, count: 1, " + field + "}]}"))
+                .hasMessageContaining("schema").hasMessageContaining(named);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             serviceClusterIPRange: 999/9                               | is not an IPv4 CIDR
@@ -135,6 +211,12 @@ final class ChartValuesTest {
             hollowNodes: {extraFlags: [--nodse=3]}                     | hollowNodes.extraFlags has the unknown flag --nodse
             apiserver: {extraFlags: [--audit-policy-file=/etc/myriad/a]} | add it to apiserver.files
             store: {extraVolumeMounts: [{name: a, mountPath: /a}]}     | add it to store.extraVolumes
+            hollowNodes: {replicas: 0}                                 | hollowNodes.replicas is 0
+            hollowNodes: {pools: [{name: a}]}                          | hollowNodes.pools[0].count is missing
+            hollowNodes: {pools: [{name: node, count: 1}]}             | hollowNodes.pools[0].namePattern
+            hollowNodes: {pools: [{name: a, count: 1, namePattern: '{index}-'}]} | does not give valid node names
+            hollowNodes: {pools: [{name: a, count: 99999}]}            | have 100009 nodes together
+            hollowNodes: {pools: [{name: a, count: 1}, {name: a}]}     | hollowNodes.pools[1].name
             pki: {renewalSchedule: weekly}                             | is not a cron schedule
             """)
     void aWrongValueGetsOneSentence(String values, String message) {
