@@ -77,6 +77,21 @@ class DocExamplesTest {
         return tests("scheduler.md");
     }
 
+    @TestFactory
+    Stream<DynamicTest> nodePools() throws IOException {
+        String zone = ".metadata.labels.topology\\.kubernetes\\.io/zone";
+        after("--node-gpus", () -> shell.awaitFields("node node-4",
+                "{.status.allocatable.nvidia\\.com/gpu} {" + zone + "} {.metadata.labels.team}", "8 zone-b ml"));
+        after("# cluster.yaml", () -> shell.awaitFields("nodes", "{.items[*].metadata.name}",
+                "a100-00 a100-01( general-[0-5]){6}"));
+        after("--pool gpu", () -> shell.awaitFields("node a100-03", "{.status.capacity.cpu}", "96"));
+        after("# pools.yaml",
+                () -> shell.awaitFields("resourceslices", "{.items[*].spec.nodeName}", "h100-0 h100-1"));
+        after("kind: DeviceClass",
+                () -> shell.awaitFields("pod training", "{.spec.nodeName} {.status.phase}", "h100-[01] Running"));
+        return tests("node-pools.md");
+    }
+
     private void checkClusters() {
         after("# behavior.yaml", () -> {
             shell.run("kubectl create namespace shop && kubectl create job sum --image=app");

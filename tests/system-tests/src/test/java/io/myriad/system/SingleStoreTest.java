@@ -30,7 +30,7 @@ class SingleStoreTest {
 
     @BeforeAll
     static void create() throws Exception {
-        cluster = TestCluster.create(home, "single-store-test", "--separate", "--nodes", "0", "--controllers", "0",
+        cluster = TestCluster.create(home, "single-store-test", "--separate", "--simulators", "0", "--controllers", "0",
                 "--schedulers", "0");
     }
 
