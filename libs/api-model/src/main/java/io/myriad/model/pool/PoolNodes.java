@@ -39,13 +39,19 @@ public record PoolNodes(String namePrefix) {
     private static final List<String> RESOURCE_LISTS = List.of("capacity", "allocatable");
     private static final int DIGEST_LENGTH = 8;
 
-    /** The parts of the annotation. */
+    /** The parts of the annotation that are read on their own. */
     private enum Part {
-        NODE, TEMPLATE, LABELS, TAINTS, RESOURCES;
+        NODE(0), LABELS(2), TAINTS(3), RESOURCES(4);
+
+        private final int position;
+
+        Part(int position) {
+            this.position = position;
+        }
 
         String of(JsonNode node) {
             List<String> parts = List.of(applied(node).split(";", -1));
-            return ordinal() < parts.size() ? parts.get(ordinal()) : "";
+            return position < parts.size() ? parts.get(position) : "";
         }
 
         /** Returns the keys that this part lists in either Node. */
