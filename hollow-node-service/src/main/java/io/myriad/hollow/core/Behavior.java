@@ -10,6 +10,7 @@ import io.myriad.model.simulation.QuantityWave;
  * The behavior that a pod's annotations prescribe for its containers. What they leave open, the commands decide.
  *
  * @param container the only container with this behavior, or empty for all regular containers
+ * @param regularCount the number of regular containers with this behavior
  * @param runSeconds the time after which the containers exit, or -1
  * @param exitCode their exit code, or -1
  * @param startSeconds how long their probes fail after a start
@@ -19,7 +20,8 @@ import io.myriad.model.simulation.QuantityWave;
  * @param memory their total memory usage, or null
  * @param problems validation errors of the annotations
  */
-record Behavior(String container, int runSeconds, int exitCode, int startSeconds, int flapSeconds, int stopSeconds,
+record Behavior(String container, int regularCount, int runSeconds, int exitCode, int startSeconds, int flapSeconds,
+        int stopSeconds,
         Fault fault, @Nullable QuantityWave memory, List<String> problems) {
     /** A fault that is injected into containers. */
     enum Fault {
@@ -42,7 +44,7 @@ record Behavior(String container, int runSeconds, int exitCode, int startSeconds
     }
 
     /** The behavior of a pod without annotations. */
-    static final Behavior DEFAULT = new Behavior("", -1, -1, 0, -1, -1, Fault.NONE, null, List.of());
+    static final Behavior DEFAULT = new Behavior("", 0, -1, -1, 0, -1, -1, Fault.NONE, null, List.of());
 
     /** The run time of containers that must exit but specify no duration. */
     static final long DEFAULT_RUN_MILLIS = 1_000;

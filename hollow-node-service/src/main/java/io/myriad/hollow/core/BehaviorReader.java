@@ -65,7 +65,10 @@ final class BehaviorReader {
         int flapSeconds = number("flap-seconds", 1, Integer.MAX_VALUE, -1);
         int stopSeconds = number("stop-seconds", 0, Integer.MAX_VALUE, -1);
         String container = container();
-        return new Behavior(container, runSeconds, exitCode, startSeconds, flapSeconds, stopSeconds, fault, memory,
+        int regularCount = (int) spec.path("containers").valueStream()
+                .filter(one -> container.isEmpty() || isNamed(one, container)).count();
+        return new Behavior(container, regularCount, runSeconds, exitCode, startSeconds, flapSeconds, stopSeconds,
+                fault, memory,
                 problems.entrySet().stream()
                         .map(problem -> "Ignoring annotation " + PREFIX + problem.getKey() + ": " + problem.getValue())
                         .toList());

@@ -80,10 +80,9 @@ record ExitPlan(PodSpec pod, Container container, @Nullable Ending ending, long 
     }
 
     private boolean isAccompanying() {
-        String named = pod.behavior().container();
-        return !named.isEmpty() && container.kind() == Container.Kind.REGULAR && !named.equals(container.name())
-                && pod.containers().stream()
-                        .anyMatch(one -> one.name().equals(named) && one.kind() == Container.Kind.REGULAR);
+        Behavior behavior = pod.behavior();
+        return container.kind() == Container.Kind.REGULAR && behavior.regularCount() > 0
+                && !behavior.appliesTo(container);
     }
 
     /** Whether the command is unknown, and the container is of a kind that is meant to finish. */
@@ -105,7 +104,7 @@ record ExitPlan(PodSpec pod, Container container, @Nullable Ending ending, long 
         if (usage == null) {
             return null;
         }
-        double shares = pod.containers().stream().filter(pod.behavior()::appliesTo).count();
+        double shares = Math.max(1, pod.behavior().regularCount());
         long own = PodSpec.Request.amount("memory", container.resources().path("limits"));
         double limit = Math.min(own > 0 ? own * shares : Double.MAX_VALUE,
                 pod.memoryLimit() > 0 ? pod.memoryLimit() : Double.MAX_VALUE);

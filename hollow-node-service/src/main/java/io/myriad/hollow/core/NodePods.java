@@ -4,11 +4,12 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -24,9 +25,9 @@ final class NodePods {
     private final Map<String, PodWorker> pods = new HashMap<>();
     private @Nullable PodAddresses addresses;
     /** The pods whose admission waits for the in-flight read of the Node, in the order of their arrival. */
-    private List<PodWorker> awaitingNode = List.of();
+    private Set<PodWorker> awaitingNode = Set.of();
     /** The pods that arrived after that read was sent, and need another. */
-    private List<PodWorker> awaitingNextRead = List.of();
+    private Set<PodWorker> awaitingNextRead = Set.of();
     /** The newest version of each pod that has changed while the node is suspended; null while it is not. */
     private @Nullable Map<String, PodView> unseen;
     /** Whether the node has gone down for a reboot, and is still suspended. */
@@ -158,13 +159,14 @@ final class NodePods {
     /** Repeats the admission of a pod with a Node that is at least as new as the one that its scheduler saw. */
     void admitAfterReadingNode(PodWorker pod) {
         if (awaitingNode.isEmpty()) {
-            readNodeFor(List.of(pod));
-        } else if (!awaitingNode.contains(pod) && !awaitingNextRead.contains(pod)) {
-            awaitingNextRead = Stream.concat(awaitingNextRead.stream(), Stream.of(pod)).toList();
+            readNodeFor(Set.of(pod));
+        } else if (!awaitingNode.contains(pod)) {
+            awaitingNextRead = awaitingNextRead.isEmpty() ? new LinkedHashSet<>() : awaitingNextRead;
+            awaitingNextRead.add(pod);
         }
     }
 
-    private void readNodeFor(List<PodWorker> waiting) {
+    private void readNodeFor(Set<PodWorker> waiting) {
         if (!waiting.isEmpty()) {
             context.api().readNode(index, kubelet.name);
         }
@@ -178,9 +180,9 @@ final class NodePods {
             return;
         }
         NodeView current = object == null ? view() : kubelet.view(object);
-        List<PodWorker> checked = awaitingNode;
+        Set<PodWorker> checked = awaitingNode;
         readNodeFor(awaitingNextRead);
-        awaitingNextRead = List.of();
+        awaitingNextRead = Set.of();
         checked.forEach(pod -> pod.guard(worker -> worker.admit(current, true)));
     }
 
