@@ -63,6 +63,6 @@ final class CommandResults {
         if (run.shared() && outcome != null && outcome.runs().size() <= KNOWN_CONTAINERS_MAX) {
             known.put(result.key(), outcome);
         }
-        run.waiting().forEach(pod -> pod.guard(worker -> worker.commandsRun(result)));
+        run.waiting().forEach(pod -> pod.run(runtime -> runtime.commandsRun(result)));
     }
 }

@@ -75,7 +75,8 @@ final class NodePods {
             case NodeInput.NodeRead read -> nodeRead(read);
             case NodeInput.CommandsRun run -> context.commands().finished(run);
             case NodeInput.ContainerExited exited ->
-                withPod(exited.uid(), pod -> pod.containerExited(exited.container(), exited.exitCode()));
+                withPod(exited.uid(),
+                        pod -> pod.run(runtime -> runtime.containerExited(exited.container(), exited.exitCode())));
             case NodeInput.PodWritten written -> {
                 context.podWrites().answered();
                 withPod(written.uid(), pod -> pod.writes().answered(written.code()));
@@ -204,7 +205,7 @@ final class NodePods {
             missed.values().stream().sorted(Comparator.comparing(pod -> pod.requirements() != null)).forEach(this::see);
             if (rebooting) {
                 rebooting = false;
-                forEach(PodWorker::reboot); // also reaches the pods that were adopted just now
+                forEach(pod -> pod.run(PodRuntime::reboot)); // also reaches the pods that were adopted just now
             }
             forEach(pod -> pod.writes().resume());
         }
@@ -213,7 +214,7 @@ final class NodePods {
     /** Loses all running containers. They restart as their restart rules allow, once the node is not suspended. */
     void reboot() {
         rebooting = isSuspended();
-        forEach(PodWorker::reboot);
+        forEach(pod -> pod.run(PodRuntime::reboot));
     }
 
     /** Whether containers cannot start because the node is down. */

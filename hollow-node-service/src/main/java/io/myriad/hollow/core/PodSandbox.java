@@ -49,7 +49,7 @@ final class PodSandbox {
         }
         VolumeMounts.Result volumes = worker.node().context.mounts().mount(worker, () -> {
             time = 0;
-            worker.after(0, worker::sync);
+            worker.after(0, () -> worker.run(PodRuntime::sync));
         });
         if (!volumes.mounted()) {
             fail(worker, sync, "FailedAttachVolume", volumes.conflict());

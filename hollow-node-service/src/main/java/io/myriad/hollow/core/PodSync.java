@@ -19,13 +19,13 @@ final class PodSync {
 
     /** The time of the pass, in epoch milliseconds. */
     final long now;
-    private final PodWorker worker;
+    private final PodRuntime runtime;
     private long next = NEVER;
     private boolean changed;
     private boolean awaitsLookup;
 
-    PodSync(PodWorker worker, long now) {
-        this.worker = worker;
+    PodSync(PodRuntime runtime, long now) {
+        this.runtime = runtime;
         this.now = now;
     }
 
@@ -42,27 +42,27 @@ final class PodSync {
     // ---- inputs
 
     PodView pod() {
-        return worker.pod();
+        return runtime.worker().pod();
     }
 
     /** Returns the pod's spec with the allocated resources. */
     PodSpec spec() {
-        return worker.allocated();
+        return runtime.allocated();
     }
 
     String address() {
-        return worker.sandbox().address();
+        return runtime.address();
     }
 
     /** Returns how long a process takes to exit on SIGTERM. */
     long stopMillis() {
-        return worker.node().context.profile().podStopMillis();
+        return runtime.worker().node().context.profile().podStopMillis();
     }
 
     /** Returns what the commands of a container's run do, or null until they are interpreted. Another pass follows. */
     @Nullable
     ContainerOutcome outcome(Container container, int restarts) {
-        PodCommandState commands = worker.commands();
+        PodCommandState commands = runtime.commands();
         if (commands == null) {
             return ContainerOutcome.ENTRYPOINT;
         }
@@ -78,7 +78,7 @@ final class PodSync {
      */
     @Nullable
     String unresolved(String owner, List<Reference> references) {
-        String problem = references.isEmpty() ? "" : worker.lookups().take(owner, references);
+        String problem = references.isEmpty() ? "" : runtime.lookups().take(owner, references);
         awaitsLookup |= problem == null;
         return problem;
     }
@@ -105,12 +105,12 @@ final class PodSync {
 
     /** Records a Normal event about a container. */
     void normal(Container container, String reason, String message) {
-        worker.node().events.record(pod(), container, EventType.NORMAL, reason, message);
+        runtime.worker().node().events.record(pod(), container, EventType.NORMAL, reason, message);
     }
 
     /** Records a Warning event about a container. */
     void warning(Container container, String reason, String message) {
-        worker.node().events.record(pod(), container, EventType.WARNING, reason, message);
+        runtime.worker().node().events.record(pod(), container, EventType.WARNING, reason, message);
     }
 
     // ---- results

@@ -1,6 +1,5 @@
 package io.myriad.hollow.core;
 
-import java.util.List;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -16,9 +15,9 @@ import tools.jackson.databind.node.ObjectNode;
  *    \--rejected---------------------------------------------^
  * </pre>
  *
- * <p>While the pod is active, every input and timer leads to a {@link PodSync} over its sandbox and containers. Pods
- * that were running before this process started are adopted. If the status in the API differs from the kubelet's,
- * because another client changed it or a write was lost, it is written again.
+ * <p>While the pod is active, its {@link PodRuntime} drives its status. Pods that were running before this process
+ * started are adopted. If the status in the API differs from the kubelet's, because another client changed it or a
+ * write was lost, it is written again.
  */
 final class PodWorker {
     private static final Logger log = LoggerFactory.getLogger(PodWorker.class);
@@ -28,38 +27,20 @@ final class PodWorker {
     }
 
     private final NodePods node;
-    private final PodSandbox sandbox = new PodSandbox();
-    private final PodContainers containers;
     private final PodWrites writes = new PodWrites(this);
-    private @Nullable PodCommandState commands;
-    private @Nullable ReferenceLookups lookups;
-    private @Nullable PodResize resize;
     /** The pod as last received from the API server. */
     private PodView pod;
-    /** The pod's spec, with the resources that the node has allocated. */
-    private PodSpec allocated;
     private State state = State.NEW;
+    /** Null if the pod has not been admitted, or had ended before this process started. */
+    private @Nullable PodRuntime runtime;
+    /** Why the pod was rejected or abandoned. */
     private @Nullable PodFailure failure;
     /** Whether the pod failed with an unexpected error, leaving the state of its containers unknown. */
     private boolean abandoned;
-    /** When the kubelet admitted the pod, or 0. */
-    private long accepted;
-    /** When the pod's readiness last changed, or when it ended. */
-    private long lastTransition;
-    /** The time of the last sync. It keeps timers going if the clock is set back. */
-    private long time;
-    /** Whether the status has changed since the last write was scheduled. */
-    private boolean changed;
-    private TimingWheel.@Nullable Timer timer;
 
     PodWorker(PodView pod, NodePods node) {
         this.pod = pod;
         this.node = node;
-        ReportedStatus.Allocated reported = pod.reported().allocated();
-        this.allocated = reported == null
-                ? pod.spec()
-                : pod.spec().withResources(reported.total(), pod.spec().memoryLimit(), reported.containers());
-        this.containers = new PodContainers(pod, allocated);
     }
 
     NodePods node() {
@@ -73,23 +54,7 @@ final class PodWorker {
 
     /** Returns the pod's spec with the resources that the node has allocated. */
     PodSpec allocated() {
-        return allocated;
-    }
-
-    PodSandbox sandbox() {
-        return sandbox;
-    }
-
-    @Nullable
-    PodCommandState commands() {
-        return commands;
-    }
-
-    ReferenceLookups lookups() {
-        if (lookups == null) {
-            lookups = new ReferenceLookups(this);
-        }
-        return lookups;
+        return runtime == null ? pod.spec() : runtime.allocated();
     }
 
     /** Whether the pod counts against the node's resources and host ports. The scheduler ignores terminal pods. */
@@ -99,7 +64,7 @@ final class PodWorker {
 
     /** Whether the pod is active, and its containers are not being stopped for good. */
     boolean isEvictable() {
-        return state == State.ACTIVE && !containers.areEnding();
+        return state == State.ACTIVE && runtime != null && !runtime.isEnding();
     }
 
     // ---- inputs
@@ -113,7 +78,7 @@ final class PodWorker {
         }
         switch (state) {
             case NEW -> admit(node.view(), false);
-            case ACTIVE -> follow(before);
+            case ACTIVE -> run(active -> active.follow(before));
             case ENDED -> removeIfTerminating();
             case REMOVING -> {
             }
@@ -137,9 +102,8 @@ final class PodWorker {
         }
         PodRequirements required = pod.terminating() ? null : pod.requirements();
         if (required != null) {
-            allocated = pod.spec();
             PodAdmission admission = node.admission(view, this);
-            PodFailure rejection = admission.check(allocated, required);
+            PodFailure rejection = admission.check(pod.spec(), required);
             if (rejection != null && !current) {
                 node.admitAfterReadingNode(this);
                 return;
@@ -148,11 +112,12 @@ final class PodWorker {
                 reject(rejection);
                 return;
             }
-            admission.reportUnlistedResources(allocated, required);
+            admission.reportUnlistedResources(pod.spec(), required);
             reportInvalidAnnotations();
         }
+        runtime = new PodRuntime(this);
         state = State.ACTIVE;
-        sync(this::begin);
+        run(PodRuntime::begin);
     }
 
     private void reject(PodFailure why) {
@@ -162,203 +127,23 @@ final class PodWorker {
         end();
     }
 
-    private void begin(PodSync sync) {
-        accepted = pod.startTimeMillis() > 0 ? pod.startTimeMillis() : sync.now;
-        lastTransition = Math.max(accepted, pod.startedMillis());
-        if (pod.address().isEmpty()) {
-            sandbox.createAt(sync.now + node.context.profile().podStartMillis());
-            sync.change();
-        } else {
-            sandbox.adopt(this, lastTransition);
-            writes.assumeObserved();
-        }
-        requestCommands();
-        if (pod.reported().allocated() != null) {
-            allocate(sync);
-            sync.change();
-        }
-        stopIfTerminating(sync);
-    }
-
-    private void follow(PodView before) {
-        boolean specChanged = !before.spec().equals(pod.spec());
-        if (requestCommands() || specChanged || before.terminating() != pod.terminating() || pod.hasEnded()) {
-            sync(sync -> {
-                if (specChanged) {
-                    applySpec(sync);
-                }
-                stopIfTerminating(sync);
-            });
-        }
-        if (state != State.ACTIVE || containers.areEnding()) {
-            return;
-        }
-        if (!before.gateProblem().equals(pod.gateProblem()) && containers.areReady()) {
-            lastTransition = now();
-            writes.patchPart(() -> PodStatuses.readiness(pod, run()));
-        } else if (!specChanged && before.generation() != pod.generation()) {
-            writes.patchPart(() -> PodStatuses.generation(pod));
-        }
-    }
-
-    private void applySpec(PodSync sync) {
-        boolean annotated = !allocated.behavior().equals(pod.spec().behavior());
-        if (resize != null || !pod.spec().hasResourcesOf(allocated)) {
-            allocate(sync);
-        } else {
-            allocated = pod.spec();
-        }
-        if (annotated) {
-            reportInvalidAnnotations();
-            containers.annotationsChanged(allocated);
-        }
-        sync.change();
-    }
-
-    private void allocate(PodSync sync) {
-        if (resize == null) {
-            resize = new PodResize();
-        }
-        allocated = resize.allocate(this, sync);
-    }
-
-    /** Retries a resize that waits for room on the node. */
-    void retryResize() {
-        if (resize != null && resize.isDeferred()) {
-            sync(this::allocate);
-        }
-    }
-
-    private void reportInvalidAnnotations() {
+    void reportInvalidAnnotations() {
         for (String problem : pod.spec().behavior().problems()) {
             node.events.warning(pod, "InvalidAnnotation", problem);
         }
     }
 
-    /** Has the pod's commands interpreted if they are new. Returns whether they are. */
-    private boolean requestCommands() {
-        PodCommands wanted = pod.commands();
-        if (wanted == null || (commands != null && commands.isFor(wanted))) {
-            return false;
+    /** Passes an input to the runtime if the pod is active. An exception fails only this pod. */
+    void run(Consumer<PodRuntime> input) {
+        PodRuntime active = runtime;
+        if (state == State.ACTIVE && active != null) {
+            guard(worker -> input.accept(active));
         }
-        cancelCommands();
-        commands = new PodCommandState(this, wanted);
-        return true;
-    }
-
-    private void cancelCommands() {
-        if (commands != null) {
-            commands.cancel();
-            commands = null;
-        }
-    }
-
-    /** Applies the outcome of the pod's commands. */
-    void commandsRun(NodeInput.CommandsRun result) {
-        if (commands == null || commands.learn(result.outcome(), now())) {
-            sync();
-        } else {
-            abandon(result.problem());
-        }
-    }
-
-    /** Ends a running container whose process has exited in a session of a client. */
-    void containerExited(String container, int exitCode) {
-        sync(sync -> containers.exit(container, exitCode, sync));
-    }
-
-    /** Restarts the containers as their restart rules allow, because the node has rebooted. */
-    void reboot() {
-        sync(containers::reboot);
     }
 
     /** Evicts the pod as under a hard eviction threshold, which grants no grace period. */
     void evict(PodFailure why) {
-        if (isEvictable()) {
-            sync(sync -> fail(why, EventType.WARNING, 0, sync));
-        }
-    }
-
-    // ---- syncing
-
-    /** Takes the steps that are due. */
-    void sync() {
-        sync(sync -> {});
-    }
-
-    /** Applies a change, then takes the steps that are due. */
-    private void sync(Consumer<PodSync> change) {
-        if (state != State.ACTIVE) {
-            return;
-        }
-        PodSync sync = new PodSync(this, now());
-        boolean wasReady = isReady();
-        change.accept(sync);
-        failIfDue(sync);
-        if (!containers.areEnding()) {
-            sandbox.sync(this, sync);
-        }
-        containers.sync(sandbox.isCreated() && !node.isRebooting(), sync);
-        if (resize != null) {
-            resize.sync(this, containers.all(), sync);
-        }
-        if (lookups != null && lookups.isIdle()) {
-            lookups = null;
-        }
-        boolean ended = containers.haveEnded();
-        if (ended || wasReady != isReady()) {
-            lastTransition = sync.now;
-        }
-        changed |= sync.hasChanged();
-        if (changed && (ended || !sync.awaitsLookup())) {
-            report();
-        }
-        if (ended) {
-            end();
-        } else {
-            wakeAt(sync.next());
-        }
-    }
-
-    private void failIfDue(PodSync sync) {
-        if (containers.areEnding()) {
-            return;
-        }
-        long deadline = allocated.activeDeadlineSeconds();
-        if (deadline >= 0 && sync.isDue(accepted + PodSync.millis(deadline))) {
-            fail(PodFailure.DEADLINE_EXCEEDED, EventType.NORMAL, allocated.graceMillis(), sync);
-        } else if (sync.isDue(containers.evictionTime(allocated.behavior()))) {
-            fail(PodFailure.EVICTED, EventType.WARNING, 0, sync);
-            containers.kill(sync);
-        }
-    }
-
-    private void fail(PodFailure why, EventType type, long graceMillis, PodSync sync) {
-        failure = why;
-        node.events.record(pod, type, why.reason(), why.message());
-        containers.stop(graceMillis, sync);
-        sync.change();
-    }
-
-    private void stopIfTerminating(PodSync sync) {
-        if (pod.terminating() || pod.hasEnded()) {
-            containers.stop(pod.terminating() ? PodSync.millis(pod.graceSeconds()) : allocated.graceMillis(), sync);
-        }
-    }
-
-    private long now() {
-        time = Math.max(time, node.context.clock().millis());
-        return time;
-    }
-
-    private void wakeAt(long due) {
-        if (timer != null) {
-            timer.cancel();
-        }
-        timer = due == PodSync.NEVER ? null : after(due - time, () -> {
-            time = Math.max(time, due);
-            sync();
-        });
+        run(active -> active.evict(why));
     }
 
     /** Sets a timer whose task is {@linkplain #guard guarded}. */
@@ -369,18 +154,15 @@ final class PodWorker {
     // ---- ending
 
     /** Releases what the pod holds, and deletes it if it is terminating. */
-    private void end() {
+    void end() {
         release();
         removeIfTerminating();
     }
 
     private void release() {
-        boolean active = state == State.ACTIVE;
         state = State.ENDED;
-        wakeAt(PodSync.NEVER);
-        cancelCommands();
-        if (active) {
-            sandbox.release(this);
+        if (runtime != null) {
+            runtime.close();
         }
     }
 
@@ -440,7 +222,9 @@ final class PodWorker {
 
     /** Periodic check for status differences that no watch event revealed. */
     void review() {
-        retryResize();
+        if (runtime != null) {
+            runtime.retryResize();
+        }
         if (!writes.isInSync() && writes.isLost(isStatusCurrent())) {
             correct();
         }
@@ -449,60 +233,32 @@ final class PodWorker {
     private boolean isStatusCurrent() {
         return switch (state) {
             case NEW -> true;
-            case ACTIVE -> !sandbox.isCreated() || containers.areEnding()
-                    || (areContainersAsReported() && pod.ready() == (isReady() && pod.gateProblem().isEmpty()));
+            case ACTIVE -> runtime == null || runtime.isStatusCurrent();
             case ENDED -> pod.hasEnded();
             // With a grace period of zero, only finalizers keep the pod.
             case REMOVING -> pod.graceSeconds() == 0;
         };
     }
 
-    private boolean areContainersAsReported() {
-        return pod.phase().equals(phase()) && containers.areRunning() == (pod.startedMillis() > 0)
-                && pod.address().equals(sandbox.address());
-    }
-
     private void correct() {
-        if (state == State.REMOVING) {
-            writes.delete();
-        } else if (state == State.ACTIVE && isReady() && areContainersAsReported()) {
-            lastTransition = now();
-            writes.patchPart(() -> PodStatuses.readiness(pod, run()));
-        } else {
-            report();
+        switch (state) {
+            case REMOVING -> writes.delete();
+            case ACTIVE -> run(PodRuntime::correctStatus);
+            case NEW, ENDED -> report();
         }
-    }
-
-    private boolean isReady() { return failure == null && containers.areReady(); }
-
-    private String phase() {
-        if (pod.hasEnded()) {
-            return pod.phase();
-        }
-        return failure != null && containers.haveEnded() ? "Failed" : containers.phase();
-    }
-
-    private PodRun run() {
-        List<String> addresses = allocated.hostNetwork()
-                ? node.hostAddresses()
-                : node.addresses().withOtherFamily(sandbox.address());
-        return new PodRun(allocated, phase(), failure, node.hostAddresses(),
-                sandbox.isCreated() ? addresses : List.of(), accepted, sandbox.createdAt(), lastTransition, containers,
-                resize, !allocated.windows() && !node.isWindows());
     }
 
     /** Returns a patch with the complete status. */
     ObjectNode status() {
-        if (failure != null && abandoned) {
-            return PodStatuses.abandoned(pod, failure, now());
+        if (failure == null) {
+            return runtime == null ? PodStatuses.generation(pod) : PodStatuses.of(pod, runtime.run());
         }
-        return failure != null && accepted == 0
-                ? PodStatuses.rejected(pod, failure, now())
-                : PodStatuses.of(pod, run());
+        long now = node.context.clock().millis();
+        return abandoned ? PodStatuses.abandoned(pod, failure, now) : PodStatuses.rejected(pod, failure, now);
     }
 
-    private void report() {
-        changed = false;
+    /** Writes the complete status. */
+    void report() {
         writes.patch(this::status);
     }
 

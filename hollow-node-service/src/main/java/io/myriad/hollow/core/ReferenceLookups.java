@@ -36,7 +36,7 @@ final class ReferenceLookups {
         pending.remove(owner);
         results.put(owner, problem);
         if (!checking) {
-            worker.guard(PodWorker::sync);
+            worker.run(PodRuntime::sync);
         }
     }
 
