@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
 import io.myriad.control.events.EventRecorder;
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
+import io.myriad.hollow.core.NodeInput;
 import io.myriad.hollow.core.NodeLoop;
 import io.myriad.hollow.core.NodeObjects;
 import io.myriad.hollow.core.NodeRegistration;
@@ -118,6 +119,8 @@ public final class HollowNodeService implements Service {
                     .withLiveness("loop", this::isLive), authorizer,
                     new ApiPodReader(clients.client()), network::has, programs, Clock.systemUTC(), registry);
             podWriter.podsSeenBy(kubelets::podChanged);
+            kubelets.onContainerExit((node, uid, container, exitCode) -> loop
+                    .submit(new NodeInput.ContainerExited(network.index(node), uid, container, exitCode)));
             podWriter.podsCountedBy(kubelets.nodePages());
             server = kubelets;
         }

@@ -269,7 +269,8 @@ final class Kubelet {
             pods.suspend(false);
             pods.compare();
         }
-        evictions = PressureEvictions.follow(evictions, isActive() && !pods.isSuspended() ? health() : NodeHealth.HEALTHY,
+        evictions = PressureEvictions.follow(evictions,
+                isActive() && !pods.isSuspended() ? health() : NodeHealth.HEALTHY,
                 this, pods);
     }
 

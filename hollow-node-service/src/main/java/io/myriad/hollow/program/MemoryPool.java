@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The memory pool shared by all exec and attach sessions and followed logs. Each has a small allowance outside the
+ * A memory pool, such as the one shared by all sessions and followed logs. Each of those has a small allowance outside the
  * pool, and no namespace can take the whole pool, so ordinary commands work regardless of other users. Thread-safe.
  */
 public final class MemoryPool {
@@ -13,15 +13,27 @@ public final class MemoryPool {
     private static final double NAMESPACE_SHARE = 0.75;
 
     private final long capacity;
+    private final long allowance;
     private final Map<String, Long> byNamespace = new HashMap<>();
     private long used;
 
-    /** Creates a pool with the given capacity in bytes. */
+    /** Creates a pool with the given capacity in bytes, and the default allowance. */
     public MemoryPool(long capacity) {
-        this.capacity = capacity;
+        this(capacity, ALLOWANCE_BYTES);
     }
 
-    /** Opens an account for one session or log. */
+    /** @param allowance the bytes that each account has outside the pool; 0 unless the number of accounts is limited */
+    public MemoryPool(long capacity, long allowance) {
+        this.capacity = capacity;
+        this.allowance = allowance;
+    }
+
+    /** Returns the bytes that are taken from the pool. */
+    public synchronized long used() {
+        return used;
+    }
+
+    /** Opens an account for one session, log or volume. */
     public Account open(String namespace) {
         return new Account(namespace);
     }
@@ -36,7 +48,7 @@ public final class MemoryPool {
         return true;
     }
 
-    /** The memory usage of one session or log. */
+    /** The memory usage of one session, log or volume. */
     public final class Account implements AutoCloseable {
         private final String namespace;
         private long bytes;
@@ -55,8 +67,13 @@ public final class MemoryPool {
             return true;
         }
 
-        private static long pooled(long bytes) {
-            return Math.max(0, bytes - ALLOWANCE_BYTES);
+        /** Returns the bytes that are reserved. */
+        public synchronized long bytes() {
+            return bytes;
+        }
+
+        private long pooled(long total) {
+            return Math.max(0, total - allowance);
         }
 
         @Override

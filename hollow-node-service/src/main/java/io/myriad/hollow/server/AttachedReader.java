@@ -16,6 +16,6 @@ record AttachedReader(CommandClient client) implements LogFollowers.Reader {
 
     @Override
     public void end() {
-        CommandSession.end(client, 0); // the exit code is in the pod's status
+        new CommandSession(client).end(0); // the exit code is in the pod's status
     }
 }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.netty.channel.ChannelFuture;
 import org.slf4j.Logger;
@@ -36,47 +37,53 @@ final class CommandSession {
         int run(InputStream in, OutputStream out, OutputStream err) throws IOException, InterruptedException;
     }
 
-    private CommandSession() {}
+    private final CommandClient client;
+    private final AtomicBoolean ended = new AtomicBoolean();
+
+    CommandSession(CommandClient client) {
+        this.client = client;
+    }
 
     /** Runs the program to completion on this thread, which is interrupted if the client disconnects. */
-    static void run(Program program, boolean terminal, InputStream in, CommandClient client, Slot slot) {
-        OutputStream out = output(client, CommandStream.STDOUT, slot);
+    void run(Program program, InputStream in, Slot slot) {
         try {
-            int code;
-            if (terminal) {
-                Terminal screen = new Terminal(in, out);
-                code = program.run(screen, screen.output(), screen.output());
-            } else {
-                code = program.run(in, out, output(client, CommandStream.STDERR, slot));
-            }
-            end(client, code);
+            end(program.run(in, output(CommandStream.STDOUT, slot), output(CommandStream.STDERR, slot)));
         } catch (IOException | InterruptedException | CancellationException e) {
-            client.channel().close();
+            abort();
         } catch (LimitException e) {
-            fail(client, "the simulated container stopped the command: " + e.getMessage());
+            fail("the simulated container stopped the command: " + e.getMessage());
         } catch (StatusException | TransportException e) {
-            fail(client, "cannot read the container's ConfigMaps and Secrets: " + e.getMessage());
+            fail("cannot read the container's ConfigMaps, Secrets and Services: " + e.getMessage());
         } catch (RuntimeException | Error e) {
             log.error("Unexpected error in a command", e);
-            fail(client, "Internal error occurred: " + e);
+            fail("Internal error occurred: " + e);
         }
     }
 
-    private static void fail(CommandClient client, String message) {
+    private void fail(String message) {
         ObjectNode status = JsonNodeFactory.instance.objectNode();
         status.putObject("metadata");
-        end(client, status.put("status", "Failure").put("message", message).put("reason", "InternalError")
+        end(status.put("status", "Failure").put("message", message).put("reason", "InternalError")
                 .put("code", 500));
     }
 
-    /** Sends the command's exit status to the client and closes the connection. */
-    static void end(CommandClient client, int exitCode) {
-        end(client, status(exitCode));
+    /** Sends the command's exit status to the client and closes the connection, unless the session has ended. */
+    void end(int exitCode) {
+        end(status(exitCode));
     }
 
-    private static void end(CommandClient client, ObjectNode status) {
-        client.send(CommandStream.ERROR, status.toString().getBytes(StandardCharsets.UTF_8));
-        client.end();
+    private void end(ObjectNode status) {
+        if (ended.compareAndSet(false, true)) {
+            client.send(CommandStream.ERROR, status.toString().getBytes(StandardCharsets.UTF_8));
+            client.end();
+        }
+    }
+
+    /** Closes the connection without a status, unless the session has ended. */
+    void abort() {
+        if (ended.compareAndSet(false, true)) {
+            client.channel().close();
+        }
     }
 
     private static ObjectNode status(int exitCode) {
@@ -92,7 +99,7 @@ final class CommandSession {
         return status;
     }
 
-    private static OutputStream output(CommandClient client, CommandStream stream, Slot slot) {
+    private OutputStream output(CommandStream stream, Slot slot) {
         return new OutputStream() {
             @Override
             public void write(int b) throws IOException {

@@ -5,11 +5,11 @@ import java.time.Instant;
 import java.util.List;
 
 import io.myriad.api.value.GoDuration;
-import io.myriad.hollow.shell.CommandRun;
+import io.myriad.hollow.shell.LogLine;
 
 /**
  * The log of one run of a container, computed on demand. It contains the text of the pod's log annotation, or the
- * output of the container's command if that is {@linkplain CommandRun known}. Otherwise it has a line for the start,
+ * output of the container's command if that is known. Otherwise it has a line for the start,
  * one every few seconds, and one for the exit.
  */
 final class ContainerLog {
@@ -19,17 +19,28 @@ final class ContainerLog {
     static final int LINES_MAX = 10_000;
 
     /** The memory overhead per stored line. */
-    private static final int LINE_BYTES = 96;
+    static final int LINE_BYTES = 96;
 
     private final String container;
-    private final List<CommandRun.Line> written;
+    private final List<LogLine> written;
+    private final boolean generated;
     private final ContainerRun run;
 
     /** @param written the container's output; empty to generate the default lines */
-    ContainerLog(String container, List<CommandRun.Line> written, ContainerRun run) {
+    ContainerLog(String container, List<LogLine> written, ContainerRun run) {
+        this(container, written, written.isEmpty(), run);
+    }
+
+    private ContainerLog(String container, List<LogLine> written, boolean generated, ContainerRun run) {
+        this.generated = generated;
         this.container = container;
         this.written = written;
         this.run = run;
+    }
+
+    /** Returns the log of a command that an attached client drives, whose lines grow. */
+    static ContainerLog ofSession(String container, List<LogLine> written, ContainerRun run) {
+        return new ContainerLog(container, written, false, run);
     }
 
     /** Returns the retained memory in bytes. */
@@ -54,7 +65,7 @@ final class ContainerLog {
 
     /** Returns this log with updated information about the run. */
     ContainerLog of(ContainerRun now) {
-        return new ContainerLog(container, written, now);
+        return new ContainerLog(container, written, generated, now);
     }
 
     ContainerRun run() {
@@ -64,9 +75,9 @@ final class ContainerLog {
     /** Returns the number of lines written up to now. */
     long lines(Instant now) {
         Instant finished = run.finished();
-        if (!written.isEmpty()) {
-            Instant end = finished == null ? now : finished;
-            return writtenBefore(end.plusNanos(1));
+        if (!generated) {
+            // The times in a pod's status are truncated to seconds.
+            return writtenBefore(finished == null ? now.plusNanos(1) : finished.plusSeconds(1));
         }
         return 1 + ticks(finished == null ? now : finished) + (finished == null ? 0 : 1);
     }
@@ -81,7 +92,7 @@ final class ContainerLog {
         if (!time.isAfter(run.started())) {
             return 0;
         }
-        if (!written.isEmpty()) {
+        if (!generated) {
             return writtenBefore(time);
         }
         Instant finished = run.finished();
@@ -94,7 +105,7 @@ final class ContainerLog {
 
     /** Returns a line's timestamp. */
     Instant timeOf(long line) {
-        if (!written.isEmpty()) {
+        if (!generated) {
             return written.get((int) line).time().plusNanos(line);
         }
         Instant finished = run.finished();
@@ -103,7 +114,7 @@ final class ContainerLog {
 
     /** Returns a line without its line terminator. */
     String text(long line) {
-        if (!written.isEmpty()) {
+        if (!generated) {
             return written.get((int) line).text();
         }
         if (line == 0) {

@@ -6,46 +6,58 @@ import java.util.function.Function;
 
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.LimitException;
 import io.myriad.hollow.program.ProgramExecutor;
 import io.myriad.hollow.program.Slot;
-import io.myriad.hollow.shell.CommandRun;
+import io.myriad.hollow.shell.ContainerOutcome;
+import io.myriad.hollow.shell.ContainerReplay;
+import io.myriad.hollow.shell.ContainerReplay.Result;
+import io.myriad.hollow.shell.Ending;
+import io.myriad.hollow.shell.LogLine;
 
 /** Creates container logs. Thread-safe. */
-record ContainerLogs(PodReader objects, ProgramExecutor programs) {
-    /** The annotation with the text that a pod's containers log when they start. */
-    private static final String ANNOTATION = "myriad.io/log";
-    /** The annotation that restricts the other behavior annotations to one container. */
-    private static final String CONTAINER_ANNOTATION = "myriad.io/container";
+record ContainerLogs(PodReader objects, ProgramExecutor programs, LiveContainers containers) {
+    private static final Result UNKNOWN = new Result(ContainerOutcome.ENTRYPOINT.ending(), List.of());
 
-    /**
-     * Returns the log of a pod's container. Blocks on the container's command if the log is its output.
-     *
-     * @param await waits for the output, or cancels the command if the client disconnects
-     */
-    ContainerLog of(Function<CompletableFuture<List<CommandRun.Line>>, List<CommandRun.Line>> await, JsonNode pod,
-            String container, ContainerRun run) {
-        JsonNode annotations = pod.path("metadata").path("annotations");
-        String single = annotations.path(CONTAINER_ANNOTATION).asString(container);
-        String annotated = single.equals(container) ? annotations.path(ANNOTATION).asString("") : "";
-        JsonNode spec = ContainerRun.spec(pod, container);
-        List<CommandRun.Line> written = !annotated.isEmpty() || spec == null || CommandRun.words(spec).isEmpty()
-                ? annotated.stripTrailing().lines().map(line -> new CommandRun.Line(run.started(), line)).toList()
-                : await.apply(programs.submit(pod.path("metadata").path("namespace").asString(""),
-                        slot -> output(pod, spec, run, slot)));
-        return new ContainerLog(container, written, run);
+    /** Waits for a command's output, or cancels the command if the client disconnects. */
+    interface Await extends Function<CompletableFuture<Result>, Result> {}
+
+    /** Returns the log of a pod's container. Blocks on the container's command if the log is its output. */
+    ContainerLog of(Await await, JsonNode pod, String container, ContainerRun run) {
+        boolean annotated = !ContainerAnnotations.log(pod, container).isEmpty();
+        return of(annotated ? UNKNOWN : replay(await, pod, container, run), pod, container, run);
     }
 
-    /** Returns the command's output; empty if the command is not supported or cannot start. */
-    private List<CommandRun.Line> output(JsonNode pod, JsonNode container, ContainerRun run, Slot slot) {
-        Budget budget = new Budget(CommandRun.WORK_MAX, slot::checkpoint, bytes -> true);
+    /** Returns the log of a container whose command has been replayed. */
+    ContainerLog of(Result command, JsonNode pod, String container, ContainerRun run) {
+        String annotated = ContainerAnnotations.log(pod, container);
+        if (!annotated.isEmpty()) {
+            return new ContainerLog(container,
+                    annotated.stripTrailing().lines().map(line -> new LogLine(run.started(), line)).toList(), run);
+        }
+        if (command.ending() instanceof Ending.AwaitsStdin) {
+            return ContainerLog.ofSession(container, containers.open(pod, container, run).log.after(command.lines()),
+                    run);
+        }
+        return new ContainerLog(container, command.lines(), run);
+    }
+
+    /** Returns the output and the ending of a container's command. */
+    Result replay(Await await, JsonNode pod, String container, ContainerRun run) {
+        JsonNode spec = ContainerRun.spec(pod, container);
+        if (spec == null || !ContainerReplay.hasCommand(spec)) {
+            return UNKNOWN;
+        }
+        LiveContainer live = containers.find(pod, container, run);
+        return await.apply(programs.submit(pod.path("metadata").path("namespace").asString(""),
+                slot -> replay(live == null ? run.replay(pod, container) : live.replay(pod), slot)));
+    }
+
+    private Result replay(ContainerReplay.Run run, Slot slot) {
         try {
-            CommandRun command = CommandRun.of(CommandRun.words(container),
-                    new ContainerView(objects, pod, container, budget), run.started(), budget);
-            return command == null ? List.of() : command.lines();
+            return new ContainerReplay(run, objects, slot::checkpoint, bytes -> true).log();
         } catch (LimitException e) {
-            return List.of();
+            return UNKNOWN;
         }
     }
 }

@@ -7,13 +7,15 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.value.Timestamps;
+import io.myriad.hollow.shell.ContainerReplay;
 
 /**
  * One run of a container, from its start until it exits or restarts.
  *
+ * @param number the container's restart count during this run
  * @param finished when it exited; null while it is running
  */
-record ContainerRun(Instant started, @Nullable Instant finished, int exitCode) {
+record ContainerRun(int number, Instant started, @Nullable Instant finished, int exitCode) {
     private static final List<String> SPECS = List.of("containers", "initContainers", "ephemeralContainers");
     private static final List<String> STATUSES = List.of("containerStatuses", "initContainerStatuses",
             "ephemeralContainerStatuses");
@@ -37,20 +39,23 @@ record ContainerRun(Instant started, @Nullable Instant finished, int exitCode) {
         }
         JsonNode state = status.path("state");
         JsonNode last = status.path("lastState").path("terminated");
+        int count = status.path("restartCount").asInt(0);
+        // The count is raised when the next run starts.
+        int lastNumber = state.has("waiting") ? count : Math.max(0, count - 1);
         if (previous) {
             if (!hasRun(last)) {
                 throw new RequestRejectedException(400, "previous terminated " + which + " not found");
             }
-            return ended(last);
+            return ended(lastNumber, last);
         }
         if (state.has("running")) {
-            return new ContainerRun(time(state.path("running").path("startedAt")), null, 0);
+            return new ContainerRun(count, time(state.path("running").path("startedAt")), null, 0);
         }
         if (hasRun(state.path("terminated"))) {
-            return ended(state.path("terminated"));
+            return ended(count, state.path("terminated"));
         }
         if (hasRun(last)) {
-            return ended(last);
+            return ended(lastNumber, last);
         }
         if (state.has("terminated")) {
             throw new RequestRejectedException(400, which + " is terminated");
@@ -81,18 +86,44 @@ record ContainerRun(Instant started, @Nullable Instant finished, int exitCode) {
     ContainerRun in(@Nullable JsonNode pod, String container, Instant now) {
         JsonNode status = pod == null ? null : named(pod.path("status"), STATUSES, container);
         if (status != null) {
-            JsonNode running = status.path("state").path("running");
-            if (running.has("startedAt") && time(running.path("startedAt")).equals(started)) {
+            if (isRunningIn(status)) {
                 return this;
             }
             for (JsonNode terminated : List.of(status.path("state").path("terminated"),
                     status.path("lastState").path("terminated"))) {
                 if (hasRun(terminated) && time(terminated.path("startedAt")).equals(started)) {
-                    return ended(terminated);
+                    return ended(number, terminated);
                 }
             }
         }
-        return new ContainerRun(started, now, 0);
+        return new ContainerRun(number, started, now, 0);
+    }
+
+    /** Whether the pod's status reports this run as running. */
+    boolean isCurrentIn(JsonNode pod, String container) {
+        JsonNode status = named(pod.path("status"), STATUSES, container);
+        return status != null && isRunningIn(status);
+    }
+
+    private boolean isRunningIn(JsonNode status) {
+        JsonNode running = status.path("state").path("running");
+        return running.has("startedAt") && time(running.path("startedAt")).equals(started)
+                && status.path("restartCount").asInt(0) == number;
+    }
+
+    /** Whether two versions of a pod's status describe the same run. */
+    boolean isSameAs(ContainerRun other) {
+        return number == other.number && started.equals(other.started);
+    }
+
+    static int restartCount(JsonNode pod, String container) {
+        JsonNode status = named(pod.path("status"), STATUSES, container);
+        return status == null ? 0 : status.path("restartCount").asInt(0);
+    }
+
+    /** Returns this run without the files that sessions have written. */
+    ContainerReplay.Run replay(JsonNode pod, String container) {
+        return new ContainerReplay.Run(pod, container, number, started, null);
     }
 
     private static @Nullable JsonNode named(JsonNode parent, List<String> lists, String name) {
@@ -110,8 +141,8 @@ record ContainerRun(Instant started, @Nullable Instant finished, int exitCode) {
         return !terminated.path("startedAt").asString("").isEmpty();
     }
 
-    private static ContainerRun ended(JsonNode terminated) {
-        return new ContainerRun(time(terminated.path("startedAt")), time(terminated.path("finishedAt")),
+    private static ContainerRun ended(int number, JsonNode terminated) {
+        return new ContainerRun(number, time(terminated.path("startedAt")), time(terminated.path("finishedAt")),
                 terminated.path("exitCode").asInt(0));
     }
 

@@ -19,25 +19,31 @@ import io.myriad.process.HeapShare;
  * The HTTPS server shared by all simulated kubelets of this process. Each request is handled on its own virtual thread.
  */
 public final class KubeletServer implements AutoCloseable {
-    /** Sessions and followed logs may use a quarter of this service's heap share. */
+    /** Sessions and followed logs may use a quarter of this service's heap share, and so may containers' files. */
     private static final int HEAP_SHARE_DIVISOR = 4;
     private static final int EVENT_LOOPS = 2;
 
     private final SecurePort port = new SecurePort("kubelet", EVENT_LOOPS);
     private final LogFollowers followers;
     private final Sessions sessions;
+    private final LiveContainers containers;
+    private final ContainerExits exits;
     private final KubeletApi api;
 
     private KubeletServer(ComponentPages pages, ClientAuthorizer authorizer, PodReader pods,
             Predicate<String> nodes, ProgramExecutor programs, InstantSource clock, MeterRegistry registry) {
         MemoryPool memory = new MemoryPool(HeapShare.INFORMERS.bytes() / HEAP_SHARE_DIVISOR);
-        ContainerLogs logs = new ContainerLogs(pods, programs);
+        MemoryPool files = new MemoryPool(HeapShare.INFORMERS.bytes() / HEAP_SHARE_DIVISOR, 0);
+        this.containers = new LiveContainers(pods, nodes, port.eventLoop(), port.threads(), files);
+        this.exits = new ContainerExits(pods, containers, clock, port.eventLoop(), port.threads());
+        ContainerLogs logs = new ContainerLogs(pods, programs, containers);
         this.followers = new LogFollowers(pods, clock, port.eventLoop(), port.threads(), memory);
-        this.sessions = new Sessions(pods, logs, followers, clock, programs, memory);
+        this.sessions = new Sessions(logs, followers, new SessionPrograms(pods, exits, clock, programs, memory));
         this.api = new KubeletApi(pages, new KubeletAuthorizer(authorizer), pods, nodes, logs, followers, sessions,
                 clock);
         registry.gauge("hollow_kubelet_connections", port, SecurePort::connections);
         registry.gauge("hollow_kubelet_log_followers", followers, LogFollowers::size);
+        registry.gauge("hollow_kubelet_file_bytes", files, MemoryPool::used);
         registry.gauge("hollow_kubelet_sessions", sessions, Sessions::size);
     }
 
@@ -68,9 +74,21 @@ public final class KubeletServer implements AutoCloseable {
         return api.nodePages;
     }
 
-    /** Notifies the log followers of a pod that it has changed. Cheap if there are none. Thread-safe. */
+    /** Notes that a pod has changed or is gone. Cheap if it has had no sessions and its logs are not followed. Thread-safe. */
     public void podChanged(String namespace, String name) {
         followers.podChanged(namespace, name);
+        containers.podChanged(namespace, name);
+    }
+
+    /** Receives the exits of containers that exec and attach sessions cause. */
+    public interface ExitListener {
+        /** Called on any thread, and may block. */
+        void exited(String node, String podUid, String container, int exitCode);
+    }
+
+    /** Sets the listener for the exits that sessions cause. */
+    public void onContainerExit(ExitListener listener) {
+        exits.reportTo(listener);
     }
 
     @Override

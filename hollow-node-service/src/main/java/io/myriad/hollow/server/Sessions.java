@@ -1,6 +1,5 @@
 package io.myriad.hollow.server;
 
-import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -22,11 +21,9 @@ import io.netty.channel.ChannelHandler;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.control.serving.ServerExchange;
-import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.MemoryPool;
-import io.myriad.hollow.program.ProgramExecutor;
-import io.myriad.hollow.shell.ProgramTime;
-import io.myriad.hollow.shell.Shell;
+import io.myriad.hollow.shell.ContainerReplay;
+import io.myriad.hollow.shell.Ending;
 
 /** Serves exec, attach and port-forward sessions. Thread-safe. */
 final class Sessions {
@@ -41,23 +38,22 @@ final class Sessions {
     private static final int PROBE_SECONDS = 2;
     private static final String TUNNEL = "SPDY/3.1+" + SpdyPortForward.PROTOCOL;
 
-    private final PodReader objects;
     private final ContainerLogs logs;
     private final LogFollowers followers;
     private final InstantSource clock;
-    private final ProgramExecutor programs;
+    private final LiveContainers containers;
+    private final SessionPrograms programs;
     private final MemoryPool memory;
     private final Map<String, Integer> byNamespace = new HashMap<>();
     private int size;
 
-    Sessions(PodReader objects, ContainerLogs logs, LogFollowers followers, InstantSource clock,
-            ProgramExecutor programs, MemoryPool memory) {
-        this.objects = objects;
+    Sessions(ContainerLogs logs, LogFollowers followers, SessionPrograms programs) {
         this.logs = logs;
         this.followers = followers;
-        this.clock = clock;
+        this.containers = logs.containers();
+        this.clock = programs.clock();
         this.programs = programs;
-        this.memory = memory;
+        this.memory = programs.memory();
     }
 
     synchronized int size() {
@@ -91,29 +87,35 @@ final class Sessions {
 
     /** Runs the command of an exec request in a container. */
     void exec(ServerExchange exchange, JsonNode pod, String name) {
-        JsonNode container = running(pod, name);
+        running(pod, name);
         List<String> command = exchange.query().getOrDefault("command", List.of());
         if (command.isEmpty()) {
             throw new RequestRejectedException(400, "you must specify at least 1 command");
         }
         Set<CommandStream> streams = streams(exchange.query());
-        start(exchange, pod, streams,
-                (in, client) -> run(pod, container, shell -> shell.run(command), streams, in, client));
+        start(exchange, pod, name, streams, session -> programs.exec(session, command, true));
     }
 
-    /** Attaches a client to a container: to a shell if stdin is open, otherwise to its log. */
+    /** Attaches a client to a container: to its command if that waits for input, to a shell in place of an unknown
+     * program with an open stdin, and otherwise to its log. */
     void attach(ServerExchange exchange, JsonNode pod, String name) {
         JsonNode container = running(pod, name);
         Set<CommandStream> streams = streams(exchange.query());
-        if (streams.contains(CommandStream.STDIN) && container.path("stdin").asBoolean(false)) {
-            start(exchange, pod, streams, (in, client) -> run(pod, container, shell -> {
-                shell.run(List.of("sh"));
-                return 0; // attach does not report the exit code of the container's process
-            }, streams, in, client));
+        ContainerRun run = ContainerRun.find(pod, name, false);
+        ContainerReplay.Result command = logs.replay(exchange::await, pod, name, run);
+        boolean hasInput = streams.contains(CommandStream.STDIN) && container.path("stdin").asBoolean(false);
+        if (hasInput && command.ending() instanceof Ending.AwaitsStdin
+                && !containers.open(pod, name, run).commandStarted.get()) {
+            start(exchange, pod, name, streams,
+                    session -> programs.runCommand(session, container.path("stdinOnce").asBoolean(false)));
+            return;
+        }
+        if (hasInput && command.ending() instanceof Ending.Unknown) {
+            start(exchange, pod, name, streams, session -> programs.exec(session, List.of("sh"), false));
             return;
         }
         Instant now = clock.instant();
-        ContainerLog log = logs.of(exchange::await, pod, name, ContainerRun.find(pod, name, false));
+        ContainerLog log = logs.of(command, pod, name, run);
         LogCursor cursor = new LogCursor(log, LogOptions.parse(Map.of("tailLines", List.of("0")), now), now);
         Upgrade upgrade = new Upgrade(exchange);
         if (!upgrade.isRequested()) {
@@ -152,30 +154,20 @@ final class Sessions {
         return streams;
     }
 
-    /** An action on a shell, which returns an exit code. */
-    private interface ShellAction {
-        int of(Shell shell) throws IOException, InterruptedException;
-    }
-
-    private void run(JsonNode pod, JsonNode container, ShellAction use, Set<CommandStream> streams, ClientInput input,
-            CommandClient client) {
-        boolean terminal = streams.contains(CommandStream.RESIZE);
-        CompletableFuture<?> session = programs.startSession(namespace(pod), slot -> {
-            try (MemoryPool.Account account = memory.open(namespace(pod))) {
-                Budget budget = new Budget(Shell.SESSION_WORK_MAX, slot::checkpoint, account::reserve);
-                CommandSession.run(
-                        (in, out, err) -> use.of(new Shell(new ContainerView(objects, pod, container, budget),
-                                ProgramTime.of(clock, slot), budget, in, out, err, terminal)),
-                        terminal, input.open(slot),
-                        client, slot);
-            }
-            return client;
+    /** Starts a program, which counts as a session until it has ended, even if its client has gone. */
+    private void start(ServerExchange exchange, JsonNode pod, String name, Set<CommandStream> streams,
+            Function<SessionPrograms.Session, CompletableFuture<?>> program) {
+        LiveContainer container = containers.open(pod, name, ContainerRun.find(pod, name, false));
+        String namespace = namespace(pod);
+        start(exchange, pod, streams, (in, client) -> {
+            CompletableFuture<?> running = program
+                    .apply(new SessionPrograms.Session(pod, container, streams.contains(CommandStream.RESIZE), in,
+                            client));
+            client.channel().closeFuture().addListener(closed -> {
+                count(namespace, 1);
+                running.whenComplete((result, error) -> count(namespace, -1));
+            });
         });
-        session.exceptionally(error -> {
-            client.channel().close();
-            return null;
-        });
-        client.channel().closeFuture().addListener(closed -> session.cancel(false));
     }
 
     private void start(ServerExchange exchange, JsonNode pod, Set<CommandStream> streams,

@@ -1,5 +1,8 @@
 package io.myriad.hollow.server;
 
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.netty.buffer.ByteBuf;
@@ -14,7 +17,6 @@ import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 
 /** The streams of a remote command over a WebSocket. The first byte of each message is the channel number. */
@@ -22,9 +24,16 @@ final class WebSocketCommand extends SimpleChannelInboundHandler<WebSocketFrame>
     /** The subprotocols in order of preference. Version 5 adds a signal to close a stream. */
     static final String PROTOCOLS = "v5.channel.k8s.io,v4.channel.k8s.io";
     private static final int CLOSE_STREAM = 255;
+    /** The time that a program has to finish its input after the client's close frame. */
+    private static final int DRAIN_MILLIS = 5_000;
+    /** The same if the client has sent no input, as for the upload of an empty file. */
+    private static final int IDLE_DRAIN_MILLIS = 1_000;
 
     private final Channel channel;
     private final ClientInput input;
+    private final AtomicBoolean ended = new AtomicBoolean();
+    private boolean hasInput;
+    private boolean closing;
 
     /** @param program starts the command on another thread */
     WebSocketCommand(Channel channel, ClientInput input, Consumer<CommandClient> program) {
@@ -38,10 +47,25 @@ final class WebSocketCommand extends SimpleChannelInboundHandler<WebSocketFrame>
         switch (frame) {
             case BinaryWebSocketFrame message -> received(message.content());
             case PingWebSocketFrame ping -> ctx.writeAndFlush(new PongWebSocketFrame(ping.content().retain()));
-            case CloseWebSocketFrame close -> ctx.close();
+            case CloseWebSocketFrame _ -> closeRequested();
             default -> {
             }
         }
+    }
+
+    /**
+     * Answers the client's close frame. Before version 5, that is its only way to end its input, so the program first gets
+     * time to process what it has been sent.
+     */
+    private void closeRequested() {
+        if (closing) {
+            return;
+        }
+        closing = true;
+        input.end();
+        Future<?> timeout = channel.eventLoop().schedule(this::end, hasInput ? DRAIN_MILLIS : IDLE_DRAIN_MILLIS,
+                TimeUnit.MILLISECONDS);
+        channel.closeFuture().addListener(closed -> timeout.cancel(false));
     }
 
     private void received(ByteBuf message) {
@@ -50,6 +74,7 @@ final class WebSocketCommand extends SimpleChannelInboundHandler<WebSocketFrame>
         }
         int stream = message.readUnsignedByte();
         if (stream == CommandStream.STDIN.ordinal()) {
+            hasInput = true;
             input.add(ByteBufUtil.getBytes(message));
         } else if (stream == CLOSE_STREAM && message.isReadable()
                 && message.readUnsignedByte() == CommandStream.STDIN.ordinal()) {
@@ -80,7 +105,8 @@ final class WebSocketCommand extends SimpleChannelInboundHandler<WebSocketFrame>
 
     @Override
     public void end() {
-        channel.writeAndFlush(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE))
-                .addListener(ChannelFutureListener.CLOSE);
+        if (ended.compareAndSet(false, true)) {
+            WebSocketClose.send(channel);
+        }
     }
 }

@@ -5,14 +5,12 @@ import java.util.function.Function;
 
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 
 /**
@@ -56,7 +54,7 @@ final class WebSocketPortForward extends SimpleChannelInboundHandler<WebSocketFr
                 }
             }
             case PingWebSocketFrame ping -> ctx.writeAndFlush(new PongWebSocketFrame(ping.content().retain()));
-            case CloseWebSocketFrame close -> ctx.close();
+            case CloseWebSocketFrame _ -> WebSocketClose.send(ctx);
             default -> {
             }
         }
@@ -68,8 +66,7 @@ final class WebSocketPortForward extends SimpleChannelInboundHandler<WebSocketFr
             send(ctx, stream, answer);
         }
         if (connections.stream().allMatch(PodPage.Connection::isClosed)) {
-            ctx.writeAndFlush(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE))
-                    .addListener(ChannelFutureListener.CLOSE);
+            WebSocketClose.send(ctx);
         }
     }
 

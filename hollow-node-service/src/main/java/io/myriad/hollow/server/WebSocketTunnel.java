@@ -27,7 +27,7 @@ final class WebSocketTunnel extends MessageToMessageCodec<WebSocketFrame, ByteBu
         switch (frame) {
             case BinaryWebSocketFrame message -> out.add(message.content().retain());
             case PingWebSocketFrame ping -> ctx.writeAndFlush(new PongWebSocketFrame(ping.content().retain()));
-            case CloseWebSocketFrame close -> ctx.close();
+            case CloseWebSocketFrame _ -> WebSocketClose.send(ctx);
             default -> {
             }
         }

@@ -2,6 +2,7 @@ package io.myriad.hollow.shell;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +39,29 @@ final class Buffer extends OutputStream {
 
     @Override
     public void close() {
+        memory.close();
+    }
+
+    int size() {
+        return bytes.size();
+    }
+
+    /** Appends the next line without its terminator. Returns false if the input ends before a newline. */
+    boolean readLine(InputStream in) throws IOException {
+        for (int next = in.read(); next >= 0; next = in.read()) {
+            if (next == '\n') {
+                budget.spend(1);
+                return true;
+            }
+            write(next);
+        }
+        return false;
+    }
+
+    /** Writes the buffered bytes to a stream, and empties the buffer. */
+    void drainTo(OutputStream out) throws IOException {
+        bytes.writeTo(out);
+        bytes.reset();
         memory.close();
     }
 

@@ -1,12 +1,13 @@
 package io.myriad.hollow.shell;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
+import io.myriad.hollow.file.FileException;
 import io.myriad.hollow.shell.Interpreter.Option;
 import io.myriad.hollow.shell.JumpException.Target;
 
@@ -38,7 +39,13 @@ final class BuiltIns {
             Map.entry("cd", BuiltIns::changeDirectory),
             Map.entry("command", BuiltIns::command),
             Map.entry("trap", BuiltIns::trap),
-            Map.entry("wait", (shell, words) -> 0));
+            Map.entry("wait", (shell, words) -> shell.sandbox.jobs.await(shell, words)));
+    /** The built-ins that cannot be predicted if an argument is not known. */
+    static final Set<String> STRICT = Set.of("break", "continue", "eval", ".", "source", "unset", "shift", "cd",
+            "wait");
+    /** The built-ins of other shells that change their state, and so cannot be passed over like an unknown program. */
+    static final Set<String> UNSUPPORTED = Set.of("let", "declare", "typeset", "getopts", "mapfile", "readarray",
+            "alias", "function", "select", "time", "pushd", "popd");
 
     private BuiltIns() {}
 
@@ -60,6 +67,9 @@ final class BuiltIns {
     }
 
     private static int exitCode(Interpreter shell, List<String> words) throws ShellException {
+        if (words.size() > 1 && shell.sandbox.isUndecided(words.get(1))) {
+            return ExitStatus.ASSUMED;
+        }
         return words.size() == 1 ? shell.status() : number(words.get(1)) & 0xff;
     }
 
@@ -75,17 +85,18 @@ final class BuiltIns {
         if (words.size() == 1) {
             return 0;
         }
-        throw new JumpException(Target.END_OF_SHELL, shell.execute(words.subList(1, words.size()), Map.of()));
+        throw new JumpException(Target.END_OF_SHELL, shell.replace(words.subList(1, words.size()), Map.of()));
     }
 
     private static int include(Interpreter shell, List<String> words) throws IOException, InterruptedException {
-        byte[] script = words.size() == 1
-                ? null
-                : shell.sandbox.load(Invocation.absolute(shell.directory, words.get(1)));
-        if (script == null) {
-            throw new ShellException(".: cannot open " + String.join(" ", words.subList(1, words.size())));
+        String path = words.size() == 1 ? "" : words.get(1);
+        String script;
+        try {
+            script = shell.sandbox.files.script(Invocation.absolute(shell.directory, path));
+        } catch (FileException e) {
+            throw new ShellException(".: can't open '" + path + "': " + e.reason());
         }
-        return shell.run(new String(script, StandardCharsets.UTF_8));
+        return shell.run(script);
     }
 
     private static int declare(Interpreter shell, List<String> words, Mark mark) throws IOException {
@@ -93,7 +104,8 @@ final class BuiltIns {
             int equals = word.indexOf('=');
             String name = equals < 0 ? word : word.substring(0, equals);
             if (!ScriptText.isName(name)) {
-                shell.sandbox.markUnsupported();
+                shell.sandbox.require(name);
+                shell.sandbox.unsupported("\"" + words.getFirst() + " " + name + "\"");
                 throw new ShellException(words.getFirst() + ": " + word + ": bad variable name");
             }
             if (equals >= 0) {
@@ -117,7 +129,7 @@ final class BuiltIns {
     private static int unset(Interpreter shell, List<String> words) throws ShellException {
         for (String name : words.subList(1, words.size())) {
             if (name.startsWith("-")) {
-                shell.sandbox.markUnsupported();
+                shell.sandbox.unsupported("\"unset " + name + "\"");
             } else {
                 shell.set(name, null);
             }
@@ -173,7 +185,7 @@ final class BuiltIns {
                 return;
             }
         }
-        shell.sandbox.markUnsupported();
+        shell.sandbox.unsupported("the shell option " + name);
         throw new ShellException("set: Illegal option " + name);
     }
 
@@ -183,6 +195,7 @@ final class BuiltIns {
             throw new ShellException("shift: can't shift that many");
         }
         if (count > 0) {
+            shell.sandbox.changed();
             shell.arguments = shell.arguments.subList(count, shell.arguments.size());
         }
         return 0;
@@ -193,12 +206,19 @@ final class BuiltIns {
         boolean raw = words.size() > 1 && words.get(1).equals("-r");
         List<String> names = words.subList(raw ? 2 : 1, words.size());
         if (names.isEmpty() || names.getFirst().startsWith("-")) {
-            shell.sandbox.markUnsupported();
+            shell.sandbox.unsupported("\"" + String.join(" ", words) + "\"");
             return shell.fail("read: arg count");
         }
+        shell.sandbox.changed();
         try (Buffer line = new Buffer(shell.budget)) {
             boolean complete = readLine(shell, raw, line);
             String text = line.text();
+            if (shell.sandbox.isUndecided(text)) {
+                for (String name : names) {
+                    shell.variables.forget(name);
+                }
+                return ExitStatus.UNDECIDED;
+            }
             String separators = shell.parameters.separators();
             shell.budget.spend(Fields.work(text, separators));
             Fields fields = new Fields(text, separators);
@@ -231,13 +251,17 @@ final class BuiltIns {
         String path = words.size() > 1 ? words.get(1) : home == null ? "/" : home;
         shell.budget.spend(path.length());
         String directory = Invocation.absolute(shell.directory, path);
-        if (!shell.sandbox.isDirectory(directory)) {
-            shell.sandbox.markUnsupported(); // it may exist in the real image
-            return shell.fail("cd: can't cd to " + path);
+        int status = 0;
+        try {
+            if (!shell.sandbox.files.isDirectory(directory)) {
+                return shell.fail("cd: can't cd to " + path);
+            }
+        } catch (NotSimulatedException e) {
+            status = ExitStatus.ASSUMED; // it may exist in the real image
         }
         shell.directory = directory;
         shell.set("PWD", directory);
-        return 0;
+        return status;
     }
 
     /** Implements {@code command}: looks up a program, or runs one bypassing shell functions. */
@@ -245,8 +269,12 @@ final class BuiltIns {
         if (words.size() == 3 && words.get(1).equals("-v")) {
             String name = words.get(2);
             if (!TABLE.containsKey(name) && !Programs.TABLE.containsKey(name)) {
-                shell.sandbox.markUnsupported(); // it may exist in the real image
-                return 127;
+                if (!shell.sandbox.predicts()) {
+                    return 127;
+                }
+                shell.sandbox.assume("program \"" + name + "\""); // it may exist in the real image
+                shell.out.write(Sandbox.bytes(Placeholder.UNKNOWN));
+                return ExitStatus.UNDECIDED;
             }
             shell.out.write(Sandbox.bytes((TABLE.containsKey(name) ? "" : "/bin/") + name + "\n"));
             return 0;
@@ -254,11 +282,15 @@ final class BuiltIns {
         return words.size() == 1 ? 0 : shell.execute(words.subList(1, words.size()), Map.of());
     }
 
-    /** Implements {@code trap}. Signals are never delivered, so only the EXIT trap is stored. */
+    /** Implements {@code trap}. */
     private static int trap(Interpreter shell, List<String> words) {
-        List<String> events = words.subList(Math.min(2, words.size()), words.size());
-        if (events.contains("EXIT") || events.contains("0")) {
-            shell.setAtExit(words.get(1).equals("-") ? "" : words.get(1));
+        List<String> operands = words.subList(words.size() > 1 && words.get(1).equals("--") ? 2 : 1, words.size());
+        if (operands.isEmpty()) {
+            return 0;
+        }
+        boolean resets = operands.size() == 1 || operands.getFirst().equals("-");
+        for (String signal : operands.subList(operands.size() == 1 ? 0 : 1, operands.size())) {
+            shell.setTrap(Signals.name(signal), resets ? null : operands.getFirst());
         }
         return 0;
     }

@@ -27,6 +27,9 @@ sealed interface Command {
     /** Runs its body in a copy of the shell's state. */
     record Subshell(Command body) implements Command {}
 
+    /** Runs its body in a subshell without waiting for it ({@code &}). */
+    record Background(Command body) implements Command {}
+
     record If(Command condition, Command then, Command otherwise) implements Command {}
 
     /** @param until true for an {@code until} loop, false for a {@code while} loop */

@@ -1,10 +1,15 @@
 package io.myriad.hollow.shell;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.LongPredicate;
+
+import org.jspecify.annotations.Nullable;
+
+import io.myriad.hollow.file.FileEntry;
 
 /** The program {@code test}, which is also called {@code [}. */
 final class Conditions {
@@ -25,18 +30,15 @@ final class Conditions {
         boolean holds(Conditions conditions, String word) throws IOException;
     }
 
-    private static final Test IS_FILE = (conditions, word) -> conditions.invocation.sandbox()
-            .read(conditions.invocation.absolute(word)) != null;
-    private static final Test EXISTS = (conditions, word) -> conditions.invocation.sandbox()
-            .exists(conditions.invocation.absolute(word));
+    private static final Test EXISTS = (conditions, word) -> conditions.file(word) != null;
     private static final Map<String, Test> WORDS = Map.ofEntries(Map.entry("-n", (conditions, word) -> !word.isEmpty()),
             Map.entry("-z", (conditions, word) -> word.isEmpty()), Map.entry("-e", EXISTS), Map.entry("-r", EXISTS),
-            Map.entry("-w", EXISTS), Map.entry("-f", IS_FILE),
-            Map.entry("-d", (conditions, word) -> EXISTS.holds(conditions, word) && !IS_FILE.holds(conditions, word)),
-            Map.entry("-s", (conditions, word) -> {
-                byte[] content = conditions.invocation.sandbox().read(conditions.invocation.absolute(word));
-                return content != null && content.length > 0;
-            }),
+            Map.entry("-w", EXISTS),
+            Map.entry("-f",
+                    (conditions, word) -> conditions.file(word) instanceof FileEntry file && !file.isDirectory()),
+            Map.entry("-d",
+                    (conditions, word) -> conditions.file(word) instanceof FileEntry file && file.isDirectory()),
+            Map.entry("-s", Conditions::hasContent),
             Map.entry("-t", (conditions, word) -> false));
 
     private final Invocation invocation;
@@ -54,21 +56,38 @@ final class Conditions {
         if (invocation.name().endsWith("[")) {
             String end = "]".repeat(invocation.name().endsWith("[[") ? 2 : 1);
             if (words.isEmpty() || !words.getLast().equals(end)) {
-                invocation.sandbox().markUnsupported(); // shells with [[ support more operators than this one
+                invocation.sandbox().unsupported("this use of " + invocation.name()); // shells with [[ support more operators than this one
                 return invocation.fail(Invocation.USAGE_ERROR, "missing " + end);
             }
             words = words.subList(0, words.size() - 1);
+        }
+        if (invocation.name().endsWith("[[") && words.stream().anyMatch(Pattern::isSpecial)) {
+            invocation.sandbox().unsupported("a pattern in [[");
         }
         Conditions conditions = new Conditions(invocation, words);
         try {
             boolean holds = !words.isEmpty() && conditions.either();
             if (conditions.at < words.size()) {
+                invocation.sandbox().unsupported("the operator " + words.get(conditions.at));
                 throw new ShellException(words.get(conditions.at) + ": unexpected operator");
             }
             return holds ? 0 : 1;
         } catch (ShellException e) {
             return invocation.fail(Invocation.USAGE_ERROR, e.problem());
         }
+    }
+
+    private @Nullable FileEntry file(String path) {
+        return path.isEmpty() ? null : invocation.files().find(invocation.absolute(path));
+    }
+
+    /** Whether a file has content. A prediction cannot tell if it has nothing but a placeholder. */
+    private boolean hasContent(String path) {
+        FileEntry file = file(path);
+        if (file != null && file.size() <= Sandbox.bytes(Placeholder.UNKNOWN).length) {
+            invocation.sandbox().require(new String(file.content(), StandardCharsets.UTF_8));
+        }
+        return file != null && (file.size() > 0 || file.isDirectory());
     }
 
     private boolean take(String word) {
@@ -134,8 +153,7 @@ final class Conditions {
             return test.holds(this, words.get(at++));
         }
         if (left > 1 && first.length() == 2 && first.charAt(0) == '-' && Character.isLetter(first.charAt(1))) {
-            invocation.sandbox().markUnsupported();
-            throw new ShellException(first + ": unexpected operator");
+            throw invocation.unknown(first);
         }
         return !first.isEmpty();
     }

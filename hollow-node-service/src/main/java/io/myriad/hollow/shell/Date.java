@@ -31,9 +31,16 @@ final class Date {
         List<String> words = invocation.arguments().stream()
                 .filter(word -> !word.equals("-u") && !word.equals("--utc")).toList();
         if (words.size() > 1 || words.size() == 1 && !words.getFirst().startsWith("+")) {
-            return invocation.unknown(String.join(" ", words));
+            throw invocation.unknown(String.join(" ", words));
         }
         String format = words.isEmpty() ? USUAL : words.getFirst().substring(1);
+        String placeholder = invocation.sandbox().mode.varying;
+        if (!placeholder.isEmpty()) {
+            return invocation.print(placeholder + "\n");
+        }
+        if (!(invocation.out() instanceof CommandOutput)) {
+            invocation.sandbox().changed(); // a loop may be waiting for a time
+        }
         ZonedDateTime time = invocation.sandbox().time.instant().atZone(ZoneOffset.UTC);
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < format.length(); i++) {
@@ -52,7 +59,7 @@ final class Date {
             } else if (field != null) {
                 text.append(field.format(time));
             } else {
-                return invocation.unknown("%" + letter);
+                throw invocation.unknown("%" + letter);
             }
         }
         return invocation.print(text + "\n");

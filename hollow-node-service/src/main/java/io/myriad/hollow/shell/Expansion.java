@@ -66,7 +66,7 @@ final class Expansion {
                     case Part.CommandSubstitution output ->
                         add(shell.output(output.commands()), output.quoted(), splits);
                     case Part.ArithmeticExpansion sum ->
-                        add(Long.toString(sum(sum.expression())), sum.quoted(), splits);
+                        add(sum(sum.expression()), sum.quoted(), splits);
                 }
             }
         } finally {
@@ -74,10 +74,10 @@ final class Expansion {
         }
     }
 
-    private long sum(Word expression) throws IOException, InterruptedException {
+    private String sum(Word expression) throws IOException, InterruptedException {
         String text = text(shell, expression);
         shell.budget.spend(text.length());
-        return Arithmetic.evaluate(text, shell.parameters);
+        return shell.parameters.calculate(text);
     }
 
     private void expand(Part.ParameterExpansion variable, boolean splits) throws IOException, InterruptedException {
@@ -88,6 +88,14 @@ final class Expansion {
         }
         String value = shell.parameters.value(name);
         String operator = variable.operator();
+        String placeholder = value == null || operator.isEmpty() ? "" : shell.placeholderIn(value);
+        if (!placeholder.isEmpty()) {
+            if (operator.endsWith("?")) {
+                shell.sandbox.isUndecided(placeholder); // an unknown value is assumed to be set
+            }
+            add(placeholder, variable.quoted(), splits);
+            return;
+        }
         boolean missing = value == null || operator.startsWith(":") && value.isEmpty();
         switch (operator) {
             case ":-", "-" -> {

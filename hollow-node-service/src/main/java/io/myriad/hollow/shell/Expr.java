@@ -29,7 +29,7 @@ final class Expr {
         try {
             String value = expression.evaluate(0);
             if (expression.at < words.size()) {
-                return invocation.unknown(words.get(expression.at));
+                throw invocation.unknown(words.get(expression.at));
             }
             invocation.print(value + "\n");
             return isTrue(value) ? 0 : 1;

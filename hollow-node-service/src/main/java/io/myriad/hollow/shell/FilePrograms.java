@@ -1,187 +1,205 @@
 package io.myriad.hollow.shell;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 
-/** Programs that read and write files. */
+import io.myriad.hollow.file.FileEntry;
+import io.myriad.hollow.file.FileException;
+
+/** Programs that list, create, copy and remove files. */
 final class FilePrograms {
-    private static final String MISSING = ": No such file or directory";
+    private static final DateTimeFormatter MODIFIED = DateTimeFormatter.ofPattern("MMM ppd HH:mm", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
+    private static final int BLOCK_BYTES = 4_096;
+    private static final int EXECUTABLE = 0111;
+    /** The work charged for formatting a line of {@code ls -l}. */
+    private static final int LINE_WORK = 100;
 
     private FilePrograms() {}
 
-    /** Returns the arguments that are not options. */
-    private static List<String> paths(Invocation invocation) {
-        return invocation.arguments().stream().filter(word -> !word.startsWith("-") || word.equals("-")).toList();
+    /** An operation on one operand. */
+    private interface Operation {
+        void on(String path, String absolute) throws IOException;
     }
 
-    /** Consumes the content of a file. */
-    private interface ContentConsumer {
-        void of(String path, InputStream content) throws IOException;
-    }
-
-    /** Reads the given files, or stdin if there are none. */
-    private static int read(Invocation invocation, List<String> paths, ContentConsumer use) throws IOException {
+    /** @param failure the start of an error message, with {@code %s} for the operand */
+    private static int each(Invocation invocation, List<String> paths, String failure, Operation operation)
+            throws IOException {
         int code = 0;
-        for (String path : paths.isEmpty() ? List.of("-") : paths) {
-            if (path.equals("-")) {
-                use.of("", invocation.in());
-                continue;
-            }
-            byte[] content = invocation.sandbox().load(invocation.absolute(path));
-            if (content == null || path.endsWith("/")) {
-                code = invocation.fail(1, path + (invocation.sandbox().isDirectory(invocation.absolute(path))
-                        ? ": Is a directory"
-                        : MISSING));
-            } else {
-                use.of(path, new ByteArrayInputStream(content));
+        for (String path : paths) {
+            try {
+                operation.on(path, invocation.absolute(path));
+            } catch (FileException e) {
+                code = invocation.fail(1, failure.replace("%s", path) + ": " + e.reason());
             }
         }
         return code;
     }
 
-    static int cat(Invocation invocation) throws IOException {
-        return read(invocation, paths(invocation), (path, content) -> content.transferTo(invocation.out()));
+    private static FileEntry existing(Invocation invocation, String absolute) throws FileException {
+        FileEntry entry = invocation.files().find(absolute);
+        if (entry == null) {
+            throw new FileException(FileException.MISSING);
+        }
+        return entry;
     }
 
     static int list(Invocation invocation) throws IOException {
-        Sandbox sandbox = invocation.sandbox();
-        List<String> paths = paths(invocation);
-        int code = 0;
-        for (String path : paths.isEmpty() ? List.of(".") : paths) {
-            String absolute = invocation.absolute(path);
-            if (sandbox.read(absolute) != null && !path.endsWith("/")) {
-                invocation.print(path + "\n");
-            } else if (!sandbox.isDirectory(absolute)) {
-                code = invocation.fail(1, path + MISSING);
-            } else {
-                for (String entry : sandbox.entries(absolute)) {
-                    invocation.print(entry + "\n");
-                }
+        Options options = Options.parse(invocation, "laAdFh1");
+        List<String> paths = options.operands().isEmpty() ? List.of(".") : options.operands();
+        return each(invocation, paths, "%s", (path, absolute) -> {
+            FileEntry entry = existing(invocation, absolute);
+            if (!entry.isDirectory() || options.has('d')) {
+                invocation.print(line(invocation, options, path, entry));
+                return;
+            }
+            if (paths.size() > 1) {
+                invocation.print((path.equals(paths.getFirst()) ? "" : "\n") + path + ":\n");
+            }
+            listDirectory(invocation, options, absolute);
+        });
+    }
+
+    private static void listDirectory(Invocation invocation, Options options, String directory) throws IOException {
+        List<String> names = new ArrayList<>(options.has('a') ? List.of(".", "..") : List.of());
+        names.addAll(invocation.files().names(directory));
+        StringBuilder lines = new StringBuilder();
+        long blocks = 0;
+        for (String name : names) {
+            FileEntry entry = invocation.files().peek(Invocation.absolute(directory, name));
+            if (entry != null && (!name.startsWith(".") || options.has('a') || options.has('A'))) {
+                blocks += entry.isDirectory() ? 1 : Math.ceilDiv(entry.size(), BLOCK_BYTES);
+                lines.append(line(invocation, options, name, entry));
             }
         }
-        return code;
+        invocation.print(
+                (options.has('l') ? "total " + blocks * (BLOCK_BYTES >> 10) + (options.has('h') ? "K\n" : "\n") : "")
+                        + lines + invocation.files().unknownAt(Invocation.absolute(directory, "*")));
+    }
+
+    private static String line(Invocation invocation, Options options, String name, FileEntry entry) {
+        invocation.budget().allocate(name.length() + (options.has('l') ? LINE_WORK : 0L));
+        String marked = !options.has('F')
+                ? name
+                : name + (entry.isDirectory() ? "/" : (entry.mode() & EXECUTABLE) == 0 ? "" : "*");
+        if (!options.has('l')) {
+            return marked + "\n";
+        }
+        StringBuilder mode = new StringBuilder(entry.isDirectory() ? "d" : "-");
+        for (int bit = 8; bit >= 0; bit--) {
+            mode.append((entry.mode() >> bit & 1) == 0 ? '-' : "xwr".charAt(bit % 3));
+        }
+        int size = entry.isDirectory() ? BLOCK_BYTES : entry.size();
+        return String.format(Locale.ROOT, "%s %4d root     root     %9s %s %s\n", mode, entry.isDirectory() ? 2 : 1,
+                options.has('h') ? readable(size) : size, MODIFIED.format(Instant.ofEpochMilli(entry.modified())),
+                marked);
+    }
+
+    private static String readable(int size) {
+        if (size < 1 << 10) {
+            return Integer.toString(size);
+        }
+        return size < 1 << 20
+                ? String.format(Locale.ROOT, "%.1fK", size / (double) (1 << 10))
+                : String.format(Locale.ROOT, "%.1fM", size / (double) (1 << 20));
     }
 
     static int touch(Invocation invocation) throws IOException {
-        int code = 0;
-        for (String path : paths(invocation)) {
-            String absolute = invocation.absolute(path);
-            if (invocation.sandbox().files().containsKey(absolute) || invocation.sandbox().isDirectory(absolute)) {
-                continue;
+        return each(invocation, Options.parse(invocation, "").operands(), "%s", (path, absolute) -> {
+            if (invocation.files().peek(absolute) == null) {
+                invocation.files().create(absolute, false, FileEntry.FILE_MODE).close();
             }
-            try {
-                invocation.sandbox().write(absolute, new byte[0]);
-            } catch (IOException e) {
-                code = invocation.fail(1, path + MISSING);
-            }
-        }
-        return code;
+        });
     }
 
     static int makeDirectories(Invocation invocation) throws IOException {
-        boolean parents = invocation.arguments().contains("-p");
-        int code = 0;
-        for (String path : paths(invocation)) {
-            String absolute = invocation.absolute(path);
-            if (invocation.sandbox().exists(absolute) && !parents) {
-                code = invocation.fail(1, "can't create directory '" + path + "': File exists");
-            } else if (!parents && !invocation.sandbox()
-                    .isDirectory(absolute.substring(0, absolute.lastIndexOf('/') + 1))) {
-                code = invocation.fail(1, "can't create directory '" + path + "'" + MISSING);
-            } else {
-                invocation.sandbox().makeDirectory(absolute);
+        Options options = Options.parse(invocation, "p");
+        return each(invocation, options.operands(), "can't create directory '%s'", (path, absolute) -> {
+            if (!options.has('p')) {
+                if (invocation.files().peek(absolute) != null) {
+                    throw new FileException("File exists");
+                }
+                invocation.files().requireParent(absolute);
             }
-        }
-        return code;
+            invocation.files().makeDirectories(absolute);
+        });
     }
 
     static int remove(Invocation invocation) throws IOException {
-        List<String> options = invocation.arguments().stream().filter(word -> word.startsWith("-")).toList();
-        boolean recursive = options.stream().anyMatch(option -> option.contains("r") || option.contains("R"));
-        boolean force = options.stream().anyMatch(option -> option.contains("f"));
-        int code = 0;
-        for (String path : paths(invocation)) {
-            String absolute = invocation.absolute(path);
-            if (invocation.sandbox().isDirectory(absolute) && !recursive) {
-                code = invocation.fail(1, "'" + path + "' is a directory");
-            } else if (invocation.sandbox().exists(absolute)) {
-                invocation.sandbox().remove(absolute);
-            } else if (!force) {
-                code = invocation.fail(1, "can't remove '" + path + "'" + MISSING);
+        Options options = Options.parse(invocation, "rRf");
+        return each(invocation, options.operands(), "can't remove '%s'", (path, absolute) -> {
+            if (options.has('f') && invocation.files().peek(absolute) == null) {
+                return;
             }
-        }
-        return code;
+            if (existing(invocation, absolute).isDirectory() && !options.has('r') && !options.has('R')) {
+                throw new FileException("Is a directory");
+            }
+            invocation.files().remove(absolute);
+        });
     }
 
-    /** Implements {@code head}: prints the first ten lines, or the number given by {@code -n}. */
-    static int head(Invocation invocation) throws IOException {
-        List<String> words = invocation.arguments();
-        int count = 10;
-        if (!words.isEmpty() && words.getFirst().matches("-n?[0-9]{1,9}")) {
-            count = Integer.parseInt(words.getFirst().replaceAll("[^0-9]", ""));
-            words = words.subList(1, words.size());
-        } else if (words.size() > 1 && words.getFirst().equals("-n") && words.get(1).matches("[0-9]{1,9}")) {
-            count = Integer.parseInt(words.get(1));
-            words = words.subList(2, words.size());
-        } else if (!words.isEmpty() && words.getFirst().startsWith("-")) {
-            return invocation.unknown(words.getFirst());
+    static int copy(Invocation invocation) throws IOException {
+        Options options = Options.parse(invocation, "rRafpL");
+        return transfer(invocation, options, options.has('r') || options.has('R') || options.has('a'), false);
+    }
+
+    static int move(Invocation invocation) throws IOException {
+        return transfer(invocation, Options.parse(invocation, "f"), true, true);
+    }
+
+    private static int transfer(Invocation invocation, Options options, boolean recursive, boolean removes)
+            throws IOException {
+        List<String> operands = options.operands();
+        if (operands.size() < 2) {
+            return invocation.fail(1, "missing operand");
         }
-        int lines = count;
-        return read(invocation, words, (path, content) -> {
-            int left = lines;
-            for (int next = left > 0 ? content.read() : -1; next >= 0; next = left > 0 ? content.read() : -1) {
-                invocation.budget().spend(1);
-                invocation.out().write(next);
-                left -= next == '\n' ? 1 : 0;
+        FileAccess files = invocation.files();
+        String destination = invocation.absolute(operands.getLast());
+        boolean several = operands.size() > 2 || operands.getLast().endsWith("/");
+        boolean into = several ? files.isDirectory(destination) : files.system().isDirectory(destination);
+        if (operands.size() > 2 && !into) {
+            return invocation.fail(1, "'" + operands.getLast() + "' is not a directory");
+        }
+        String failure = removes ? "can't rename '%s'" : "can't copy '%s'";
+        return each(invocation, operands.subList(0, operands.size() - 1), failure, (path, source) -> {
+            String target = into && !path.endsWith("/.")
+                    ? Invocation.absolute(destination, source.substring(source.lastIndexOf('/') + 1))
+                    : destination;
+            boolean directory = existing(invocation, source).isDirectory();
+            if (directory && !recursive) {
+                throw new FileException("Is a directory");
+            }
+            if (source.equals("/") || (target + "/").startsWith(source + "/")) {
+                throw new FileException("Invalid argument");
+            }
+            if (directory) {
+                invocation.sandbox().require(files.unknownAt(source + "/*"));
+            }
+            copyTree(invocation, source, target);
+            if (removes) {
+                files.remove(source);
             }
         });
     }
 
-    /** Implements {@code wc}, with only {@code -l} and {@code -c}. */
-    static int count(Invocation invocation) throws IOException {
-        List<String> words = invocation.arguments();
-        boolean lines = words.contains("-l");
-        if (!lines && !words.contains("-c")) {
-            return invocation.unknown("wc " + String.join(" ", words));
-        }
-        return read(invocation, paths(invocation), (path, content) -> {
-            long count = 0;
-            for (int next = content.read(); next >= 0; next = content.read()) {
-                invocation.budget().spend(1);
-                count += !lines || next == '\n' ? 1 : 0;
-            }
-            invocation.print(count + (path.isEmpty() ? "" : " " + path) + "\n");
-        });
-    }
-
-    /** Implements {@code tar cf -}, which {@code kubectl cp} runs to read files. */
-    static int tar(Invocation invocation) throws IOException {
-        List<String> arguments = invocation.arguments();
-        if (arguments.size() < 3 || !arguments.getFirst().matches("-?cf") || !arguments.get(1).equals("-")) {
-            invocation.sandbox().markUnsupported();
-            return invocation.fail(Invocation.USAGE_ERROR, "simulated containers can only be read from: tar cf - PATH");
-        }
-        TarWriter archive = new TarWriter(invocation.out(), invocation.sandbox().time.instant());
-        int code = 0;
-        for (String path : arguments.subList(2, arguments.size())) {
-            String wanted = invocation.absolute(path);
-            byte[] single = invocation.sandbox().files().get(wanted);
-            Map<String, byte[]> files = single == null
-                    ? invocation.sandbox().below(wanted.equals("/") ? "/" : wanted + "/")
-                    : Map.of(wanted, single);
-            for (Map.Entry<String, byte[]> file : files.entrySet()) {
-                invocation.budget().spend(2L * TarWriter.BLOCK_BYTES + file.getValue().length);
-                archive.add(file.getKey().substring(1), file.getValue());
-            }
-            if (files.isEmpty()) {
-                code = invocation.fail(Invocation.USAGE_ERROR, path + ": Cannot stat" + MISSING);
+    private static void copyTree(Invocation invocation, String source, String target) throws IOException {
+        FileAccess files = invocation.files();
+        files.requireParent(target);
+        for (String path : files.walk(source)) {
+            String copy = Invocation.absolute("/", target + path.substring(source.length()));
+            if (files.isDirectory(path)) {
+                files.makeDirectories(copy);
+            } else {
+                long mark = invocation.budget().mark();
+                FileEntry file = files.load(path);
+                file.open().transferTo(files.create(copy, false, file.mode()));
+                invocation.budget().release(mark);
             }
         }
-        invocation.budget().spend(TarWriter.BLOCK_BYTES);
-        archive.end();
-        return code;
     }
 }

@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.hollow.file.FileException;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.shell.JumpException.Target;
 
@@ -27,7 +27,6 @@ final class Interpreter {
      * constructs.
      */
     private static final int CALL_LEVELS = 3;
-    private static final int NOT_FOUND = 127;
 
     /** The shell options that {@code set} controls. */
     enum Option {
@@ -60,7 +59,10 @@ final class Interpreter {
     final Sandbox sandbox;
     final Budget budget;
     final Variables variables;
+    /** Stands for this shell where a reference to it would retain its memory. */
+    final Object identity = new Object();
     final Parameters parameters = new Parameters(this);
+    private final ControlFlow flow = new ControlFlow(this);
     final Set<Option> options = EnumSet.noneOf(Option.class);
     private final Map<String, Command.Function> functions = new HashMap<>();
     /** The memory that this shell retains in addition to its variables. */
@@ -68,8 +70,14 @@ final class Interpreter {
     String name = "sh";
     List<String> arguments = List.of();
     String directory = "/";
-    /** The commands of the EXIT trap, or empty. */
-    private String atExit = "";
+    /** The values of {@code $$} and {@code $!}. */
+    String pid = Integer.toString(Jobs.SHELL_PID);
+    @Nullable
+    String lastJob;
+    /** The commands of the traps, by signal name. */
+    private final Map<String, String> traps = new HashMap<>();
+    /** The last command of {@code sh -c}, whose program replaces the shell. */
+    private @Nullable Command finalCommand;
     InputStream in;
     OutputStream out;
     OutputStream err;
@@ -78,7 +86,6 @@ final class Interpreter {
     /** The exit status of the last command substitution. */
     private int substitutionStatus;
 
-    private int loops;
     private int calls;
     /** Whether the current command is a condition, so that a failure does not trigger {@code set -e}. */
     private boolean inCondition;
@@ -102,8 +109,9 @@ final class Interpreter {
         copy.name = name;
         copy.arguments = arguments;
         copy.directory = directory;
+        copy.pid = pid;
+        copy.lastJob = lastJob;
         copy.status = status;
-
         copy.inCondition = inCondition;
         return copy;
     }
@@ -112,7 +120,7 @@ final class Interpreter {
         return status;
     }
 
-    boolean isInLoop() { return loops > 0; }
+    boolean isInLoop() { return flow.isInLoop(); }
 
     boolean isInFunction() { return calls > 0; }
 
@@ -122,12 +130,29 @@ final class Interpreter {
         long bytes = words.stream().mapToLong(word -> Budget.bytes(word.length())).sum();
         frame.memory.add(bytes - frame.argumentBytes);
         frame.argumentBytes = bytes;
+        sandbox.changed();
         arguments = List.copyOf(words);
     }
 
-    void setAtExit(String commands) {
-        retain(2L * (commands.length() - atExit.length()));
-        atExit = commands;
+    /** Returns the commands of a trap; empty if the signal is ignored, and null if there is no trap. */
+    @Nullable
+    String trap(String signal) {
+        return traps.get(signal);
+    }
+
+    void setTrap(String signal, @Nullable String commands) {
+        retain(Variables.bytes(signal, commands) - Variables.bytes(signal, trap(signal)));
+        traps.compute(signal, (key, before) -> commands);
+    }
+
+    Command.@Nullable Function function(String function) {
+        return functions.get(function);
+    }
+
+    /** Returns the {@link Placeholder} in a value, or empty. */
+    String placeholderIn(String value) {
+        budget.spend(value.length() / 16);
+        return sandbox.predicts() ? Placeholder.in(value) : "";
     }
 
     /** Charges memory until this shell exits. */
@@ -157,7 +182,7 @@ final class Interpreter {
     String output(Command commands) throws IOException, InterruptedException {
         String text;
         try (Buffer output = new Buffer(budget)) {
-            substitutionStatus = copy(in, output).subshell(commands);
+            substitutionStatus = inSubshell(commands, in, output);
             text = output.text();
         }
         int end = text.length();
@@ -169,7 +194,7 @@ final class Interpreter {
 
     /** Returns the sorted paths that match a pattern. */
     List<String> match(String pattern) {
-        return options.contains(Option.NOGLOB) ? List.of() : sandbox.match(directory, pattern);
+        return options.contains(Option.NOGLOB) ? List.of() : sandbox.files.match(directory, pattern);
     }
 
     // ---- commands
@@ -180,9 +205,29 @@ final class Interpreter {
      * @throws SyntaxException when execution reaches a command that cannot be parsed
      */
     int run(String script) throws IOException, InterruptedException {
+        return run(script, false);
+    }
+
+    /** Runs the argument of {@code sh -c}. */
+    int runCommandString(String script) throws IOException, InterruptedException {
+        try {
+            return run(script, true);
+        } catch (SyntaxException e) {
+            // Unless one of these constructs has misled the parser, the script is unfinished for any shell.
+            if (!e.isIncomplete() || script.contains("<<") || script.contains("$'") || script.endsWith("\\")) {
+                throw e;
+            }
+            return fail("syntax error: " + e.getMessage());
+        }
+    }
+
+    private int run(String script, boolean isWholeShell) throws IOException, InterruptedException {
         ScriptParser parser = new ScriptParser(new ScriptText(script, budget));
         long mark = budget.mark();
         for (Command next = parser.next(); next != null; next = parser.next()) {
+            if (isWholeShell && parser.atEnd()) {
+                finalCommand = next instanceof Command.Sequence sequence ? sequence.commands().getLast() : next;
+            }
             run(next);
             budget.release(mark);
         }
@@ -191,7 +236,7 @@ final class Interpreter {
 
     /** Reports a syntax error and returns its exit code. */
     int fail(SyntaxException error) throws IOException {
-        sandbox.markUnsupported();
+        sandbox.unsupported("the script's syntax (" + error.getMessage() + ")");
         status = fail("syntax error: " + error.getMessage());
         return status;
     }
@@ -208,6 +253,18 @@ final class Interpreter {
         return toEnd(() -> run(commands));
     }
 
+    /** Runs commands in a copy of this shell. A prediction that has to abandon them goes on after them. */
+    private int inSubshell(Command commands, InputStream input, OutputStream output)
+            throws IOException, InterruptedException {
+        try {
+            return copy(input, output).subshell(commands);
+        } catch (NotSimulatedException e) {
+            output.write(Sandbox.bytes(Placeholder.UNKNOWN));
+            sandbox.files.markUnknownWrites();
+            return ExitStatus.ASSUMED;
+        }
+    }
+
     /** The body of a shell, which returns an exit code. */
     interface Body {
         int run() throws IOException, InterruptedException;
@@ -217,7 +274,8 @@ final class Interpreter {
     int toEnd(Body body) throws IOException, InterruptedException {
         try (variables; memory) {
             status = exitCode(body);
-            if (!atExit.isEmpty()) {
+            String atExit = trap(Signals.EXIT);
+            if (atExit != null) {
                 int code = status;
                 status = exitCode(() -> {
                     run(atExit);
@@ -235,12 +293,14 @@ final class Interpreter {
             return e.value();
         } catch (ShellException e) {
             return fail(e.problem());
+        } catch (FileException e) {
+            return 1; // not even the error can be written
         } catch (SyntaxException e) {
             return fail(e);
         }
     }
 
-    private int run(Command command) throws IOException, InterruptedException {
+    int run(Command command) throws IOException, InterruptedException {
         long mark = budget.mark();
         int levels = command instanceof Command.Simple ? CALL_LEVELS : 1;
         sandbox.enter(levels);
@@ -251,7 +311,8 @@ final class Interpreter {
             sandbox.leave(levels);
             budget.release(mark);
         }
-        boolean fails = status != 0 && !inCondition && options.contains(Option.ERREXIT);
+        runPendingTrap();
+        boolean fails = ExitStatus.isFailure(status) && !inCondition && options.contains(Option.ERREXIT);
         if (fails && (command instanceof Command.Simple || command instanceof Command.Pipeline
                 || command instanceof Command.Subshell)) {
             throw new JumpException(Target.END_OF_SHELL, status);
@@ -259,15 +320,22 @@ final class Interpreter {
         return status;
     }
 
+    private void runPendingTrap() throws IOException, InterruptedException {
+        String trap = sandbox.signals.take(this);
+        if (trap != null) {
+            int before = status;
+            sandbox.changed();
+            run(trap);
+            status = before;
+        }
+    }
+
     private int start(Command command) throws IOException, InterruptedException {
         return switch (command) {
             case Command.Simple simple -> simple(simple);
             case Command.Pipeline pipeline -> pipeline(pipeline.commands());
-            case Command.Not not -> test(not.command()) == 0 ? 1 : 0;
-            case Command.AndOr either -> {
-                int first = test(either.first());
-                yield (first == 0) == either.afterSuccess() ? run(either.second()) : first;
-            }
+            case Command.Not not -> flow.negate(not);
+            case Command.AndOr either -> flow.andOr(either);
             case Command.Sequence sequence -> {
                 int last = 0;
                 for (Command next : sequence.commands()) {
@@ -275,11 +343,18 @@ final class Interpreter {
                 }
                 yield last;
             }
-            case Command.Subshell subshell -> copy(in, out).subshell(subshell.body());
-            case Command.If choice -> run(test(choice.condition()) == 0 ? choice.then() : choice.otherwise());
-            case Command.Loop loop -> repeat(() -> (test(loop.condition()) == 0) != loop.until(), loop.body());
-            case Command.For loop -> forEach(loop);
-            case Command.Case choice -> choose(choice);
+            case Command.Subshell subshell -> inSubshell(subshell.body(), in, out);
+            case Command.Background job -> {
+                lastJob = sandbox.jobs.start(this, copy(InputStream.nullInputStream(), out), job.body());
+                yield 0;
+            }
+            case Command.If choice -> flow.branch(choice);
+            case Command.Loop loop -> flow.loop(loop);
+            case Command.For loop -> {
+                budget.occupy(loop.words() == null ? frame.argumentBytes : 0); // the body may replace the parameters
+                yield flow.forEach(loop);
+            }
+            case Command.Case choice -> flow.choose(choice);
             case Command.Function function -> {
                 budget.spend(function.name().length());
                 define(function);
@@ -290,7 +365,7 @@ final class Interpreter {
     }
 
     /** Runs a command as a condition, so that its failure does not trigger {@code set -e}. */
-    private int test(Command command) throws IOException, InterruptedException {
+    int test(Command command) throws IOException, InterruptedException {
         boolean before = inCondition;
         inCondition = true;
         try {
@@ -298,62 +373,6 @@ final class Interpreter {
         } finally {
             inCondition = before;
         }
-    }
-
-    /** The condition of a loop. */
-    private interface Condition {
-        boolean holds() throws IOException, InterruptedException;
-    }
-
-    private int repeat(Condition condition, Command body) throws IOException, InterruptedException {
-        int last = 0;
-        loops++;
-        try {
-            while (true) {
-                try {
-                    if (!condition.holds()) {
-                        return last;
-                    }
-                    last = run(body);
-                } catch (JumpException e) {
-                    boolean leavesLoop = e.target() == Target.END_OF_LOOP || e.target() == Target.NEXT_ROUND;
-                    if (!leavesLoop || e.value() > 1 && loops > 1) {
-                        throw leavesLoop ? new JumpException(e.target(), e.value() - 1) : e;
-                    }
-                    last = 0;
-                    if (e.target() == Target.END_OF_LOOP) {
-                        return 0;
-                    }
-                }
-            }
-        } finally {
-            loops--;
-        }
-    }
-
-    private int forEach(Command.For loop) throws IOException, InterruptedException {
-        List<Word> words = loop.words();
-        budget.occupy(words == null ? frame.argumentBytes : 0); // the body may replace the positional parameters
-        Iterator<String> values = (words == null ? arguments : Expansion.fields(this, words)).iterator();
-        return repeat(() -> {
-            if (!values.hasNext()) {
-                return false;
-            }
-            set(loop.variable(), values.next());
-            return true;
-        }, loop.body());
-    }
-
-    private int choose(Command.Case choice) throws IOException, InterruptedException {
-        String subject = Expansion.text(this, choice.subject());
-        for (Command.Branch branch : choice.branches()) {
-            for (Word pattern : branch.patterns()) {
-                if (Pattern.matches(Expansion.pattern(this, pattern), subject, budget)) {
-                    return run(branch.body());
-                }
-            }
-        }
-        return 0;
     }
 
     /** Runs the commands of a pipeline sequentially, buffering each one's output. */
@@ -364,16 +383,17 @@ final class Interpreter {
         for (Command command : commands) {
             boolean last = command == commands.getLast();
             try (Buffer buffer = new Buffer(budget)) {
-                code = copy(input, last ? out : buffer).subshell(command);
+                code = inSubshell(command, input, last ? out : buffer);
                 input = buffer.input();
             }
-            failed = code == 0 ? failed : code;
+            failed = code == 0 || !ExitStatus.isKnown(code) && failed != 0 ? failed : code;
         }
         return options.contains(Option.PIPEFAIL) ? failed : code;
     }
 
     // ---- programs
 
+    @SuppressWarnings("ReferenceEquality") // an equal command may also occur earlier
     private int simple(Command.Simple command) throws IOException, InterruptedException {
         substitutionStatus = 0;
         List<String> words = Expansion.fields(this, command.words());
@@ -397,7 +417,13 @@ final class Interpreter {
                 ? BuiltIns.TABLE.get(words.getFirst())
                 : (shell, all) -> call(function, all.subList(1, all.size()));
         if (part == null) {
-            return execute(words, assigned);
+            if (BuiltIns.UNSUPPORTED.contains(words.getFirst()) || words.getFirst().contains("=")) {
+                sandbox.unsupported("\"" + words.getFirst() + "\"");
+            }
+            return command == finalCommand && traps.isEmpty() ? replace(words, assigned) : execute(words, assigned);
+        }
+        if (function == null && BuiltIns.STRICT.contains(words.getFirst())) {
+            words.forEach(sandbox::require);
         }
         Map<String, @Nullable String> before = new LinkedHashMap<>();
         for (Map.Entry<String, String> one : assigned.entrySet()) {
@@ -451,24 +477,34 @@ final class Interpreter {
 
     /** Runs a program, as opposed to a built-in or function. */
     int execute(List<String> words, Map<String, String> assigned) throws IOException, InterruptedException {
-        String path = words.getFirst();
-        Program program = Programs.TABLE.get(path.substring(path.lastIndexOf('/') + 1));
-        if (program == null) {
-            String message = "exec: \"" + path + "\": executable file not found in $PATH. Simulated containers know "
-                    + String.join(", ", Programs.names()) + "\n";
-            sandbox.markUnsupported();
-            budget.spend(message.length());
-            err.write(Sandbox.bytes(message));
-            return NOT_FOUND;
-        }
+        return launch(words, assigned, false);
+    }
+
+    /** Runs a program in place of this shell, whose traps no longer apply. */
+    @SuppressWarnings("ReferenceEquality") // subshells are copies of the shell
+    int replace(List<String> words, Map<String, String> assigned) throws IOException, InterruptedException {
+        boolean isInit = sandbox.signals.init == this;
+        traps.clear();
+        return launch(words, assigned, isInit);
+    }
+
+    private int launch(List<String> words, Map<String, String> assigned, boolean isInit)
+            throws IOException, InterruptedException {
         Supplier<Map<String, String>> environment = () -> {
             Map<String, String> exported = variables.environment();
             exported.putAll(assigned);
             return exported;
         };
-        return program
-                .run(new Invocation(sandbox, path, words.subList(1, words.size()), environment, directory, in, out,
-                        err));
+        return Launcher.run(new Invocation(sandbox, words.getFirst(), words.subList(1, words.size()), environment,
+                directory, in, out, err, isInit));
+    }
+
+    /** Returns the status of a command that could not start, or applies {@code set -e}. */
+    private int failed(int code) {
+        if (!inCondition && options.contains(Option.ERREXIT)) {
+            throw new JumpException(Target.END_OF_SHELL, code);
+        }
+        return code;
     }
 
     private int redirect(Command.Redirected redirected) throws IOException, InterruptedException {
@@ -476,7 +512,12 @@ final class Interpreter {
                 && simple.words().getFirst().literal().equals("exec");
         try (Redirections redirections = new Redirections(this, stays)) {
             String problem = redirections.apply(redirected.redirections());
-            return problem.isEmpty() ? run(redirected.command()) : fail(problem);
+            if (!problem.isEmpty()) {
+                fail(problem);
+                return failed(1);
+            }
+            int code = run(redirected.command());
+            return code == 0 && redirections.hasUnknownTarget() ? ExitStatus.ASSUMED : code;
         }
     }
 }

@@ -13,15 +13,38 @@ import io.myriad.hollow.program.Budget;
  * The arguments, environment and streams of a program invocation.
  *
  * @param environment supplies a copy of the environment; lazy because few programs need it
+ * @param init whether the program is the container's process 1
  */
-record Invocation(Sandbox sandbox, String name, List<String> arguments,
-        Supplier<Map<String, String>> environment,
-        String directory, InputStream in, OutputStream out, OutputStream err) {
+record Invocation(Sandbox sandbox, String name, List<String> arguments, Supplier<Map<String, String>> environment,
+        String directory, InputStream in, OutputStream out, OutputStream err, boolean init) {
     /** The exit code for a usage error. */
     static final int USAGE_ERROR = 2;
 
+    /** Returns the invocation of a container's first process, or of one that is started in it from outside. */
+    static Invocation of(Sandbox sandbox, List<String> words, InputStream in, OutputStream out, OutputStream err,
+            boolean init) {
+        return new Invocation(sandbox, words.getFirst(), words.subList(1, words.size()), sandbox.container::environment,
+                sandbox.container.workingDirectory(), in, out, err, init);
+    }
+
+    /** Returns the invocation of another program with the same streams. */
+    Invocation replacedWith(List<String> words, Supplier<Map<String, String>> variables, boolean isInit) {
+        return new Invocation(sandbox, words.getFirst(), words.subList(1, words.size()), variables, directory, in, out,
+                err, isInit);
+    }
+
+    Invocation withoutErrors() {
+        return new Invocation(sandbox, name, arguments, environment, directory, in, out,
+                OutputStream.nullOutputStream(),
+                init);
+    }
+
     Budget budget() {
         return sandbox.budget;
+    }
+
+    FileAccess files() {
+        return sandbox.files;
     }
 
     int print(String text) throws IOException {
@@ -37,10 +60,10 @@ record Invocation(Sandbox sandbox, String name, List<String> arguments,
         return code;
     }
 
-    /** Fails because of an unsupported option or argument. */
-    int unknown(String what) throws IOException {
-        sandbox.markUnsupported();
-        return fail(USAGE_ERROR, what + " is not known to simulated containers");
+    /** Returns the error for an unsupported option or argument. */
+    ShellException unknown(String what) {
+        sandbox.unsupported("\"" + name + " " + what + "\"");
+        return new ShellException(what + " is not known to simulated containers");
     }
 
     String absolute(String path) {

@@ -5,9 +5,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves shell parameters: variables, positional parameters and special parameters. */
-record Parameters(Interpreter shell) implements Arithmetic.Names {
+record Parameters(Interpreter shell) {
     /** Variables that real shells set dynamically. */
-    private static final Set<String> COMPUTED = Set.of("RANDOM", "SECONDS", "LINENO", "PPID", "UID", "EUID", "BASHPID");
+    private static final Set<String> COMPUTED = Set.of("SECONDS", "LINENO", "PPID", "UID", "EUID", "BASHPID");
 
     /** Returns the value of a parameter, or null if it is unset. */
     @Nullable
@@ -18,20 +18,30 @@ record Parameters(Interpreter shell) implements Arithmetic.Names {
             return index == 0 ? shell.name : index <= shell.arguments.size() ? shell.arguments.get(index - 1) : null;
         }
         return switch (name) {
-            case "?" -> Integer.toString(shell.status());
+            case "?" -> ExitStatus.isKnown(shell.status()) ? Integer.toString(shell.status()) : Placeholder.UNKNOWN;
             case "#" -> Integer.toString(shell.arguments.size());
             case "@", "*" -> joinArguments(" ");
-            case "$" -> "1";
-            case "!" -> null;
+            case "$" -> shell.pid;
+            case "!" -> shell.lastJob;
             case "-" -> letters();
             default -> {
                 String value = shell.variables.get(name);
-                if (value == null && (COMPUTED.contains(name) || shell.sandbox.container.hides(name))) {
-                    shell.sandbox.markUnsupported();
-                }
-                yield value;
+                yield value == null ? implicit(name) : value;
             }
         };
+    }
+
+    private @Nullable String implicit(String name) {
+        Sandbox sandbox = shell.sandbox;
+        if (name.equals("RANDOM")) {
+            return sandbox.random();
+        }
+        if (name.equals("PWD")) {
+            return shell.directory;
+        }
+        return COMPUTED.contains(name) && sandbox.predicts()
+                ? Placeholder.UNKNOWN
+                : sandbox.container.implicitVariable(name);
     }
 
     String joinArguments(String separator) {
@@ -59,15 +69,45 @@ record Parameters(Interpreter shell) implements Arithmetic.Names {
         return value;
     }
 
-    @Override
-    public @Nullable String get(String name) throws ShellException {
-        String value = value(name);
-        shell.budget.spend(value == null ? 0 : value.length());
-        return required(name, value);
+    /** Evaluates an arithmetic expression. The result is a placeholder if any operand is one. */
+    String calculate(String expression) throws ShellException {
+        Operands operands = new Operands(this, shell.placeholderIn(expression));
+        try {
+            String value = Long.toString(Arithmetic.evaluate(expression, operands));
+            return operands.placeholder.isEmpty() ? value : operands.placeholder;
+        } catch (ShellException e) {
+            if (operands.placeholder.isEmpty()) {
+                throw e;
+            }
+            if (expression.contains("=")) {
+                shell.sandbox.require(operands.placeholder); // an assignment may have been missed
+            }
+            return operands.placeholder;
+        }
     }
 
-    @Override
-    public void set(String name, String value) throws ShellException {
-        shell.variables.set(name, value);
+    /** The variables of one arithmetic expression. */
+    private static final class Operands implements Arithmetic.Names {
+        private final Parameters parameters;
+        private String placeholder;
+
+        Operands(Parameters parameters, String placeholder) {
+            this.parameters = parameters;
+            this.placeholder = placeholder;
+        }
+
+        @Override
+        public @Nullable String get(String name) throws ShellException {
+            String value = parameters.required(name, parameters.value(name));
+            parameters.shell.budget.spend(value == null ? 0 : value.length());
+            String own = value == null ? "" : parameters.shell.placeholderIn(value);
+            placeholder = Placeholder.in(placeholder + own);
+            return own.isEmpty() ? value : "1";
+        }
+
+        @Override
+        public void set(String name, String value) throws ShellException {
+            parameters.shell.variables.set(name, placeholder.isEmpty() ? value : placeholder);
+        }
     }
 }

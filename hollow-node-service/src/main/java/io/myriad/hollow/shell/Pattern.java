@@ -39,7 +39,7 @@ final class Pattern {
     static boolean isSpecial(String pattern) {
         for (int i = 0; i < pattern.length(); i++) {
             char c = pattern.charAt(i);
-            if (c == '*' || c == '?' || c == '[') {
+            if (c == '*' || c == '?' || c == '[' && i + 1 < pattern.length()) {
                 return true;
             }
             i += c == '\\' ? 1 : 0;

@@ -20,7 +20,8 @@ public final class PodInputs {
             "securityContext");
     private static final List<String> CONTAINER_FIELDS = List.of("name", "image", "command", "args", "workingDir",
             "env",
-            "envFrom", "stdin", "tty", "restartPolicy", "securityContext", "terminationMessagePath",
+            "envFrom", "stdin", "tty", "restartPolicy", "restartPolicyRules", "securityContext",
+            "terminationMessagePath",
             "terminationMessagePolicy", "startupProbe", "livenessProbe", "readinessProbe", "lifecycle");
     /** The name prefix of the service account's volume, whose random suffix differs between pods. */
     private static final String TOKEN_VOLUME = "kube-api-access-";
@@ -33,7 +34,10 @@ public final class PodInputs {
      */
     public static @Nullable String of(JsonNode pod) {
         JsonNode spec = pod.path("spec");
-        if (containers(spec).noneMatch(PodInputs::hasCommands)) {
+        boolean restarts = spec.path("restartPolicy").asString("Always").equals("Always");
+        // A container of the pause image that is always restarted behaves like any that has no command.
+        if (containers(spec).noneMatch(container -> hasExec(container)
+                || hasCommand(container) && !(restarts && isPlainPause(container)))) {
             return null;
         }
         ObjectNode inputs = select(spec, POD_FIELDS);
@@ -54,9 +58,19 @@ public final class PodInputs {
         return CONTAINER_LISTS.stream().flatMap(list -> spec.path(list).valueStream());
     }
 
-    private static boolean hasCommands(JsonNode container) {
-        return container.has("command") || container.has("args") || container.path("stdin").asBoolean(false)
-                || Stream.of(Handler.values()).anyMatch(handler -> container.at(handler.pointer).has("exec"));
+    /** Whether {@link ContainerView#command} is not empty. */
+    static boolean hasCommand(JsonNode container) {
+        return !container.path("command").isEmpty() || !container.path("args").isEmpty()
+                || container.path("stdin").asBoolean(false) || isPlainPause(container);
+    }
+
+    private static boolean isPlainPause(JsonNode container) {
+        return ContainerView.imageName(container).equals(ContainerView.PAUSE) && !container.has("command")
+                && !container.has("args");
+    }
+
+    private static boolean hasExec(JsonNode container) {
+        return Stream.of(Handler.values()).anyMatch(handler -> container.at(handler.pointer).has("exec"));
     }
 
     private static ObjectNode select(JsonNode object, List<String> fields) {

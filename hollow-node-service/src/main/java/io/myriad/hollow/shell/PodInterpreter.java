@@ -1,24 +1,29 @@
 package io.myriad.hollow.shell;
 
-import java.time.Instant;
-import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.LimitException;
+import io.myriad.hollow.shell.ContainerOutcome.Handler;
 
 /**
  * Runs the commands, exec probes and hooks of a pod in virtual time. This can be slow, so call it on the
  * {@link io.myriad.hollow.program.ProgramExecutor}.
  */
 public final class PodInterpreter {
+    /** Maximum number of changes in the result of a probe or hook. The last result stays. */
+    private static final int RESULTS_MAX = 64;
+    private static final Ending.Unknown TOO_MUCH_WORK = new Ending.Unknown("the pod's commands exceed the work limit");
+
     private PodInterpreter() {}
 
     /**
@@ -28,7 +33,9 @@ public final class PodInterpreter {
      * @param checkpoint see {@link Budget}
      */
     public static PodOutcome shared(String inputs, Runnable checkpoint) {
-        return run(JsonMapper.shared().readTree(inputs), checkpoint);
+        JsonNode pod = JsonNodeFactory.instance.objectNode().set("spec", JsonMapper.shared().readTree(inputs));
+        PodPrediction prediction = new PodPrediction(pod, null, checkpoint, bytes -> true);
+        return new PodOutcome(outcomes(prediction), prediction.needsPod);
     }
 
     /**
@@ -38,62 +45,61 @@ public final class PodInterpreter {
      * @param checkpoint see {@link Budget}
      */
     public static PodOutcome individual(JsonNode pod, ObjectSource objects, Runnable checkpoint) {
-        return run(pod.path("spec"), checkpoint);
+        return new PodOutcome(outcomes(new PodPrediction(pod, objects, checkpoint, bytes -> true)), false);
     }
 
-    private static PodOutcome run(JsonNode spec, Runnable checkpoint) {
-        Map<String, List<ContainerOutcome>> runs = new HashMap<>();
-        PodInputs.containers(spec).filter(container -> !CommandRun.words(container).isEmpty()).forEach(container -> {
-            Ending ending = ending(container, new Budget(CommandRun.WORK_MAX, checkpoint, bytes -> true));
-            runs.put(container.path("name").asString(""), List.of(new ContainerOutcome(ending,
-                    ending instanceof Ending.Unknown unknown ? unknown.cause() : "",
-                    millis -> ending instanceof Ending.Unknown ? ending : Ending.NEVER, Map.of())));
-        });
-        return new PodOutcome(runs, false);
+    private static Map<String, List<ContainerOutcome>> outcomes(PodPrediction pod) {
+        List<List<ContainerPrediction>> runs = pod.run();
+        Map<String, List<ContainerOutcome>> outcomes = new HashMap<>();
+        for (int i = 0; i < runs.size(); i++) {
+            outcomes.put(pod.containers.get(i).name(), runs.get(i).isEmpty()
+                    ? List.of(new ContainerOutcome(TOO_MUCH_WORK, TOO_MUCH_WORK.cause(), millis -> TOO_MUCH_WORK,
+                            Map.of()))
+                    : runs.get(i).stream().map(PodInterpreter::outcome).toList());
+        }
+        return outcomes;
     }
 
-    private static Ending ending(JsonNode container, Budget budget) {
-        try {
-            CommandRun run = CommandRun.of(CommandRun.words(container), new Literal(container), Instant.EPOCH, budget);
-            if (run == null) {
-                return new Ending.Unknown("the command uses something that is not simulated");
+    static ContainerOutcome outcome(ContainerPrediction run) {
+        Map<Handler, NavigableMap<Long, Ending>> handlers = new EnumMap<>(Handler.class);
+        for (Handler handler : Handler.values()) {
+            if (run.hasExec(handler)) {
+                handlers.put(handler, results(run, handler));
             }
-            return run.duration().equals(ProgramTime.FOREVER)
-                    ? Ending.NEVER
-                    : new Ending.Exit(run.duration().toMillis(), run.exitCode(), "");
-        } catch (LimitException e) {
-            return new Ending.StartError(String.valueOf(e.getMessage()));
         }
+        return new ContainerOutcome(run.ending(), run.assumption(), SignalReactions.of(run), handlers);
     }
 
-    private record Literal(JsonNode container) implements ContainerContent {
-        @Override
-        public String hostname() {
-            return "";
+    /** Evaluates a handler at the start, and again whenever a file that it has read changes. */
+    private static NavigableMap<Long, Ending> results(ContainerPrediction run, Handler handler) {
+        // A postStart hook that has failed before the command ran may have been waiting for its files.
+        if (handler == Handler.POST_START && run.postStart() instanceof Ending.Exit exit && exit.code() == 0) {
+            return new TreeMap<>(Map.of(0L, exit));
         }
-
-        @Override
-        public Map<String, String> environment() {
-            Map<String, String> environment = new LinkedHashMap<>(IMAGE_VARIABLES);
-            container.path("env").valueStream().filter(variable -> variable.has("value")).forEach(
-                    variable -> environment.put(variable.path("name").asString(""),
-                            variable.path("value").asString("")));
-            return environment;
+        NavigableMap<Long, Ending> results = new TreeMap<>(Map.of(0L, TOO_MUCH_WORK));
+        if (run.pod.isExhausted()) {
+            return results;
         }
-
-        @Override
-        public boolean hides(String variable) {
-            return variable.equals(HOSTNAME) || container.has("envFrom") || container.has("env");
+        Budget budget = run.pod.newBudget(ContainerPrediction.HANDLER_WORK_MAX);
+        long end = run.ending() instanceof Ending.Exit exit ? exit.millis() : ProgramTime.FOREVER.toMillis();
+        long millis = 0;
+        try {
+            while (results.size() < RESULTS_MAX) {
+                ContainerPrediction.HandlerResult result = run.handle(handler, millis, budget, true);
+                if (budget.spent() > ContainerPrediction.HANDLER_WORK_MAX) {
+                    break;
+                }
+                if (!result.ending().equals(results.lastEntry().getValue())) {
+                    results.put(millis, result.ending());
+                }
+                if (handler == Handler.POST_START || result.validMillis() > end - millis) {
+                    break;
+                }
+                millis += Math.max(1, result.validMillis());
+            }
+        } catch (LimitException e) {
+            return results;
         }
-
-        @Override
-        public SortedMap<String, byte[]> files() {
-            return Collections.emptySortedMap();
-        }
-
-        @Override
-        public List<String> mounts() {
-            return ContainerContent.mounts(container);
-        }
+        return results;
     }
 }

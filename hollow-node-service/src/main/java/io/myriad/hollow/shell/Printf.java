@@ -48,12 +48,13 @@ final class Printf {
                     budget.allocate(formatted.length());
                     text.append(formatted);
                 } catch (NumberFormatException e) {
+                    invocation.sandbox().require(word);
                     code = invocation.fail(1, word + ": expected numeric value");
                     text.append('0');
                 }
             }
             if (format.indexOf('%', end) >= 0) {
-                return invocation.unknown(format.substring(end));
+                throw invocation.unknown(format.substring(end));
             }
             invocation.print(text + format.substring(end));
             budget.release(mark);

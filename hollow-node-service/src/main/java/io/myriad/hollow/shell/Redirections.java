@@ -4,16 +4,13 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
-import org.jspecify.annotations.Nullable;
-
+import io.myriad.hollow.file.FileEntry;
+import io.myriad.hollow.file.FileException;
 import io.myriad.hollow.shell.Command.Redirection;
 
-/** The I/O redirections of one command. Output files are written when the command finishes. */
+/** The I/O redirections of one command. */
 final class Redirections implements AutoCloseable {
     private static final int DESCRIPTOR_MAX = 2;
 
@@ -22,8 +19,7 @@ final class Redirections implements AutoCloseable {
     private final InputStream inBefore;
     private final OutputStream outBefore;
     private final OutputStream errBefore;
-    private final Map<String, Buffer> written = new LinkedHashMap<>();
-    private final List<Buffer> buffers = new ArrayList<>(0);
+    private boolean unknownTarget;
 
     /** @param stay whether the redirections remain in effect after the command */
     Redirections(Interpreter shell, boolean stay) {
@@ -32,6 +28,11 @@ final class Redirections implements AutoCloseable {
         this.inBefore = shell.in;
         this.outBefore = shell.out;
         this.errBefore = shell.err;
+    }
+
+    /** Whether a prediction has assumed that a file can be opened. */
+    boolean hasUnknownTarget() {
+        return unknownTarget;
     }
 
     /** Applies the redirections. Returns an error message, or empty on success. */
@@ -52,35 +53,43 @@ final class Redirections implements AutoCloseable {
             return badDescriptor(Integer.toString(descriptor));
         }
         return switch (redirection.kind()) {
-            case DOCUMENT -> read(Sandbox.bytes(target), target);
-            case READ -> read(target.equals("/dev/null")
-                    ? new byte[0]
-                    : shell.sandbox.load(Invocation.absolute(shell.directory, target)), target);
+            case DOCUMENT -> read(FileEntry.file(target, 0));
+            case READ -> open(target);
             case DUPLICATE -> target.equals("1") || target.equals("2")
                     ? write(descriptor, target.equals("1") ? shell.out : shell.err)
                     : badDescriptor(target);
             case WRITE, APPEND -> switch (target) {
-                case "/dev/null" -> write(descriptor, OutputStream.nullOutputStream());
-                case "/dev/stdout" -> write(descriptor, shell.out);
-                case "/dev/stderr" -> write(descriptor, shell.err);
+                case "/dev/stdout", "/proc/1/fd/1" -> write(descriptor, shell.out);
+                case "/dev/stderr", "/proc/1/fd/2" -> write(descriptor, shell.err);
                 default -> create(descriptor, target, redirection.kind() == Redirection.Kind.APPEND);
             };
         };
     }
 
     private String badDescriptor(String descriptor) {
-        shell.sandbox.markUnsupported();
+        shell.sandbox.unsupported("file descriptor " + descriptor);
         return descriptor + ": Bad file descriptor";
     }
 
-    private String read(byte @Nullable [] content, String name) {
-        if (content == null) {
-            return "cannot open " + name + ": No such file";
+    private String open(String name) {
+        try {
+            shell.sandbox.require(name);
+            return read(shell.sandbox.files.load(Invocation.absolute(shell.directory, name)));
+        } catch (FileException e) {
+            return "can't open " + name + ": "
+                    + (e.reason().equals(FileException.MISSING) ? "no such file" : e.reason());
+        } catch (NotSimulatedException e) {
+            unknownTarget = true;
+            shell.in = new ByteArrayInputStream(Sandbox.bytes(Placeholder.UNKNOWN));
+            return "";
         }
+    }
+
+    private String read(FileEntry content) {
         if (stay) {
-            shell.retain(content.length);
+            shell.retain(content.size());
         }
-        shell.in = new ByteArrayInputStream(content);
+        shell.in = content.open();
         return "";
     }
 
@@ -94,34 +103,28 @@ final class Redirections implements AutoCloseable {
     }
 
     private String create(int descriptor, String name, boolean appends) throws IOException {
+        Sandbox sandbox = shell.sandbox;
         String path = Invocation.absolute(shell.directory, name);
-        byte[] before = appends ? shell.sandbox.files().get(path) : null;
-        Buffer file = new Buffer(shell.budget);
-        buffers.add(file);
-        file.write(before == null ? new byte[0] : before);
-        try {
-            shell.sandbox.write(path, file.content());
-        } catch (IOException e) {
-            return "cannot create " + name + ": " + e.getMessage();
+        if (sandbox.isUndecided(path) || sandbox.predicts() && path.matches("/(dev/(tcp|udp|fd)|proc|sys)/.*")) {
+            sandbox.assume("file \"" + path + "\"");
+            sandbox.files.markUnknownWrites();
+            unknownTarget = true;
+            return write(descriptor, OutputStream.nullOutputStream());
         }
-        written.put(path, file);
-        return write(descriptor, file);
+        try {
+            return write(descriptor, sandbox.files.create(path, appends, FileEntry.FILE_MODE));
+        } catch (FileException e) {
+            return "can't create " + name + ": "
+                    + (e.reason().equals(FileException.MISSING) ? "nonexistent directory" : e.reason());
+        }
     }
 
     @Override
-    public void close() throws IOException {
-        if (stay) {
-            if (!written.isEmpty()) {
-                shell.sandbox.markUnsupported(); // not simulated: the files would have to be up to date after every write
-            }
-            return;
-        }
-        shell.in = inBefore;
-        shell.out = outBefore;
-        shell.err = errBefore;
-        buffers.forEach(Buffer::close);
-        for (Map.Entry<String, Buffer> file : written.entrySet()) {
-            shell.sandbox.write(file.getKey(), file.getValue().content());
+    public void close() {
+        if (!stay) {
+            shell.in = inBefore;
+            shell.out = outBefore;
+            shell.err = errBefore;
         }
     }
 }

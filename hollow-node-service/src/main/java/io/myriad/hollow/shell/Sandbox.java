@@ -1,47 +1,74 @@
 package io.myriad.hollow.shell;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.hollow.file.FileSystem;
 import io.myriad.hollow.program.Budget;
+import io.myriad.hollow.shell.HaltException.Reason;
 
 /**
- * The state shared by the programs of one run: a private copy of the container's files, the clock and the budget.
- * Writes are not visible outside the run. Not thread-safe.
+ * The state shared by the programs of one run: the container, its files, the clock and the budget. A run is either a
+ * session, which fails where something is not simulated, or a prediction, which makes an assumption and goes on. Not
+ * thread-safe.
  */
-final class Sandbox {
-    /** The only directory that is assumed to exist and be empty in every image. */
-    private static final String TEMPORARY = "/tmp/";
-    private static final byte[] EMPTY = {};
-    /** Linux's PATH_MAX. */
-    private static final int PATH_LENGTH_MAX = 4_096;
+final class Sandbox implements FileSystem.Caller {
     /** Maximum nesting depth of commands and expansions, across functions, {@code eval} and nested shells. */
     private static final int DEPTH_MAX = 300;
+    /** Maximum length of the cause of an assumption. */
+    private static final int CAUSE_LENGTH_MAX = 200;
+    private static final int RANDOM_BOUND = 32_768;
 
-    final ContainerContent container;
-    final ProgramTime time;
-    final boolean terminal;
+    /** The purpose of a run. */
+    enum Mode {
+        SESSION(""),
+        TERMINAL_SESSION(""),
+        /** A prediction for one pod. */
+        PREDICTION(""),
+        /** A prediction for all pods with the same spec. */
+        SHARED_PREDICTION(Placeholder.PER_POD),
+        /** The prediction of a probe or hook, which must hold whenever it runs. */
+        HANDLER_PREDICTION(Placeholder.UNKNOWN);
+
+        /** What stands for the current time and for random numbers; empty if they are available. */
+        final String varying;
+
+        Mode(String varying) {
+            this.varying = varying;
+        }
+    }
+
+    final ContainerView container;
     final Budget budget;
-    private final Budget.Holding fileMemory;
-    private @Nullable SortedMap<String, byte[]> files;
+    final Mode mode;
+    final FileAccess files;
+    final Signals signals;
+    final Jobs jobs = new Jobs(this);
+    /** The clock of the running process. */
+    ProgramTime time;
+    /** The time at which {@code timeout} stops the running process. */
+    Instant deadline = Instant.MAX;
+    private final RandomGenerator random;
+    private boolean usedRandom;
     private int depth;
-    private boolean unsupported;
+    private long changes;
+    private String assumption = "";
 
-    /** @param terminal whether stdin is a TTY */
-    Sandbox(ContainerContent container, ProgramTime time, Budget budget, boolean terminal) {
+    /** @param files creates the file system when it is first used */
+    Sandbox(ContainerView container, Function<Sandbox, FileSystem> files, ProgramTime time, RandomGenerator random,
+            Budget budget, Mode mode) {
         this.container = container;
+        this.files = new FileAccess(this, files);
         this.time = time;
+        this.random = random;
         this.budget = budget;
-        this.fileMemory = budget.hold();
-        this.terminal = terminal;
+        this.mode = mode;
+        this.signals = new Signals(predicts());
     }
 
     /** Increases the nesting depth until {@link #leave} is called. */
@@ -56,172 +83,104 @@ final class Sandbox {
         depth -= levels;
     }
 
-    /** Marks the run as depending on something that is not simulated, so its outcome is unknown. */
-    void markUnsupported() {
-        unsupported = true;
+    // ---- what is not simulated
+
+    boolean predicts() {
+        return mode != Mode.SESSION && mode != Mode.TERMINAL_SESSION;
     }
 
-    boolean isUnsupported() { return unsupported; }
-
-    /**
-     * Returns the files by absolute path. Directory paths end with a slash, and may be omitted if the directory has
-     * files.
-     */
-    SortedMap<String, byte[]> files() {
-        SortedMap<String, byte[]> known = files;
-        if (known == null) {
-            known = new TreeMap<>(container.files());
-            known.forEach((path, content) -> fileMemory.add(bytes(path, content)));
-            known.putIfAbsent(TEMPORARY, EMPTY);
-            files = known;
-        }
-        return known;
-    }
-
-    private static long bytes(String path, byte @Nullable [] content) {
-        return content == null ? 0 : Budget.bytes(path.length()) + content.length;
-    }
-
-    private void put(String path, byte[] content) {
-        fileMemory.add(bytes(path, content) - bytes(path, files().get(path)));
-        files().put(path, content);
-    }
-
-    /** Like {@link #read}, but charges for the whole content, for callers that process or retain it. */
-    byte @Nullable [] load(String path) {
-        byte[] content = read(path);
-        budget.allocate(content == null ? 0 : content.length);
-        return content;
-    }
-
-    /** Returns the content of a file, or null if it does not exist. */
-    byte @Nullable [] read(String path) {
-        budget.spend(path.length());
-        byte[] content = path.endsWith("/") ? null : files().get(path);
-        if (content == null && !isDirectory(path)) {
-            miss(path);
-        }
-        return content;
-    }
-
-    /**
-     * Handles a missing path. Outside the temporary directory it might exist in a real container, so the outcome is
-     * unknown.
-     */
-    private void miss(String path) {
-        unsupported |= !path.startsWith(TEMPORARY) || isMounted(path);
-    }
-
-    private boolean isMounted(String path) {
-        String directory = path + "/";
-        for (String mount : container.mounts()) {
-            budget.spend(mount.length() + 1L);
-            if (directory.startsWith(ContainerContent.withoutTrailingSlashes(mount) + "/")) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    boolean isDirectory(String path) {
-        budget.spend(path.length());
-        String directory = path.endsWith("/") ? path : path + "/";
-        String first = files().tailMap(directory).isEmpty() ? "" : files().tailMap(directory).firstKey();
-        return directory.equals("/") || first.startsWith(directory);
-    }
-
-    /** Whether a file or directory exists. */
-    boolean exists(String path) {
-        return read(path) != null || isDirectory(path);
-    }
-
-    /** @throws IOException if the path is a directory or its parent directory does not exist */
-    void write(String path, byte[] content) throws IOException {
-        checkLength(path);
-        if (path.endsWith("/") || isDirectory(path)) {
-            throw new ShellException("Is a directory");
-        }
-        if (!isDirectory(path.substring(0, path.lastIndexOf('/') + 1))) {
-            miss(path);
-            throw new ShellException("Directory nonexistent");
-        }
-        unsupported |= isMounted(path); // other containers might read it
-        budget.spend(content.length);
-        put(path, content);
-    }
-
-    private static void checkLength(String path) throws IOException {
-        if (path.length() > PATH_LENGTH_MAX) {
-            throw new ShellException("File name too long");
+    /** Records that the prediction rests on an assumption, because the named thing is not simulated. */
+    void assume(String what) {
+        if (assumption.isEmpty()) {
+            assumption = Placeholder.strip(what.substring(0, Math.min(what.length(), CAUSE_LENGTH_MAX)))
+                    + " is not simulated";
         }
     }
 
-    void makeDirectory(String path) throws IOException {
-        checkLength(path);
-        unsupported |= isMounted(path);
-        put(path + "/", EMPTY);
+    /** Returns the cause of the first assumption, or empty. */
+    String assumption() {
+        return assumption;
     }
 
-    /** Removes a file, or a directory recursively. */
-    void remove(String path) {
-        int slash = path.lastIndexOf('/');
-        SortedMap<String, byte[]> inside = below(path + "/");
-        inside.forEach((file, content) -> fileMemory.add(-bytes(file, content)));
-        inside.clear();
-        fileMemory.add(-bytes(path, files().remove(path)));
-        if (slash > 0) {
-            put(path.substring(0, slash + 1), EMPTY); // keep the parent directory
+    /** Abandons the current program in a prediction. In a session it returns, and the caller reports an error. */
+    void unsupported(String what) {
+        if (predicts()) {
+            assume(what);
+            throw new NotSimulatedException();
         }
     }
 
-    /** Returns all files below a directory, whose path must end with a slash. */
-    SortedMap<String, byte[]> below(String directory) {
-        return files().subMap(directory, directory.substring(0, directory.length() - 1) + (char) ('/' + 1));
+    /** Whether no decision can be made on a value because it is not known. */
+    boolean isUndecided(String value) {
+        String placeholder = predicts() ? Placeholder.in(value) : "";
+        if (placeholder.equals(Placeholder.PER_POD)) {
+            throw new HaltException(Reason.NEEDS_POD);
+        }
+        if (!placeholder.isEmpty()) {
+            assume("a value that the command depends on");
+        }
+        return !placeholder.isEmpty();
     }
 
-    /** Returns the names of a directory's entries. */
-    TreeSet<String> entries(String path) {
-        String directory = path.endsWith("/") ? path : path + "/";
-        TreeSet<String> entries = new TreeSet<>();
-        for (String file : below(directory).keySet()) {
-            budget.allocate(file.length());
-            entries.add(file.substring(directory.length()).split("/", 2)[0]);
+    /** Abandons the current program unless the value is known. */
+    void require(String value) {
+        if (isUndecided(value)) {
+            throw new NotSimulatedException();
         }
-        entries.remove("");
-        return entries;
     }
 
-    /** Returns the sorted paths that match a pattern. */
-    List<String> match(String directory, String pattern) {
-        List<String> found = List.of(pattern.startsWith("/") ? "/" : "");
-        for (String part : pattern.split("/+")) {
-            if (!part.isEmpty()) {
-                List<String> next = new ArrayList<>();
-                for (String parent : found) {
-                    String prefix = parent.isEmpty() || parent.endsWith("/") ? parent : parent + "/";
-                    for (String entry : matches(Invocation.absolute(directory, parent), part)) {
-                        budget.allocate(prefix.length() + entry.length());
-                        next.add(prefix + entry);
-                    }
-                }
-                found = next;
-            }
+    // ---- time and state
+
+    /** Returns the next value of {@code $RANDOM}. */
+    String random() {
+        if (!mode.varying.isEmpty()) {
+            return mode.varying;
         }
-        return found;
+        changed();
+        usedRandom = true;
+        return Integer.toString(random.nextInt(RANDOM_BOUND));
     }
 
-    /** Returns the matching entries of one directory. A hidden file matches only if the pattern starts with a dot. */
-    private List<String> matches(String directory, String pattern) {
-        budget.spend(directory.length() + pattern.length());
-        List<String> matches = new ArrayList<>();
-        for (String entry : Pattern.isSpecial(pattern) ? entries(directory) : Set.of(Pattern.unquote(pattern))) {
-            budget.spend(directory.length() + entry.length());
-            if ((!entry.startsWith(".") || pattern.startsWith(".")) && Pattern.matches(pattern, entry, budget)
-                    && exists(Invocation.absolute(directory, entry))) {
-                matches.add(entry);
-            }
+    boolean hasUsedRandom() {
+        return usedRandom;
+    }
+
+    /** Records a change after which a loop may behave differently. */
+    void changed() {
+        changes++;
+    }
+
+    /** Returns a counter of the changes to variables, files and input. */
+    long changes() {
+        return changes + files.activity();
+    }
+
+    /** Sleeps in a program, which a signal to the shell does not interrupt. */
+    void sleep(Duration duration) throws InterruptedException {
+        if (job() == null) {
+            signals.blocks(time.instant(), duration, false);
         }
-        return matches;
+        pass(duration);
+    }
+
+    /** Lets time pass, up to the deadline. */
+    void pass(Duration duration) throws InterruptedException {
+        if (time.instant().plus(duration).isAfter(deadline)) {
+            Duration left = Duration.between(time.instant(), deadline);
+            time.sleep(left.isNegative() ? Duration.ZERO : left);
+            throw new HaltException(Reason.TIMED_OUT);
+        }
+        time.sleep(duration);
+    }
+
+    @Override
+    public long millis() {
+        return time.millis();
+    }
+
+    @Override
+    public @Nullable Object job() {
+        return jobs.running();
     }
 
     static byte[] bytes(String text) {

@@ -8,10 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.hollow.shell.Command.Redirection;
 
-/** Parses commands according to the POSIX shell grammar. Background jobs and aliases are not supported. */
+/** Parses commands according to the POSIX shell grammar. Aliases are not supported. */
 final class ScriptParser {
     /** Reserved words that terminate a command list inside a compound command. */
     private static final Set<String> CLOSING = Set.of("then", "elif", "else", "fi", "do", "done", "esac", "}");
+
+    private static final Word STDOUT = new Word(List.of(new Word.Part.Text("1", false)));
 
     private final ScriptText script;
 
@@ -31,9 +33,9 @@ final class ScriptParser {
             return null;
         }
         List<Command> commands = new ArrayList<>();
-        do {
-            commands.add(either());
-        } while (separator() && !script.atEnd() && script.peek() != '\n');
+        while (addTerminated(commands) && !script.atEnd() && script.peek() != '\n') {
+            // more commands follow on this line
+        }
         if (!script.takeNewLine() && !script.atEnd()) {
             throw script.unexpected();
         }
@@ -45,8 +47,7 @@ final class ScriptParser {
         List<Command> commands = new ArrayList<>();
         script.skipNewLines();
         while (!isClosed()) {
-            commands.add(either());
-            if (!separator() && script.peek() != '\n') {
+            if (!addTerminated(commands) && script.peek() != '\n') {
                 break;
             }
             script.skipNewLines();
@@ -63,12 +64,25 @@ final class ScriptParser {
                 || CLOSING.stream().anyMatch(script::isAt);
     }
 
+    /** Whether only blanks and comments remain. */
+    boolean atEnd() {
+        script.skipNewLines();
+        return script.atEnd();
+    }
+
+    /** Parses a command into a list. Returns whether a semicolon or an ampersand terminates it. */
+    private boolean addTerminated(List<Command> commands) {
+        Command command = either();
+        script.skipBlanks();
+        boolean background = script.take("&");
+        commands.add(background ? new Command.Background(command) : command);
+        script.skipBlanks();
+        return background || separator();
+    }
+
     /** Consumes a single semicolon. A double one belongs to {@code case}. */
     private boolean separator() {
         script.skipBlanks();
-        if (script.peek() == '&') {
-            throw new SyntaxException("no commands in the background", false);
-        }
         boolean comes = script.peek() == ';' && script.peek(1) != ';' && script.take(";");
         script.skipBlanks();
         return comes;
@@ -120,8 +134,7 @@ final class ScriptParser {
             command = simple(redirections);
         } else {
             script.skipBlanks();
-            for (Redirection next = redirection(); next != null; next = redirection()) {
-                redirections.add(next);
+            while (addRedirection(redirections)) {
                 script.skipBlanks();
             }
         }
@@ -130,7 +143,9 @@ final class ScriptParser {
     }
 
     private @Nullable Command compound() {
-        if (script.take("(")) {
+        if (script.peek() == '(' && script.peek(1) == '(') {
+            throw new SyntaxException("arithmetic commands are not supported", false);
+        } else if (script.take("(")) {
             Command body = body();
             expect(")");
             return new Command.Subshell(body);
@@ -254,9 +269,7 @@ final class ScriptParser {
         List<Word> words = new ArrayList<>();
         while (true) {
             script.skipBlanks();
-            Redirection redirection = redirection();
-            if (redirection != null) {
-                redirections.add(redirection);
+            if (addRedirection(redirections)) {
                 continue;
             }
             Word word = WordParser.next(script);
@@ -303,6 +316,19 @@ final class ScriptParser {
         List<Word.Part> value = new ArrayList<>(word.parts());
         value.set(0, new Word.Part.Text(text.text().substring(name.length() + 1), false));
         return new Command.Assignment(name, new Word(List.copyOf(value)));
+    }
+
+    /** Parses a redirection into a list, if one comes next. {@code &>} redirects both stdout and stderr. */
+    private boolean addRedirection(List<Redirection> redirections) {
+        boolean both = script.peek() == '&' && script.peek(1) == '>' && script.take("&");
+        Redirection redirection = redirection();
+        if (redirection != null) {
+            redirections.add(redirection);
+        }
+        if (both) {
+            redirections.add(new Redirection(2, Redirection.Kind.DUPLICATE, STDOUT));
+        }
+        return redirection != null;
     }
 
     private @Nullable Redirection redirection() {

@@ -4,42 +4,66 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
-import java.util.Map;
+import java.util.SplittableRandom;
 
+import io.myriad.hollow.file.FileException;
 import io.myriad.hollow.program.Budget;
 
 /**
- * Runs the programs of a simulated container: a shell, and basic tools to inspect the environment and files. All are
- * implemented in this package; no process is started. Not thread-safe.
+ * Runs the program of an exec or attach session in a simulated container: a shell, or one of the basic tools. All are
+ * implemented in this package; no process is started. Each instance runs one program. Not thread-safe.
  */
 public final class Shell {
     /** The work limit of a session: enough for a loop that runs once a second for days. */
     public static final long SESSION_WORK_MAX = 100_000_000;
 
-    private final Interpreter interpreter;
+    /** The streams of a session. With a terminal, the shell prompts. */
+    public record Streams(InputStream in, OutputStream out, OutputStream err, boolean terminal) {}
 
-    /** @param terminal whether stdin is a TTY, in which case the shell prompts */
-    public Shell(ContainerContent container, ProgramTime time, Budget budget, InputStream in, OutputStream out,
-            OutputStream err, boolean terminal) {
-        this(new Sandbox(container, time, budget, terminal), in, out, err);
-    }
+    private final ContainerReplay container;
+    private final Streams streams;
+    private final Sandbox sandbox;
+    private boolean runsCommand;
 
-    Shell(Sandbox sandbox, InputStream in, OutputStream out, OutputStream err) {
-
-        this.interpreter = new Interpreter(sandbox, new Variables(sandbox.budget, sandbox.container.environment()),
-                in, out, err);
+    /** @param container must have the files that sessions write */
+    public Shell(ContainerReplay container, ProgramTime time, Budget budget, Streams streams) {
+        this.container = container;
+        this.streams = streams;
+        this.sandbox = new Sandbox(container.view(), own -> container.files(own, !runsCommand), time,
+                new SplittableRandom(time.millis()), budget,
+                streams.terminal ? Sandbox.Mode.TERMINAL_SESSION : Sandbox.Mode.SESSION);
     }
 
     /**
-    * Runs a program and returns its exit code.
-    *
-    * @throws LimitException if the budget is used up
-    */
-    public int run(List<String> command) throws IOException, InterruptedException {
+     * Runs a program beside the container's command, and returns its exit code.
+     *
+     * @param terminateContainer called if the program sends SIGTERM to process 1
+     * @throws io.myriad.hollow.program.LimitException if the budget is used up
+     */
+    public int exec(List<String> words, Runnable terminateContainer) throws IOException, InterruptedException {
+        sandbox.signals.terminateContainer = terminateContainer;
+        return run(words, false);
+    }
+
+    /** Runs the container's own command as process 1, and returns its exit code. */
+    public int runCommand() throws IOException, InterruptedException {
+        runsCommand = true;
+        return run(container.view().command(), true);
+    }
+
+    /** Whether the program has changed a file. */
+    public boolean hasWritten() {
+        return sandbox.files.hasWritten();
+    }
+
+    private int run(List<String> words, boolean init) throws IOException, InterruptedException {
+        container.view().environment(); // a container whose variables cannot be expanded starts no process
         try {
-            return interpreter.execute(command, Map.of());
-        } catch (ShellException e) {
-            return interpreter.fail(e.problem());
+            return Launcher.run(Invocation.of(sandbox, words, streams.in, streams.out, streams.err, init));
+        } catch (JumpException e) {
+            return e.value();
+        } catch (ShellException | FileException e) {
+            return 1;
         }
     }
 }

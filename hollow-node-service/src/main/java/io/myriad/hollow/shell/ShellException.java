@@ -17,4 +17,10 @@ final class ShellException extends IOException {
     String problem() {
         return problem;
     }
+
+    /** Records no stack trace, which would cost more than the failed command is charged for. */
+    @Override
+    public synchronized Throwable fillInStackTrace() {
+        return this;
+    }
 }

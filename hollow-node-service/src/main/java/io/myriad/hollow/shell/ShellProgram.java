@@ -8,6 +8,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.hollow.file.FileException;
 import io.myriad.hollow.program.Budget;
 
 /** The program {@code sh}: parses its options and selects the source of its commands. */
@@ -19,9 +20,13 @@ final class ShellProgram {
 
     static int run(Invocation invocation) throws IOException, InterruptedException {
         Interpreter shell = new Interpreter(invocation.sandbox(),
-                new Variables(invocation.budget(), invocation.environment().get()),
+                new Variables(invocation.sandbox(), invocation.environment().get()),
                 invocation.in(), invocation.out(), invocation.err());
         shell.directory = invocation.directory();
+        if (invocation.init()) {
+            shell.pid = "1";
+            invocation.sandbox().signals.init = shell;
+        }
         return shell.toEnd(() -> start(shell, invocation));
     }
 
@@ -46,20 +51,23 @@ final class ShellProgram {
         if (hasScript) {
             shell.name = words.size() > 1 ? words.get(1) : shell.name;
             shell.arguments = words.subList(Math.min(2, words.size()), words.size());
-            return shell.run(words.getFirst());
+            return shell.runCommandString(words.getFirst());
         }
-        byte[] script = invocation.sandbox().load(invocation.absolute(words.getFirst()));
-        if (script == null) {
-            return invocation.fail(Invocation.USAGE_ERROR, "cannot open " + words.getFirst() + ": No such file");
+        String script;
+        try {
+            invocation.sandbox().require(words.getFirst());
+            script = invocation.files().script(invocation.absolute(words.getFirst()));
+        } catch (FileException e) {
+            return invocation.fail(Invocation.USAGE_ERROR, "can't open '" + words.getFirst() + "': " + e.reason());
         }
         shell.name = words.getFirst();
         shell.arguments = words.subList(1, words.size());
-        return shell.run(new String(script, StandardCharsets.UTF_8));
+        return shell.run(script);
     }
 
     /** Reads commands from stdin and runs them line by line. */
     private static int interact(Interpreter shell, Invocation invocation) throws IOException, InterruptedException {
-        boolean asks = invocation.sandbox().terminal;
+        boolean asks = invocation.sandbox().mode == Sandbox.Mode.TERMINAL_SESSION;
         String begun = "";
         int status = 0;
         long mark = shell.budget.mark();
@@ -73,6 +81,8 @@ final class ShellProgram {
             if (line == null) {
                 return begun.isEmpty() ? status : shell.run(begun);
             }
+            invocation.sandbox().changed();
+            invocation.sandbox().require(line);
             try {
                 status = shell.run(begun + line);
                 begun = "";

@@ -3,58 +3,61 @@ package io.myriad.hollow.shell;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 
-/** Writes a tar archive in ustar format. */
+import io.myriad.hollow.file.FileEntry;
+
+/** Writes a tar archive in GNU format, as busybox does. */
 final class TarWriter {
     static final int BLOCK_BYTES = 512;
     private static final int NAME_BYTES = 100;
-    private static final int PREFIX_BYTES = 155;
+    private static final int CHECKSUM_OFFSET = 148;
+    private static final int CHECKSUM_BYTES = 8;
+    /** The largest time that the header can hold. */
+    private static final long SECONDS_MAX = (1L << 33) - 1;
 
     private final OutputStream out;
-    private final Instant time;
 
-    /** @param time the modification time of all entries */
-    TarWriter(OutputStream out, Instant time) {
+    TarWriter(OutputStream out) {
         this.out = out;
-        this.time = time;
     }
 
-    /**
-     * Appends a file, or a directory if the path ends with a slash.
-     *
-     * @throws IOException also when the path is too long for the format
-     */
-    void add(String name, byte[] content) throws IOException {
-        // One character per byte, because the limits are in bytes.
-        String path = new String(name.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-        byte[] header = new byte[BLOCK_BYTES];
-        int split = path.length() <= NAME_BYTES ? -1 : path.indexOf('/', path.length() - NAME_BYTES - 1);
-        if (path.length() > NAME_BYTES && (split < 0 || split > PREFIX_BYTES)) {
-            throw new ShellException(name + ": file name is too long");
+    /** Appends a file or directory. */
+    void add(String name, FileEntry entry) throws IOException {
+        String full = entry.isDirectory() ? name + "/" : name;
+        byte[] bytes = Sandbox.bytes(full);
+        if (bytes.length > NAME_BYTES) {
+            write(Sandbox.bytes("././@LongLink"), 'L', FileEntry.file(full + '\0', 0));
         }
-        put(header, 0, path.substring(split + 1));
-        put(header, 100, path.endsWith("/") ? "0000755" : "0000644");
+        write(bytes, entry.isDirectory() ? '5' : '0', entry);
+    }
+
+    private void write(byte[] name, char type, FileEntry entry) throws IOException {
+        byte[] header = new byte[BLOCK_BYTES];
+        System.arraycopy(name, 0, header, 0, Math.min(name.length, NAME_BYTES));
+        put(header, 100, "%07o".formatted(entry.mode()));
         put(header, 108, "0000000");
         put(header, 116, "0000000");
-        put(header, 124, "%011o".formatted(content.length));
-        put(header, 136, "%011o".formatted(time.getEpochSecond()));
-        put(header, 148, "        "); // the checksum is computed with its own field set to spaces
-        put(header, 156, path.endsWith("/") ? "5" : "0");
-        put(header, 257, "ustar\00000");
-        put(header, 345, split < 0 ? "" : path.substring(0, split));
-        int sum = 0;
-        for (byte b : header) {
-            sum += b & 0xff;
-        }
-        put(header, 148, "%06o\0 ".formatted(sum));
+        put(header, 124, "%011o".formatted(entry.size()));
+        put(header, 136, "%011o".formatted(Math.clamp(entry.modified() / 1_000, 0, SECONDS_MAX)));
+        put(header, 156, String.valueOf(type));
+        put(header, 257, "ustar  ");
+        put(header, CHECKSUM_OFFSET, "%06o\0 ".formatted(checksum(header)));
         out.write(header);
-        out.write(content);
-        out.write(new byte[-content.length & BLOCK_BYTES - 1]);
+        entry.open().transferTo(out);
+        out.write(new byte[-entry.size() & (BLOCK_BYTES - 1)]);
+    }
+
+    /** Returns the checksum of a header, for which the checksum's own field counts as spaces. */
+    static int checksum(byte[] header) {
+        int sum = 0;
+        for (int i = 0; i < header.length; i++) {
+            sum += i >= CHECKSUM_OFFSET && i < CHECKSUM_OFFSET + CHECKSUM_BYTES ? ' ' : header[i] & 0xff;
+        }
+        return sum;
     }
 
     private static void put(byte[] header, int offset, String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+        byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
         System.arraycopy(bytes, 0, header, offset, bytes.length);
     }
 

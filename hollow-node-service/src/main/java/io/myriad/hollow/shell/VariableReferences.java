@@ -1,6 +1,8 @@
 package io.myriad.hollow.shell;
 
-import java.util.Map;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
 
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.LimitException;
@@ -9,12 +11,12 @@ import io.myriad.hollow.program.LimitException;
  * Expands {@code $(NAME)} references in one container's environment and command, as a kubelet does; {@code $$} escapes
  * a dollar sign. Not thread-safe.
  */
-public final class VariableReferences {
+final class VariableReferences {
     /**
      * Limit on the total length of all expanded strings. Linux has a similar limit on a process's arguments and
      * environment.
      */
-    public static final int CHARACTERS_MAX = 2 << 20;
+    static final int CHARACTERS_MAX = 2 << 20;
 
     /** Copying a character costs less than interpreting it. */
     private static final int CHARACTERS_PER_STEP = 16;
@@ -23,7 +25,7 @@ public final class VariableReferences {
     private int left = CHARACTERS_MAX;
 
     /** @param budget the budget to charge */
-    public VariableReferences(Budget budget) {
+    VariableReferences(Budget budget) {
         this.budget = budget;
     }
 
@@ -32,7 +34,7 @@ public final class VariableReferences {
      *
      * @throws LimitException if the total length exceeds the limit
      */
-    public String expand(String text, Map<String, String> variables) {
+    String expand(String text, Function<String, @Nullable String> variables) {
         StringBuilder expanded = new StringBuilder();
         int lastCloser = text.lastIndexOf(')');
         int from = 0;
@@ -40,8 +42,8 @@ public final class VariableReferences {
             append(expanded, text.substring(from, dollar));
             if (dollar < lastCloser && text.startsWith("$(", dollar)) {
                 from = text.indexOf(')', dollar) + 1;
-                append(expanded,
-                        variables.getOrDefault(text.substring(dollar + 2, from - 1), text.substring(dollar, from)));
+                String value = variables.apply(text.substring(dollar + 2, from - 1));
+                append(expanded, value == null ? text.substring(dollar, from) : value);
             } else {
                 from = dollar + (text.startsWith("$$", dollar) ? 2 : 1);
                 append(expanded, "$");

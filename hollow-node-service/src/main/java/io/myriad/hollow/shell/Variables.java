@@ -3,6 +3,7 @@ package io.myriad.hollow.shell;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import io.myriad.hollow.program.Budget;
 
 /** A shell's variables. Their memory is charged to the budget until this object is closed. */
 final class Variables implements AutoCloseable {
+    private final Sandbox sandbox;
     private final Budget budget;
     private final Budget.Holding memory;
     private final Map<String, String> values = new LinkedHashMap<>();
@@ -18,8 +20,9 @@ final class Variables implements AutoCloseable {
     private final Set<String> constants = new HashSet<>();
 
     /** @param environment the initial variables, which are all exported */
-    Variables(Budget budget, Map<String, String> environment) {
-        this.budget = budget;
+    Variables(Sandbox sandbox, Map<String, String> environment) {
+        this.sandbox = sandbox;
+        this.budget = sandbox.budget;
         this.memory = budget.hold();
         budget.spend(environment.size());
         environment.forEach((name, value) -> memory.add(bytes(name, value) + Budget.bytes(name.length())));
@@ -28,7 +31,7 @@ final class Variables implements AutoCloseable {
     }
 
     Variables copy() {
-        Variables copy = new Variables(budget, Map.of());
+        Variables copy = new Variables(sandbox, Map.of());
         budget.spend(values.size() + exported.size() + constants.size());
         copy.memory.add(memory.bytes());
         copy.values.putAll(values);
@@ -54,7 +57,11 @@ final class Variables implements AutoCloseable {
         if (constants.contains(name)) {
             throw new ShellException(name + ": is read only");
         }
-        memory.add(bytes(name, value) - bytes(name, get(name)));
+        String before = get(name);
+        memory.add(bytes(name, value) - bytes(name, before));
+        if (!Objects.equals(before, value)) {
+            sandbox.changed();
+        }
         if (value != null) {
             values.put(name, value);
             return;
@@ -62,6 +69,13 @@ final class Variables implements AutoCloseable {
         values.remove(name);
         if (exported.remove(name)) {
             memory.add(-Budget.bytes(name.length()));
+        }
+    }
+
+    /** Makes a variable's value unknown to a prediction. */
+    void forget(String name) throws ShellException {
+        if (!constants.contains(name)) {
+            set(name, Placeholder.UNKNOWN);
         }
     }
 

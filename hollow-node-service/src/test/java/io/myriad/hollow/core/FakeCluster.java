@@ -20,13 +20,13 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
-import io.myriad.api.testing.Encodings;
 import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.codec.ProtobufReader;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.patch.StrategicMergePatch;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.testing.Encodings;
 import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Timestamps;
 
@@ -235,7 +235,8 @@ final class FakeCluster {
                 if (watchedNode.equals(node)) {
                     Map<String, PodView> shown = Objects.requireNonNull(watched.get(index));
                     PodView now = pods.containsKey(name) ? podReader.read(encoded("Pod", pod(name))) : null;
-                    inbox.add(new NodeInput.PodSeen(index, now == null ? shown.remove(name) : shown.put(name, now), now));
+                    inbox.add(
+                            new NodeInput.PodSeen(index, now == null ? shown.remove(name) : shown.put(name, now), now));
                 }
             });
         }

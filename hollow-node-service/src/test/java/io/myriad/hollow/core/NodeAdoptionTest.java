@@ -1,15 +1,15 @@
 package io.myriad.hollow.core;
 
-import static io.myriad.hollow.core.FakeCluster.condition;
-import static io.myriad.hollow.core.FakeCluster.json;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+
+import static io.myriad.hollow.core.FakeCluster.condition;
+import static io.myriad.hollow.core.FakeCluster.json;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** Which Nodes are simulated, and what their kubelets make of the Node object. */
 final class NodeAdoptionTest {
@@ -51,11 +51,12 @@ final class NodeAdoptionTest {
 
     @Test
     void aNodeKeepsWhatItHas() {
-        create("prod", KWOK, """
-                ,'spec':{'podCIDRs':['192.168.7.0/24'],'taints':[{'key':'a','effect':'NoSchedule'}]},
-                'status':{'capacity':{'cpu':'8','a.com/gpu':'8'},'allocatable':{'cpu':'7500m','a.com/gpu':'7'},
-                 'nodeInfo':{'kubeletVersion':'v1.30.1','architecture':'arm64','containerRuntimeVersion':'containerd://1'},
-                 'addresses':[{'type':'InternalIP','address':'192.0.2.7'},{'type':'InternalDNS','address':'prod.example'}]}""");
+        create("prod", KWOK,
+                """
+                        ,'spec':{'podCIDRs':['192.168.7.0/24'],'taints':[{'key':'a','effect':'NoSchedule'}]},
+                        'status':{'capacity':{'cpu':'8','a.com/gpu':'8'},'allocatable':{'cpu':'7500m','a.com/gpu':'7'},
+                         'nodeInfo':{'kubeletVersion':'v1.30.1','architecture':'arm64','containerRuntimeVersion':'containerd://1'},
+                         'addresses':[{'type':'InternalIP','address':'192.0.2.7'},{'type':'InternalDNS','address':'prod.example'}]}""");
         cluster.start(0);
         cluster.createPod("web", "prod");
         cluster.passSeconds(2);
@@ -69,7 +70,8 @@ final class NodeAdoptionTest {
                 .containsExactly("192.0.2.7", "127.0.0.1", "prod.example", "prod");
         assertThat(cluster.pod("web").at("/status/hostIP").asString()).isEqualTo("192.0.2.7");
         assertThat(cluster.pod("web").at("/status/podIP").asString()).isEqualTo("192.168.7.2");
-        assertThat(cluster.lease("prod", "/metadata/annotations/myriad.io~1kubelet-endpoint")).isEqualTo("127.0.0.1:10250");
+        assertThat(cluster.lease("prod", "/metadata/annotations/myriad.io~1kubelet-endpoint"))
+                .isEqualTo("127.0.0.1:10250");
     }
 
     @Test

@@ -1,15 +1,15 @@
 package io.myriad.hollow.core;
 
-import static io.myriad.hollow.core.FakeCluster.condition;
-import static io.myriad.hollow.core.FakeCluster.json;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.List;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import static io.myriad.hollow.core.FakeCluster.condition;
+import static io.myriad.hollow.core.FakeCluster.json;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** Outages that the annotation {@code myriad.io/fail} of a Node asks for. */
 final class NodeOutageTest {
@@ -109,7 +109,8 @@ final class NodeOutageTest {
         cluster.passSeconds(70);
 
         assertThat(condition(cluster.node(NODE), "MemoryPressure")).isEqualTo("True");
-        assertThat(cluster.events.stream().filter(event -> event.contains(" Evicted: ")).map(event -> event.split(" ", 2)[0]))
+        assertThat(cluster.events.stream().filter(event -> event.contains(" Evicted: "))
+                .map(event -> event.split(" ", 2)[0]))
                 .containsExactly("far-above", "web", "above-important", "within-low", "within");
         assertThat(cluster.pod("far-above").at("/status/message").asString()).isEqualTo(
                 "The node was low on resource: memory. Threshold quantity: 100Mi, available: 50Mi. "
@@ -191,8 +192,9 @@ final class NodeOutageTest {
 
     @Test
     void aNodeBecomesReadyAfterItsStartTime() {
-        cluster.createNode("""
-                {'metadata':{'name':'slow','annotations':{'kwok.x-k8s.io/node':'fake','myriad.io/start-seconds':'30'}}}""");
+        cluster.createNode(
+                """
+                        {'metadata':{'name':'slow','annotations':{'kwok.x-k8s.io/node':'fake','myriad.io/start-seconds':'30'}}}""");
         cluster.passSeconds(28);
         assertThat(condition(cluster.node("slow"), "Ready")).isEqualTo("False");
         cluster.passSeconds(3);

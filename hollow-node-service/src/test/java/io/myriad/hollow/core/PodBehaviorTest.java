@@ -149,7 +149,7 @@ class PodBehaviorTest {
     @ParameterizedTest
     @ValueSource(strings = {"'command':['nginx']", "'command':['sh','-c','echo starting; exec java -jar app.jar']",
             "'command':['sleep','infinity']", "'args':['sh'],'stdin':true", "'command':['cat'],'tty':true",
-            "'command':['sh','-c','exit $ID'],'env':[{'name':'ID','valueFrom':{'fieldRef':"
+            "'command':['sh','-c','exec server $ID'],'env':[{'name':'ID','valueFrom':{'fieldRef':"
                     + "{'fieldPath':'metadata.uid'}}}]"})
     void serversRunOn(String container) {
         node.see("", "'containers':[{'name':'c','image':'app'," + container + "}]", "");
@@ -166,9 +166,11 @@ class PodBehaviorTest {
     }
 
     @Test
-    void whatDependsOnFilesEndsAfterAMoment() {
+    void whatDependsOnUnknownFilesIsAssumedToSucceed() {
         node.see("", command("Never", "'sh','-c','sleep 9; cat /etc/config/a'"), "");
         node.pass(1_300);
+        assertThat(phase()).isEqualTo("Running");
+        node.pass(8_000);
         assertThat(phase()).isEqualTo("Succeeded");
     }
 

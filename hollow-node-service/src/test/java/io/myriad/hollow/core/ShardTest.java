@@ -1,7 +1,5 @@
 package io.myriad.hollow.core;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.myriad.api.value.Cidr;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** Several simulator processes in one cluster. Each is known by its port. */
 final class ShardTest {
@@ -51,7 +51,8 @@ final class ShardTest {
             String port = Integer.toString(20_000 + owner(node, count));
             assertThat(ports).containsExactly(port);
             assertThat(cluster.lease(node, "/metadata/annotations/myriad.io~1kubelet-endpoint")).endsWith(port);
-            assertThat(cluster.node(node).at("/status/daemonEndpoints/kubeletEndpoint/Port").asString()).isEqualTo(port);
+            assertThat(cluster.node(node).at("/status/daemonEndpoints/kubeletEndpoint/Port").asString())
+                    .isEqualTo(port);
         });
     }
 
@@ -96,7 +97,8 @@ final class ShardTest {
         cluster.passSeconds(0.1);
 
         assertThat(cluster.writes).filteredOn(write -> write.startsWith("20001")).containsExactlyInAnyOrderElementsOf(
-                cluster.nodes.keySet().stream().filter(node -> owner(node, 2) == 1).map("20001 lease "::concat).toList());
+                cluster.nodes.keySet().stream().filter(node -> owner(node, 2) == 1).map("20001 lease "::concat)
+                        .toList());
     }
 
     @ParameterizedTest

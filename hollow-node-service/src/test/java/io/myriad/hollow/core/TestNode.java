@@ -1,6 +1,7 @@
 package io.myriad.hollow.core;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -12,11 +13,26 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.testing.Encodings;
+import io.myriad.hollow.shell.ObjectSource;
 import io.myriad.hollow.shell.PodInterpreter;
+import io.myriad.hollow.shell.PodOutcome;
 
 /** One registered node whose API answers every write at once, and the time that passes for it. */
 final class TestNode {
     final FakeNodeApi api = new FakeNodeApi();
+    private static final ObjectSource NO_OBJECTS = new ObjectSource() {
+        @Override
+        public @Nullable ObjectNode configMap(String namespace, String name) {
+            return null;
+        }
+
+        @Override
+        public @Nullable ObjectNode secret(String namespace, String name) {
+            return null;
+        }
+    };
+
+    private final Map<String, ObjectNode> pods = new HashMap<>();
     private final PodViewReader reader;
     private final NodeLoop loop;
     private long now;
@@ -61,8 +77,7 @@ final class TestNode {
             if (!executorIsBusy && !api.commands.isEmpty()) {
                 List<PodCommands> waiting = List.copyOf(api.commands.keySet());
                 api.commands.clear();
-                waiting.forEach(one -> tell(
-                        new NodeInput.CommandsRun(0, one.key(), PodInterpreter.shared(one.inputs(), () -> {}), "")));
+                waiting.forEach(one -> tell(new NodeInput.CommandsRun(0, one.key(), run(one), "")));
             }
             for (String call : api.take()) {
                 String[] words = call.split(" ", -1);
@@ -73,6 +88,12 @@ final class TestNode {
                 }
             }
         }
+    }
+
+    private PodOutcome run(PodCommands commands) {
+        return commands.individual()
+                ? PodInterpreter.individual(pods.get(commands.key().split("/uid-", 2)[1]), NO_OBJECTS, () -> {})
+                : PodInterpreter.shared(commands.inputs(), () -> {});
     }
 
     /** Lets time pass in one step; nothing is answered. */
@@ -95,14 +116,20 @@ final class TestNode {
 
     /** A pod in JSON with single quotes. */
     PodView pod(String name, String metadata, String spec, String status) {
+        pods.put(name, manifest(name, metadata, spec, status));
         return pod(reader, name, metadata, spec, status);
     }
 
     static PodView pod(PodViewReader reader, String name, String metadata, String spec, String status) {
+        return reader.read(
+                Encodings.of(new GroupVersionKind("", "v1", "Pod"), manifest(name, metadata, spec, status)).protobuf());
+    }
+
+    private static ObjectNode manifest(String name, String metadata, String spec, String status) {
         ObjectNode pod = (ObjectNode) JsonMapper.shared().readTree(("{'metadata':{" + metadata + "},'spec':{" + spec
                 + "},'status':{" + status + "}}").replace('\'', '"'));
         pod.withObject("metadata").put("name", name).put("uid", "uid-" + name).put("namespace", "default");
-        return reader.read(Encodings.of(new GroupVersionKind("", "v1", "Pod"), pod).protobuf());
+        return pod;
     }
 
     /** What was written last about a pod. */

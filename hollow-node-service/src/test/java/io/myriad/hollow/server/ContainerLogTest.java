@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.myriad.hollow.program.MemoryPool;
 import io.myriad.hollow.program.ProgramExecutor;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ContainerLogTest {
     private static final Instant START = Instant.parse("2026-01-02T03:04:05Z");
 
-    private static final ContainerRun RUNNING = new ContainerRun(START, null, 0);
+    private static final ContainerRun RUNNING = new ContainerRun(0, START, null, 0);
 
     private static String read(ContainerLog log, Instant now, Map<String, String> options) {
         LogCursor cursor = cursor(log, now, options);
@@ -49,7 +51,7 @@ class ContainerLogTest {
 
     @Test
     void endsWithTheContainer() {
-        ContainerLog log = running().of(new ContainerRun(START, START.plusSeconds(6), 3));
+        ContainerLog log = running().of(new ContainerRun(0, START, START.plusSeconds(6), 3));
 
         assertThat(read(log, START.plusSeconds(60), Map.of("timestamps", "true"))).isEqualTo("""
                 2026-01-02T03:04:05.000000000Z container web started
@@ -85,7 +87,7 @@ class ContainerLogTest {
         assertThat(cursor.read(START.plusSeconds(4))).isEmpty();
         assertThat(cursor.read(START.plusSeconds(11))).asString().hasLineCount(2);
 
-        cursor.update(running().of(new ContainerRun(START, START.plusSeconds(12), 0)));
+        cursor.update(running().of(new ContainerRun(0, START, START.plusSeconds(12), 0)));
         assertThat(cursor.isAtEnd(START.plusSeconds(13))).isFalse();
         assertThat(cursor.read(START.plusSeconds(13))).asString().isEqualTo("container web exited with code 0\n");
         assertThat(cursor.isAtEnd(START.plusSeconds(13))).isTrue();
@@ -131,7 +133,10 @@ class ContainerLogTest {
 
     private static ContainerLog log(JsonNode pod) {
         try (ProgramExecutor programs = new ProgramExecutor()) {
-            return new ContainerLogs(ShellTest.OBJECTS, programs).of(CompletableFuture::join, pod, "c", RUNNING);
+            LiveContainers containers = new LiveContainers(ShellTest.OBJECTS, node -> true,
+                    new EmbeddedChannel().eventLoop(), Runnable::run, new MemoryPool(0));
+            return new ContainerLogs(ShellTest.OBJECTS, programs, containers).of(CompletableFuture::join, pod, "c",
+                    RUNNING);
         }
     }
 }

@@ -68,12 +68,15 @@ final class EmbeddedKubelet implements PodReader, AutoCloseable {
         ProgramExecutor programs = new ProgramExecutor();
         programs.close(); // a command would write to the channel from another thread
         MemoryPool memory = new MemoryPool(1 << 20);
-        ContainerLogs logs = new ContainerLogs(this, programs);
+        LiveContainers containers = new LiveContainers(this, node -> true, channel.eventLoop(), Runnable::run, memory);
+        ContainerExits exits = new ContainerExits(this, containers, clock, channel.eventLoop(), Runnable::run);
+        ContainerLogs logs = new ContainerLogs(this, programs, containers);
         LogFollowers followers = new LogFollowers(this, clock, channel.eventLoop(), Runnable::run, memory);
         ClientAuthorizer authorizer = new ClientAuthorizer((resource, review) -> ALLOWED, () -> 0);
         SecurePort.serveHttp(channel.pipeline(), new KubeletApi(new ComponentPages(Map.of(), () -> "", authorizer),
                 new KubeletAuthorizer(authorizer), this, "node-1"::equals, logs, followers,
-                new Sessions(this, logs, followers, clock, programs, memory), clock)::serve, Runnable::run);
+                new Sessions(logs, followers, new SessionPrograms(this, exits, clock, programs, memory)), clock)::serve,
+                Runnable::run);
         if (protocol != Protocol.NONE) {
             assertThat(send(protocol.request.getBytes(StandardCharsets.US_ASCII))).startsWith("HTTP/1.1 101");
         }

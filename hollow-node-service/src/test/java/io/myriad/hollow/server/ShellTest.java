@@ -15,7 +15,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.hollow.file.Volume;
 import io.myriad.hollow.program.Budget;
+import io.myriad.hollow.shell.ContainerReplay;
 import io.myriad.hollow.shell.ProgramTime;
 import io.myriad.hollow.shell.Shell;
 
@@ -74,10 +76,12 @@ class ShellTest {
 
     private int run(String input, String... command) throws Exception {
         Budget budget = new Budget(Shell.SESSION_WORK_MAX);
-        ContainerView container = new ContainerView(OBJECTS, POD, POD.path("spec").path("containers").get(0), budget);
+        ContainerReplay container = new ContainerReplay(
+                new ContainerReplay.Run(POD, "c", 0, NOW, volume -> new Volume(bytes -> true)), OBJECTS, () -> {},
+                bytes -> true);
         return new Shell(container, ProgramTime.of(() -> NOW, new OwnSlot()), budget,
-                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), out,
-                err, false).run(List.of(command));
+                new Shell.Streams(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), out, err, false))
+                .exec(List.of(command), () -> {});
     }
 
     @ParameterizedTest
@@ -97,9 +101,9 @@ class ShellTest {
 
     @ParameterizedTest
     @CsvSource(quoteCharacter = '`', delimiter = '~', value = {"exit 3 ~ 3 ~",
-            "cat /none ~ 1 ~ cat: /none: No such file or directory",
+            "cat /none ~ 1 ~ cat: can't open '/none': No such file or directory",
             "cat /etc/config ~ 1 ~ cat: /etc/config: Is a directory",
-            "echo a > /none/b ~ 2 ~ sh: cannot create /none/b: Directory nonexistent",
+            "echo a > /none/b ~ 1 ~ sh: can't create /none/b: nonexistent directory",
             "echo 'a ~ 2 ~ sh: syntax error: unterminated quoted string",
             "nginx ~ 127 ~ exec: \"nginx\": executable file not found in $PATH"})
     void saysWhatWentWrong(String script, int code, @Nullable String message) throws Exception {

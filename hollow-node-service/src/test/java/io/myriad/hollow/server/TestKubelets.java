@@ -113,6 +113,12 @@ final class TestKubelets implements PodReader, AutoCloseable {
         server.podChanged("default", name);
     }
 
+    /** Deletes a pod, and tells the server. */
+    void delete(String pod) {
+        objects.remove("Pod/" + pod);
+        server.podChanged("default", pod);
+    }
+
     @Override
     public @Nullable ObjectNode pod(String namespace, String name) {
         return objects.get("Pod/" + name);

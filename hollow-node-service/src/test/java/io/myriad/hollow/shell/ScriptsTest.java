@@ -1,20 +1,12 @@
 package io.myriad.hollow.shell;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,11 +40,10 @@ class ScriptsTest {
     @ParameterizedTest
     @MethodSource("cases")
     void runsLikeARealShell(Case expected) throws Exception {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int exitCode = shell(out, err).run(List.of("sh", "-c", expected.script()));
-        assertThat(new Case(expected.script(), exitCode, out.toString(StandardCharsets.UTF_8)))
-                .as("errors: %s", err.toString(StandardCharsets.UTF_8)).isEqualTo(expected);
+        TestContainer.Result result = new TestContainer().exec(expected.script());
+
+        assertThat(new Case(expected.script(), result.exitCode(), result.out())).as("errors: %s", result.err())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -78,76 +69,9 @@ class ScriptsTest {
             "echo $(($(printf '(%.0s' $(seq 1 5000))))", "cat /dev/zero", "printf '%9999s' $(seq 1 100000)"})
     void comesToAnEnd(String script) throws Exception {
         try {
-            shell(OutputStream.nullOutputStream(), OutputStream.nullOutputStream()).run(List.of("sh", "-c", script));
+            new TestContainer().exec(new Budget(1_000_000), script);
         } catch (LimitException e) {
             assertThat(e).hasMessageContaining("limit");
-        }
-    }
-
-    @Test
-    void aLoopOfSleepsTakesNoTime() throws Exception {
-        Clock clock = new Clock();
-        Sandbox sandbox = new Sandbox(new EmptyContainer(), clock, new Budget(1_000_000), false);
-        new Shell(sandbox, InputStream.nullInputStream(), OutputStream.nullOutputStream(),
-                OutputStream.nullOutputStream()).run(List.of("sh", "-c", "for i in 1 2 3; do sleep 20; done"));
-        assertThat(clock.now).isEqualTo(Instant.EPOCH.plusSeconds(60));
-        assertThat(sandbox.isUnsupported()).isFalse();
-    }
-
-    @ParameterizedTest
-    @CsvSource(quoteCharacter = '`', delimiter = '~', value = {"nginx", "[ -f /data/done ]", "cat /etc/passwd",
-            "sleep 5 &", "echo $RANDOM", "[[ a = a && b = b ]]", "diff <(echo a) b", "command -v curl",
-            "echo ${x/a/b}"})
-    void saysThatItDependsOnWhatItDoesNotHave(String script) throws Exception {
-        Sandbox sandbox = new Sandbox(new EmptyContainer(), new Clock(), new Budget(1_000_000), false);
-        new Shell(sandbox, InputStream.nullInputStream(), OutputStream.nullOutputStream(),
-                OutputStream.nullOutputStream()).run(List.of("sh", "-c", script));
-        assertThat(sandbox.isUnsupported()).isTrue();
-    }
-
-    private static Shell shell(OutputStream out, OutputStream err) {
-        return new Shell(new Sandbox(new EmptyContainer(), new Clock(), new Budget(1_000_000), false),
-                InputStream.nullInputStream(), out, err);
-    }
-
-    static final class Clock implements ProgramTime {
-        private Instant now = Instant.EPOCH;
-
-        @Override
-        public Instant instant() {
-            return now;
-        }
-
-        @Override
-        public void sleep(Duration duration) {
-            now = now.plus(duration);
-        }
-    }
-
-    static final class EmptyContainer implements ContainerContent {
-        @Override
-        public String hostname() {
-            return "host";
-        }
-
-        @Override
-        public Map<String, String> environment() {
-            return IMAGE_VARIABLES;
-        }
-
-        @Override
-        public boolean hides(String variable) {
-            return false;
-        }
-
-        @Override
-        public SortedMap<String, byte[]> files() {
-            return Collections.emptySortedMap();
-        }
-
-        @Override
-        public List<String> mounts() {
-            return List.of();
         }
     }
 }

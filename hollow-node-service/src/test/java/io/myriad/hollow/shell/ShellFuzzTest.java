@@ -2,12 +2,11 @@ package io.myriad.hollow.shell;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.myriad.hollow.program.Budget;
-import io.myriad.hollow.program.LimitException;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.testing.FuzzTarget;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,12 +18,14 @@ class ShellFuzzTest extends FuzzTarget {
 
     @Override
     protected void accept(byte[] input) {
-        try {
-            CommandRun.of(List.of("sh", "-c", text(input)), new ScriptsTest.EmptyContainer(), Instant.EPOCH,
-                    new Budget(CommandRun.WORK_MAX));
-        } catch (LimitException tooLong) {
-            assertThat(tooLong.limit()).isEqualTo(LimitException.Limit.ENVIRONMENT);
-        }
+        ObjectNode container = PodInterpreterTest.container("c", text(input), "");
+        container.withArray("/livenessProbe/exec/command").add("cat").add("/tmp/f");
+
+        PodOutcome outcome = PodInterpreter.individual(PodInterpreterTest.pod("Never", container),
+                TestContainer.OBJECTS,
+                () -> {});
+
+        assertThat(outcome.of("c", 0).termination().at(1_000)).isNotNull();
     }
 
     @Override
@@ -38,6 +39,14 @@ class ShellFuzzTest extends FuzzTarget {
                 "long '${a:-'; y=$x; long '}'; eval \": $y$x\"", "long %N; while :; do date +$x; done",
                 "mkdir /tmp/a /tmp/b; long '/*/..'; echo /tmp$x", "long a; mkdir -p /$x; tar cf - /",
                 "x='sh -c \"$x\"'; export x; sh -c \"$x\"", "while :; do sleep 999999999d; done",
+                "long a; echo $x | grep -E '(a*)*(a|aa){1,900}b'", "long '\\('; grep $x /etc/hosts",
+                "long '[[:'; grep -w $x /etc/hosts", "long a; while :; do echo $x | base64 | base64 -d; done",
+                "while :; do tar cz /etc | tar xz -C /tmp; done",
+                "while :; do cp -r /data /data2; mv /data2 /data/$((i+=1)); done",
+                "while :; do sleep 9 & kill $!; done", "f() { f & f; }; f", "long 'env '; $x true",
+                "long 'timeout 1 '; $x sleep 9", "while :; do trap \"exit $((i+=1))\" TERM; sleep $i; done",
+                "while :; do echo $((i+=1)) >>/tmp/f; sleep 1; done & tail -f /tmp/f",
+                "f() { f; g; }; g() { f; }; while :; do if x; then f; fi; i=$((i+1)); done",
                 "f() { : ${a:-${a:-${a:-${a:-$(f)}}}}; }; f").map(script -> LONG + script);
         Stream<String> nested = Stream.of("! ".repeat(30_000) + "true", "$(".repeat(30_000) + ")",
                 "if :; then :; " + "elif :; then :; ".repeat(4_000) + "fi", "\\\n", "$(PATH)".repeat(9_000));

@@ -1,8 +1,5 @@
 package io.myriad.hollow.shell;
 
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.util.List;
 import java.util.Map;
 
 import org.junit.jupiter.api.Test;
@@ -24,14 +21,12 @@ class ShellLimitsTest {
 
     private int run(String script) throws Exception {
         Budget budget = new Budget(Shell.SESSION_WORK_MAX, () -> {}, bytes -> (reserved += bytes) > 0);
-        return new Shell(new ScriptsTest.EmptyContainer(), new ScriptsTest.Clock(), budget,
-                InputStream.nullInputStream(), OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), false)
-                .run(List.of("sh", "-c", script));
+        return new TestContainer().exec(budget, script);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"while :; do x=$x$x; done", "while :; do eval v$((i+=1))='$x'; done",
-            "a=$x$x$x b=$a c=$a; while :; do echo $x >/tmp/f$((i+=1)); done", "y=$(while :; do echo $x; done)",
+            "y=$(while :; do echo $x; done)",
             "f() { local y=$x; f; }; f", "f() { set -- $x; f; }; f", "f() { (trap \": $x\" EXIT; f); }; f",
             "while :; do eval \"f$((i+=1))() { : $x; }\"; done", "for i in $(seq 900000); do :; done"})
     void whatAScriptKeepsIsLimited(String script) {
@@ -53,7 +48,8 @@ class ShellLimitsTest {
     @Test
     void referencesAreExpandedAsByAKubelet() {
         assertThat(
-                new VariableReferences(new Budget(100)).expand("$(A) $$(A) $(B) $(echo $$) $A $( $", Map.of("A", "a")))
+                new VariableReferences(new Budget(100)).expand("$(A) $$(A) $(B) $(echo $$) $A $( $",
+                        Map.of("A", "a")::get))
                 .isEqualTo("a $(A) $(B) $(echo $$) $A $( $");
     }
 }

@@ -1,0 +1,110 @@
+package io.myriad.hollow.shell;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+import io.myriad.hollow.file.FileEntry;
+import io.myriad.hollow.file.FileException;
+
+/** Finds and runs a program. In a prediction, one that is not simulated is assumed to succeed at once. */
+final class Launcher {
+    private static final int NOT_FOUND = 127;
+    private static final int FIRST_LINE_BYTES_MAX = 128;
+    /** The directories in which images have the standard programs. */
+    private static final Pattern STANDARD_DIRECTORY = Pattern.compile("|/|/busybox/|(/usr)?(/local)?/s?bin/");
+    private static final Pattern SHELL_SCRIPT = Pattern.compile("#! ?[/a-z]*(/|env )(ba|da|a)?sh\\b[ \\t]*(-[a-z]+)?");
+    /** Programs that cope with arguments that are not known. */
+    private static final Set<String> TOLERANT = Set.of("echo", "printf", "true", "false", "tail", "env", "timeout",
+            "sh",
+            "bash", "ash", "dash");
+    private static final Set<String> CONDITIONS = Set.of("test", "[", "[[", "grep", "expr");
+    private static final Set<String> READ_ONLY = Set.of("cat", "ls", "head", "tail", "wc", "base64", "date", "seq",
+            "printf", "sleep", "id", "whoami", "hostname");
+
+    private Launcher() {}
+
+    /** Runs a program and returns its {@link ExitStatus}. */
+    static int run(Invocation invocation) throws IOException, InterruptedException {
+        Sandbox sandbox = invocation.sandbox();
+        String path = invocation.name();
+        int slash = path.lastIndexOf('/') + 1;
+        String name = STANDARD_DIRECTORY.matcher(path.substring(0, slash)).matches() ? path.substring(slash) : "";
+        sandbox.enter(1);
+        try {
+            sandbox.require(path);
+            Program program = Programs.TABLE.get(name);
+            if (program == null) {
+                return runFile(invocation);
+            }
+            if (!TOLERANT.contains(name)) {
+                invocation.arguments().forEach(sandbox::require);
+            }
+            return program.run(invocation);
+        } catch (NotSimulatedException e) {
+            return assumeSuccess(invocation, name);
+        } catch (ShellException e) {
+            return invocation.fail(1, e.problem());
+        } catch (FileException e) {
+            return invocation.fail(1, "write error: " + e.reason());
+        } finally {
+            sandbox.leave(1);
+        }
+    }
+
+    /** Runs a shell script by its path. */
+    private static int runFile(Invocation invocation) throws IOException, InterruptedException {
+        String path = invocation.name();
+        List<String> words = path.contains("/") ? interpreter(invocation) : null;
+        if (words != null) {
+            words.add(path);
+            words.addAll(invocation.arguments());
+            return ShellProgram.run(invocation.replacedWith(words, invocation.environment(), invocation.init()));
+        }
+        invocation.sandbox().unsupported("program \"" + path + "\"");
+        String message = "exec: \"" + path + "\": executable file not found in $PATH. Simulated containers know "
+                + String.join(", ", Programs.names()) + "\n";
+        invocation.budget().spend(message.length());
+        invocation.err().write(Sandbox.bytes(message));
+        return NOT_FOUND;
+    }
+
+    /** Returns the shell and its options if the program is a shell script, otherwise null. */
+    private static @Nullable List<String> interpreter(Invocation invocation) throws IOException {
+        String absolute = invocation.absolute(invocation.name());
+        FileEntry file = invocation.files().peek(absolute);
+        if (file == null && invocation.files().unknownAt(absolute).equals(Placeholder.PER_POD)) {
+            invocation.sandbox().require(Placeholder.PER_POD);
+        }
+        if (file == null || file.isDirectory()) {
+            return null;
+        }
+        String start = new String(file.open().readNBytes(FIRST_LINE_BYTES_MAX), StandardCharsets.UTF_8);
+        var line = SHELL_SCRIPT.matcher(start);
+        if (!line.lookingAt()) {
+            return null;
+        }
+        return new ArrayList<>(line.group(3) == null ? List.of("sh") : List.of("sh", line.group(3)));
+    }
+
+    private static int assumeSuccess(Invocation invocation, String name) throws IOException {
+        if (!name.equals("test") && !name.startsWith("[")) {
+            invocation.print(Placeholder.UNKNOWN);
+        }
+        if (CONDITIONS.contains(name)) {
+            return ExitStatus.UNDECIDED;
+        }
+        if (!READ_ONLY.contains(name)) {
+            invocation.files().markUnknownWrites();
+            for (String argument : invocation.arguments()) {
+                invocation.files().markUnknownContent(invocation.absolute(argument));
+            }
+        }
+        return ExitStatus.ASSUMED;
+    }
+}

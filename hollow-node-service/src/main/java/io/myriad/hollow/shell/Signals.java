@@ -1,0 +1,109 @@
+package io.myriad.hollow.shell;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Signals to the container's process 1. Linux delivers only those for which that process has a handler, and a shell
+ * runs a trap only between commands or in {@code wait}. Not thread-safe.
+ */
+final class Signals {
+    static final String TERM = "TERM";
+    static final String EXIT = "EXIT";
+    /** Later periods are treated like the last one. */
+    private static final int PERIODS_MAX = 64;
+    private static final Map<String, String> NAMES = Map.of("0", EXIT, "1", "HUP", "2", "INT", "3", "QUIT", "9", "KILL",
+            "15", TERM);
+
+    /**
+     * How a process blocks.
+     *
+     * @param trap the commands that SIGTERM would run, or null if there is no trap
+     * @param length the time after which the shell regains control; zero if a signal interrupts the wait
+     */
+    record Wait(@Nullable String trap, Duration length) {}
+
+    /**
+     * A period in which process 1 blocks in the same way, once or repeatedly.
+     *
+     * @param number the number of its first wait, for {@link #terminateAt}
+     */
+    record Period(Instant from, long number, Wait blocking) {}
+
+    /** The shell that is process 1, if that is a shell. */
+    @Nullable
+    Interpreter init;
+    /** Whether process 1 is a program that exits with 0 on SIGTERM. */
+    boolean exitsOnTerm;
+    /** Receives SIGTERM for process 1 if that is not part of this run. */
+    Runnable terminateContainer = () -> {};
+    private final List<Period> periods = new ArrayList<>();
+    private final boolean recordsPeriods;
+    private long waits;
+    private long terminateAt = -1;
+    private @Nullable String pending;
+
+    Signals(boolean recordsPeriods) {
+        this.recordsPeriods = recordsPeriods;
+    }
+
+    /** Returns the name of a signal that is given by number or name, with or without the prefix SIG. */
+    static String name(String signal) {
+        String upper = signal.toUpperCase(Locale.ROOT);
+        return NAMES.getOrDefault(upper, upper.startsWith("SIG") ? upper.substring(3) : upper);
+    }
+
+    /** Arranges for SIGTERM to arrive at the start of the wait with this number. */
+    void terminateAt(long number) {
+        terminateAt = number;
+    }
+
+    /** Notes that the foreground process is about to block. Returns whether a signal is waiting for its trap. */
+    boolean blocks(Instant now, Duration length, boolean interruptible) {
+        String trap = init == null ? null : init.trap(TERM);
+        Wait wait = new Wait(trap, interruptible || trap == null ? Duration.ZERO : length);
+        if (recordsPeriods && periods.size() < PERIODS_MAX
+                && (periods.isEmpty() || !periods.getLast().blocking.equals(wait))) {
+            periods.add(new Period(now, waits, wait));
+        }
+        if (waits++ == terminateAt) {
+            send(TERM);
+        }
+        return pending != null;
+    }
+
+    List<Period> periods() {
+        return periods;
+    }
+
+    /** Sends a signal to process 1. */
+    void send(String signal) {
+        if (init == null) {
+            if (signal.equals(TERM)) {
+                terminateContainer.run();
+            }
+            return;
+        }
+        String trap = init.trap(signal);
+        if (trap != null && !trap.isEmpty()) {
+            pending = trap;
+        }
+    }
+
+    /** Returns the trap that a shell must run now, if any. */
+    @SuppressWarnings("ReferenceEquality") // subshells are copies of the shell
+    @Nullable
+    String take(Interpreter shell) {
+        String trap = shell == init ? pending : null;
+        if (trap != null) {
+            pending = null;
+        }
+        return trap;
+    }
+}

@@ -1,0 +1,51 @@
+package io.myriad.hollow.shell;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+import io.myriad.hollow.file.FileEntry;
+import io.myriad.hollow.program.Budget;
+import io.myriad.hollow.program.LimitException;
+import io.myriad.testing.FuzzTarget;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What clients upload to a container: archives, also compressed or in Base64. */
+class TarFuzzTest extends FuzzTarget {
+    @Override
+    protected void accept(byte[] input) {
+        for (String script : List.of("tar -xmf - -C /tmp; tar cf - /tmp", "tar xz", "base64 -d")) {
+            try {
+                assertThat(new TestContainer().exec("c", new Budget(CommandRun.WORK_MAX), input,
+                        OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), script)).isBetween(0, 1);
+            } catch (LimitException e) {
+                assertThat(e).hasMessageContaining("limit");
+            } catch (IOException | InterruptedException e) {
+                throw new AssertionError(e);
+            }
+        }
+    }
+
+    @Override
+    protected List<String> examples() {
+        return List.of(archive("a"), archive("../a/b"), archive("a/".repeat(1_500) + "b"), archive("."), "YQ==\n", "Y",
+                "=");
+    }
+
+    private static String archive(String name) {
+        ByteArrayOutputStream archive = new ByteArrayOutputStream();
+        try {
+            TarWriter writer = new TarWriter(archive);
+            writer.add("d", FileEntry.directory(0));
+            writer.add(name, FileEntry.file("content", 0));
+            writer.end();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return archive.toString(StandardCharsets.US_ASCII);
+    }
+}
