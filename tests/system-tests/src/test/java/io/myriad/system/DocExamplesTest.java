@@ -59,7 +59,7 @@ class DocExamplesTest {
         checkClusters();
         checkFailures();
         checkWorkloads();
-        return tests("simulated-nodes.md", "simulated-pods.md");
+        return tests("simulated-nodes.md", "simulated-pods.md", "containers.md");
     }
 
     @TestFactory
@@ -169,7 +169,8 @@ class DocExamplesTest {
             shell.await("kubectl top pods -l app=api --no-headers", "(\\S+ +[1-9][0-9]m +\\S+\\s*)+");
         });
         checks.put("kubectl logs box", DocExamplesTest::transcript);
-        checks.put("kubectl exec box", DocExamplesTest::transcript);
+        checks.put("kubectl exec shop", DocExamplesTest::transcript);
+        checks.put("kubectl exec notes", DocExamplesTest::transcript);
         after("name: parts", () -> shell.awaitFields("job parts", "{.status.completedIndexes} {.status.failedIndexes}",
                 "0-2 3"));
         after("kind: PersistentVolumeClaim", () -> {
