@@ -45,10 +45,11 @@ final class ArchitectureTest {
                 .resideInAPackage("io.fabric8..").check(CLASSES);
     }
 
-    /** {@code Management} probes actuators, which are not API servers. */
+    /** {@code Management} probes actuators and {@code StoreClient} calls the store; neither is an API server. */
     @Test
     void hasNoApiClientOfItsOwn() {
-        noClasses().that().doNotHaveSimpleName("Management").should().dependOnClassesThat()
+        noClasses().that().doNotHaveSimpleName("Management").and().doNotHaveSimpleName("StoreClient").should()
+                .dependOnClassesThat()
                 .haveNameMatching("io\\.netty\\..*|java\\.net\\.http\\..*|.*URLConnection").check(CLASSES);
     }
 }
