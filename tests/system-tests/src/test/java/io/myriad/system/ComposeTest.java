@@ -49,7 +49,7 @@ class ComposeTest {
     private Path directory;
 
     @BeforeAll
-    static void requireDaemonAndImages(@TempDir Path clone) throws Exception {
+    static void requireDaemonAndImages(@TempDir Path work) throws Exception {
         // Asked with a limit, and before Testcontainers is: without a daemon, or without its helper images, that waits for minutes.
         assumeTrue(succeeds("docker", "version", "--format", "{{.Server.Version}}"),
                 "no daemon of Docker's answers");
@@ -58,8 +58,8 @@ class ComposeTest {
                 "BASE_IMAGE and BUILD_IMAGE are not set; see docs/compose.md");
         assumeTrue("true".equals(System.getenv("TESTCONTAINERS_RYUK_DISABLED")),
                 "without TESTCONTAINERS_RYUK_DISABLED=true an image would be pulled");
-        new Program(Path.of("git"), clone, Map.of()).run("clone", MyriadCommand.checkout().toString(), ".");
-        file = clone.resolve("docker-compose.yml");
+        new Program(Path.of("git"), work, Map.of()).run("clone", MyriadCommand.checkout().toString(), "clone");
+        file = work.resolve("clone/docker-compose.yml");
     }
 
     @Test
@@ -75,8 +75,8 @@ class ComposeTest {
                 Workload.create(client);
                 assertThat(Files.getPosixFilePermissions(file.resolveSibling("myriad.kubeconfig")))
                         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-                assertThat(new Program(Path.of("git"), file.getParent(), Map.of()).run("status", "--porcelain"))
-                        .isEmpty();
+                assertThat(new Program(Path.of("git"), directory, Map.of()).run("-C", file.getParent().toString(),
+                        "status", "--porcelain")).isEmpty();
                 assertThat(container(compose, "ready").getLogs()).contains("http://localhost:3000");
                 Await.until("Prometheus scrapes every Actuator", PATIENCE, () -> scrapedTargets() == 10);
                 restoreSnapshot(apiServer, client);
