@@ -69,6 +69,11 @@ public final class Volume {
         }
     }
 
+    /** Whether a path has, or has ever had, an entry. */
+    public synchronized boolean knows(String path) {
+        return paths.containsKey(path);
+    }
+
     private History history(String path) {
         return paths.computeIfAbsent(path, key -> new History());
     }

@@ -78,6 +78,9 @@ final class ContainerMounts {
                 mounts.add(new Mount(path, subPath, view.isShared() ? Kind.HIDDEN : Kind.PROJECTED, true,
                         own(name, () -> initial.projected(volume)), null));
             } else if (volume != null) {
+                if (!subPath.isEmpty()) {
+                    initial.addSubPath(predicted.apply(name), subPath);
+                }
                 mounts.add(new Mount(path, subPath, volume.has("emptyDir") ? Kind.EMPTY : Kind.EXTERNAL,
                         mount.path("readOnly").asBoolean(false), () -> predicted.apply(name),
                         live == null ? null : () -> live.apply(name)));

@@ -49,6 +49,13 @@ record InitialFiles(ContainerView view, long created) {
         return root;
     }
 
+    /** Creates the directory for a mount's {@code subPath}, unless an earlier container has put something there. */
+    void addSubPath(Volume volume, String path) {
+        if (!volume.knows(path)) {
+            add(volume, path, FileEntry.directory(created));
+        }
+    }
+
     private void add(Volume volume, String path, FileEntry entry) {
         long depth = path.chars().filter(c -> c == '/').count();
         view.budget.spend(depth * path.length()); // each parent directory is stored with its full path

@@ -22,6 +22,7 @@ final class ShellProgram {
         Interpreter shell = new Interpreter(invocation.sandbox(),
                 new Variables(invocation.sandbox(), invocation.environment().get()),
                 invocation.in(), invocation.out(), invocation.err());
+        shell.name = invocation.name();
         shell.directory = invocation.directory();
         if (invocation.init()) {
             shell.pid = "1";

@@ -103,8 +103,8 @@ class ShellTest {
     @CsvSource(quoteCharacter = '`', delimiter = '~', value = {"exit 3 ~ 3 ~",
             "cat /none ~ 1 ~ cat: can't open '/none': No such file or directory",
             "cat /etc/config ~ 1 ~ cat: /etc/config: Is a directory",
-            "echo a > /none/b ~ 1 ~ sh: can't create /none/b: nonexistent directory",
-            "echo 'a ~ 2 ~ sh: syntax error: unterminated quoted string",
+            "echo a > /none/b ~ 1 ~ /bin/sh: can't create /none/b: nonexistent directory",
+            "echo 'a ~ 2 ~ /bin/sh: syntax error: unterminated quoted string",
             "nginx ~ 127 ~ exec: \"nginx\": executable file not found in $PATH"})
     void saysWhatWentWrong(String script, int code, @Nullable String message) throws Exception {
         assertThat(run("", "/bin/sh", "-c", script)).isEqualTo(code);

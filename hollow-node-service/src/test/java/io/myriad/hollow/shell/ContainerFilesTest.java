@@ -53,6 +53,24 @@ class ContainerFilesTest {
     }
 
     @Test
+    void aSubPathIsADirectoryOrFileOfItsVolume() throws Exception {
+        TestContainer running = new TestContainer(pod("Always", container("init", "echo 1 > /data/f", ""),
+                container("c", "sleep 99",
+                        """
+                                'volumeMounts': [{'name': 'data', 'mountPath': '/all'}, {'name': 'data', 'mountPath': '/one', 'subPath': 'f'},
+                                 {'name': 'data', 'mountPath': '/part', 'subPathExpr': 'a/$(HOSTNAME)'}]""")));
+
+        assertThat(running.exec("echo 2 > /all/a/web-2/g; cat /one /part/g")).isEqualTo(new Result(0, "1\n2\n", ""));
+    }
+
+    @Test
+    void copiesAndMovesTrees() throws Exception {
+        assertThat(box
+                .exec("cd /tmp; mkdir -p a/b c; echo 1 > a/b/f; cp -r a c; mv a/b/f g; cat c/a/b/f g; ls a/b; cp a d"))
+                .isEqualTo(new Result(1, "1\n1\n", "cp: can't copy 'a': Is a directory\n"));
+    }
+
+    @Test
     void theCommandSeesWhatASessionWrites() throws Exception {
         TestContainer running = new TestContainer(
                 pod("Never", container("c", "until cat /tmp/go; do sleep 2; done 2>/dev/null; exit 3", "")));
