@@ -26,7 +26,7 @@ final class Expansion {
     /** Expands words into fields. */
     static List<String> fields(Interpreter shell, List<Word> words) throws IOException, InterruptedException {
         List<String> fields = new ArrayList<>(words.size());
-        for (Word word : words) {
+        for (Word word : shell.isBash ? Braces.expand(words, shell.budget) : words) {
             Expansion expansion = new Expansion(shell);
             expansion.expand(word, true, false);
             expansion.close();

@@ -68,6 +68,8 @@ final class Interpreter {
     /** The memory that this shell retains in addition to its variables. */
     private final Budget.Holding memory;
     String name = "sh";
+    /** Whether the shell was started as bash, which expands braces. */
+    boolean isBash;
     List<String> arguments = List.of();
     String directory = "/";
     /** The values of {@code $$} and {@code $!}. */
@@ -107,6 +109,7 @@ final class Interpreter {
         budget.spend(functions.size());
         functions.values().forEach(copy::define);
         copy.name = name;
+        copy.isBash = isBash;
         copy.arguments = arguments;
         copy.directory = directory;
         copy.pid = pid;

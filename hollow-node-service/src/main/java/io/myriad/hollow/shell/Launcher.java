@@ -39,6 +39,10 @@ final class Launcher {
         try {
             sandbox.require(path);
             Program program = Programs.TABLE.get(name);
+            if (program == null && sandbox.predicts() && idles(name, invocation.arguments())) {
+                sandbox.assume("program \"" + path + "\"");
+                sandbox.sleep(ProgramTime.FOREVER);
+            }
             if (program == null) {
                 return runFile(invocation);
             }
@@ -55,6 +59,16 @@ final class Launcher {
         } finally {
             sandbox.leave(1);
         }
+    }
+
+    /** Whether a program that is not simulated is known to run until it is stopped. */
+    private static boolean idles(String name, List<String> arguments) {
+        return switch (name) {
+            case "watch" -> true;
+            case "top" -> arguments.stream().noneMatch(argument -> argument.contains("n"));
+            case "httpd" -> arguments.contains("-f");
+            default -> false;
+        };
     }
 
     /** Runs a shell script by its path. */
@@ -89,7 +103,8 @@ final class Launcher {
         if (!line.lookingAt()) {
             return null;
         }
-        return new ArrayList<>(line.group(3) == null ? List.of("sh") : List.of("sh", line.group(3)));
+        String shell = "ba".equals(line.group(2)) ? "bash" : "sh";
+        return new ArrayList<>(line.group(3) == null ? List.of(shell) : List.of(shell, line.group(3)));
     }
 
     private static int assumeSuccess(Invocation invocation, String name) throws IOException {

@@ -23,6 +23,7 @@ final class ShellProgram {
                 new Variables(invocation.sandbox(), invocation.environment().get()),
                 invocation.in(), invocation.out(), invocation.err());
         shell.name = invocation.name();
+        shell.isBash = invocation.name().endsWith("bash");
         shell.directory = invocation.directory();
         if (invocation.init()) {
             shell.pid = "1";

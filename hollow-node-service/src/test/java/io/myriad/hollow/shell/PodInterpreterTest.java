@@ -90,6 +90,10 @@ class PodInterpreterTest {
             echo a &>/dev/null; exit 3                                ~ 3 after 0.0
             exec >/tmp/log; echo a; grep -q a /tmp/log && exit 6      ~ 6 after 0.0
             printf 'a\\na\\na\\na\\n' | while read x; do sleep 1; done ~ 0 after 4.0
+            bash -c 'for i in {1..3} {9..5..2}; do sleep $i; done'    ~ 0 after 27.0
+            bash -c 'echo a{b,{c,d}}{1..2} {} {x} "{1,2}"' > /dev/termination-log ~ 0 after 0.0 ab1 ab2 ac1 ac2 ad1 ad2 {} {x} {1,2}
+            bash -c 'for i in {1..999999999}; do sleep 1; done'       ~ never
+            echo {1..3} > /dev/termination-log                        ~ 0 after 0.0 {1..3}
             sleep 2147483647                                          ~ 0 after 2.147483647E9
             sleep 99999999999999999999                                ~ never
             sleep infinity                                            ~ never
@@ -140,6 +144,9 @@ class PodInterpreterTest {
             set -e; wget x || exit 1; sleep 60                          ~ 0 after 60.0 ~ program "wget"
             wget x; exit $?                                             ~ unknown      ~ program "wget"
             apk add x && tail -f /dev/null                              ~ never        ~ program "apk"
+            top                                                         ~ never        ~ program "top"
+            top -bn1; exit 3                                            ~ 3 after 0.0  ~ program "top"
+            echo a > /tmp/index.html; httpd -f -h /tmp                  ~ never        ~ program "httpd"
             while true; do wget x; done                                 ~ never        ~ program "wget"
             while :; do if curl x; then sleep 9; else sleep 1; fi; done ~ never        ~ program "curl"
             while sleep 1; do [ "$(curl x)" = a ] || echo no; done      ~ never        ~ program "curl"
