@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
+      <artifactId>cel</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
       <artifactId>control-runtime</artifactId>
     </dependency>
     <dependency>

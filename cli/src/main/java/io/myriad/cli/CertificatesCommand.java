@@ -62,7 +62,8 @@ final class CertificatesCommand implements Action {
             Pki pki = new Pki(directory);
             pki.ensure(request, session.clock());
             BootstrapObjects.write(directory.resolve(BootstrapObjects.FILE), pki,
-                    endpoint.isEmpty() ? request.serverUrl() : "https://" + endpoint, services, !endpoint.isEmpty());
+                    endpoint.isEmpty() ? request.serverUrl() : "https://" + endpoint, services, !endpoint.isEmpty(),
+                    true);
             if (secret.isPresent()) {
                 secret.get().upload(directory);
             }

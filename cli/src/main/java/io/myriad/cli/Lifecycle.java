@@ -159,12 +159,16 @@ final class Lifecycle {
         }
         cluster.directory().pki().ensureServices(cluster.certificates(), session.clock());
         issueUser();
-        BootstrapObjects.write(cluster.directory().bootstrapObjects(), cluster.directory().pki(),
-                cluster.apiServerUrls().getFirst(), cluster.serviceRange(), moved);
+        writeBootstrapObjects(moved);
         writeArguments();
         if (!cluster.size().inOneProcess()) {
             supervisor.start();
         }
+    }
+
+    private void writeBootstrapObjects(boolean moved) throws IOException {
+        BootstrapObjects.write(cluster.directory().bootstrapObjects(), cluster.directory().pki(),
+                cluster.apiServerUrls().getFirst(), cluster.serviceRange(), moved, cluster.size().simulators() > 0);
     }
 
     private void awaitReady(int exits, Duration waitLimit) throws IOException, InterruptedException {
@@ -437,6 +441,7 @@ final class Lifecycle {
     void restartSimulators(String title, Duration waitLimit) throws IOException, InterruptedException {
         List<Component> simulators = cluster.components(ServiceKind.HOLLOW_NODES).toList();
         progress.step(title, step -> {
+            writeBootstrapObjects(false); // the first simulator adds the kind Stage
             writeArguments();
             if (cluster.size().inOneProcess()) {
                 awaitApplied(API_LIMIT, supervisor.exits().size());

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,23 +65,24 @@ final class ApiNodeWriter implements NodeApi {
     private final NodeClients clients;
     private final ApiSender sender;
     private final NodeStateReader reader = new NodeStateReader();
-    private final boolean hasNodeStages;
+    private final Predicate<String> heldByStages;
     private final CallGate nodeCalls;
     private final CallGate leaseCalls;
     private final CallGate nodeEventCalls;
 
-    ApiNodeWriter(NodeClients clients, ApiSender sender, BehaviorFile behavior) {
+    /** @param heldByStages tests whether stages control the conditions of the named Node */
+    ApiNodeWriter(NodeClients clients, ApiSender sender, Predicate<String> heldByStages) {
         this.clients = clients;
         this.sender = sender;
-        this.hasNodeStages = !behavior.stages("Node").isEmpty();
+        this.heldByStages = heldByStages;
         this.nodeCalls = sender.gate("node", NODE_CALLS_MAX, Integer.MAX_VALUE);
         this.leaseCalls = sender.gate("lease", LEASE_CALLS_MAX, Integer.MAX_VALUE);
         this.nodeEventCalls = sender.gate("node-event", NODE_EVENT_CALLS_MAX, NODE_EVENTS_WAITING_MAX);
     }
 
     @Override
-    public boolean hasNodeStages() {
-        return hasNodeStages;
+    public boolean hasNodeStages(String name) {
+        return heldByStages.test(name);
     }
 
     @Override

@@ -4,13 +4,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.function.BiConsumer;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -18,17 +15,10 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.Resources;
-import io.myriad.control.client.Selection;
-import io.myriad.control.informer.Informer;
-import io.myriad.control.informer.InformerFactory;
-import io.myriad.control.informer.InformerHandler;
-import io.myriad.control.informer.InformerSpec;
-import io.myriad.control.informer.ObjectKey;
 import io.myriad.hollow.core.EventType;
 import io.myriad.hollow.core.NodeInput;
 import io.myriad.hollow.core.NodeLoop;
@@ -36,11 +26,9 @@ import io.myriad.hollow.core.ObjectName;
 import io.myriad.hollow.core.PodApi;
 import io.myriad.hollow.core.PodCommands;
 import io.myriad.hollow.core.PodView;
-import io.myriad.hollow.core.PodViewReader;
 import io.myriad.hollow.program.ProgramExecutor;
 import io.myriad.hollow.shell.PodInterpreter;
 import io.myriad.hollow.shell.PodOutcome;
-import io.myriad.hollow.stats.NodePages;
 
 /** Sends the requests for the pods of simulated nodes, with a concurrency limit for each kind. Thread-safe. */
 @SuppressWarnings("FutureReturnValueIgnored") // results and failures reach the loop as messages
@@ -49,8 +37,6 @@ final class ApiPodWriter implements PodApi {
 
     private static final GroupVersionResource TRUST_BUNDLES = new GroupVersionResource("certificates.k8s.io", "v1",
             "clustertrustbundles");
-    /** Maximum number of pod watches that are waiting for their initial list. */
-    private static final int WATCH_CALLS_MAX = 64;
     /** Maximum number of in-flight reads of objects that pods reference. */
     private static final int OBJECT_CALLS_MAX = 16;
     /** Maximum number of in-flight pod events. It is low so that events yield to pod writes on a busy server. */
@@ -65,95 +51,30 @@ final class ApiPodWriter implements PodApi {
 
     private final NodeClients clients;
     private final ApiSender sender;
-    private final PodViewReader reader;
-    private final BehaviorFile behavior;
+    private final PodWatches watches;
     private final ProgramExecutor programs;
-    private final CallGate watchCalls;
     private final CallGate objectCalls;
     private final CallGate eventCalls;
-    /** For each node whose pods are watched, a future that ends the watch when it is completed. */
-    private final Map<Integer, CompletableFuture<Void>> watches = new ConcurrentHashMap<>();
-    private BiConsumer<String, String> podListener = (namespace, name) -> {};
-    private @Nullable NodePages pages;
 
-    ApiPodWriter(NodeClients clients, ApiSender sender, BehaviorFile behavior, ProgramExecutor programs,
+    ApiPodWriter(NodeClients clients, ApiSender sender, PodWatches watches, ProgramExecutor programs,
             MeterRegistry registry) {
         this.clients = clients;
         this.sender = sender;
-        this.behavior = behavior;
+        this.watches = watches;
         this.programs = programs;
-        this.reader = new PodViewReader(behavior.rules());
-        this.watchCalls = sender.gate("watch", WATCH_CALLS_MAX, Integer.MAX_VALUE);
         this.objectCalls = sender.gate("object", OBJECT_CALLS_MAX, Integer.MAX_VALUE);
         this.eventCalls = sender.gate("event", EVENT_CALLS_MAX, EVENTS_WAITING_MAX);
         registry.more().counter("hollow_events_dropped", Tags.empty(), eventCalls, CallGate::dropped);
     }
 
-    /** Sets an additional listener for pod changes, which gets namespace and name. Call it before the loop starts. */
-    void podsSeenBy(BiConsumer<String, String> listener) {
-        podListener = listener;
-    }
-
-    /** Sets the statistics that account for pod changes. Call it before the loop starts. */
-    void podsCountedBy(NodePages nodePages) {
-        pages = nodePages;
-    }
-
     @Override
     public void watchPods(int node, String name) {
-        if (behavior.stages("Pod").isEmpty()) {
-            CompletableFuture<Void> closed = new CompletableFuture<>();
-            watches.put(node, closed);
-            watchCalls.call(() -> closed.isDone() ? closed : startPodWatch(node, name, closed));
-        }
+        watches.watch(node, name);
     }
 
     @Override
     public void unwatchPods(int node) {
-        CompletableFuture<Void> closed = watches.remove(node);
-        if (closed != null) {
-            closed.complete(null);
-        }
-    }
-
-    private CompletableFuture<?> startPodWatch(int node, String name, CompletableFuture<Void> closed) {
-        InformerFactory informers = clients.informers(node);
-        Informer<PodView> pods = informers.informer(
-                InformerSpec.<PodView>of(Resources.PODS, object -> read(name, object))
-                        .select(Selection.fields("spec.nodeName=" + name)));
-        pods.addHandler(new InformerHandler<>() {
-            @Override
-            public void added(ObjectKey key, PodView now, boolean initial) {
-                sender.tell(new NodeInput.PodSeen(node, null, now));
-            }
-
-            @Override
-            public void updated(ObjectKey key, PodView before, PodView now) {
-                sender.tell(new NodeInput.PodSeen(node, before, now));
-                podListener.accept(key.namespace(), key.name());
-            }
-
-            @Override
-            public void deleted(ObjectKey key, PodView last) {
-                sender.tell(new NodeInput.PodSeen(node, last, null));
-                if (pages != null) {
-                    pages.podDeleted(name, last.uid());
-                }
-                podListener.accept(key.namespace(), key.name());
-            }
-        });
-        informers.start();
-        pods.synced().thenRunAsync(() -> sender.tell(new NodeInput.PodsListed(node)), Thread::startVirtualThread);
-        // Not on the loop's thread: the informer may be waiting for room in the loop's mailbox.
-        closed.thenRunAsync(() -> informers.stop(pods), Thread::startVirtualThread);
-        return CompletableFuture.anyOf(pods.synced(), closed);
-    }
-
-    private PodView read(String node, ApiObject pod) {
-        if (pages != null) {
-            pages.podChanged(node, pod);
-        }
-        return reader.read(pod.bytes());
+        watches.unwatch(node);
     }
 
     private static ApiPath path(PodView pod) {

@@ -8,6 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.YamlReader;
 import io.myriad.files.TextFile;
@@ -76,8 +77,8 @@ public record BehaviorFile(BehaviorRules rules, List<Stage> stages) {
         return file;
     }
 
-    /** Returns the stages for a kind of object. */
+    /** Returns the stages for a kind of the core group. */
     List<Stage> stages(String kind) {
-        return stages.stream().filter(stage -> stage.kind().equals(kind)).toList();
+        return stages.stream().filter(stage -> stage.kind().equals(GroupVersionKind.of("v1", kind))).toList();
     }
 }

@@ -2,10 +2,8 @@ package io.myriad.hollow;
 
 import java.io.IOException;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -17,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.myriad.control.events.EventRecorder;
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
 import io.myriad.hollow.core.NodeInput;
@@ -30,8 +27,6 @@ import io.myriad.hollow.pool.PoolReconciler;
 import io.myriad.hollow.pool.PoolSync;
 import io.myriad.hollow.program.ProgramExecutor;
 import io.myriad.hollow.server.KubeletServer;
-import io.myriad.hollow.stage.Stage;
-import io.myriad.hollow.stage.StagePlayer;
 import io.myriad.model.pool.PoolNodes;
 import io.myriad.starter.Service;
 
@@ -47,13 +42,11 @@ public final class HollowNodeService implements Service {
     private final Thread thread;
     private final PoolSync pools;
     private final ApiSender sender;
-    private final ApiPodWriter podWriter;
     private final HollowNodeOptions options;
     private final Supplier<String> metricsText;
     private final MeterRegistry registry;
     private final SimulatedNetwork network;
-    private final List<StagePlayer> players = new ArrayList<>();
-    private final @Nullable EventRecorder events;
+    private final SimulatedStages stages;
     private @Nullable KubeletServer server;
 
     /** @param metricsText the content of {@code /metrics} */
@@ -64,26 +57,16 @@ public final class HollowNodeService implements Service {
         this.registry = registry;
         this.clients = clients;
         this.sender = new ApiSender(clients, Clock.systemUTC(), registry);
-        this.podWriter = new ApiPodWriter(clients, sender, options.behavior(), programs, registry);
+        this.stages = new SimulatedStages(options, clients, sender, registry);
+        ApiPodWriter podWriter = new ApiPodWriter(clients, sender, stages.podWatches, programs, registry);
         this.loop = new NodeLoop(options.profile(), options.shard(), registrations(options),
-                new ApiNodeWriter(clients, sender, options.behavior()), podWriter, Clock.systemUTC(),
+                new ApiNodeWriter(clients, sender, stages.controller::holdsNode), podWriter, Clock.systemUTC(),
                 ThreadLocalRandom.current(), millis());
         this.thread = Thread.ofPlatform().name("hollow-nodes").unstarted(() -> loop.run(HollowNodeService::millis));
         this.pools = new PoolSync(new PoolReconciler(PoolApi.of(clients.client()), options.pools(),
                 new PoolNodes(options.profile().namePrefix()), options.shard()::owns,
                 name -> NodeObjects.node(options.profile(), name)), loop::hasStarted);
-        this.events = options.behavior().stages().isEmpty()
-                ? null
-                : new EventRecorder(clients.client(), EventRecorder.Api.CORE, "kubelet", "", Clock.systemUTC(),
-                        registry);
         this.network = loop.network();
-        for (String kind : List.of("Node", "Pod")) {
-            List<Stage> stages = options.behavior().stages(kind);
-            if (events != null && !stages.isEmpty()) {
-                players.add(new StagePlayer(kind, stages, clients.client(), events, network, Clock.systemUTC(),
-                        new Random()));
-            }
-        }
         registry.gauge("hollow_nodes", loop, NodeLoop::nodes);
         registry.gauge("hollow_nodes_ready", loop, NodeLoop::readyNodes);
         registry.gauge("hollow_pods", loop, NodeLoop::pods);
@@ -118,16 +101,16 @@ public final class HollowNodeService implements Service {
                     Map.of("nodes", this::hasStarted), metricsText, authorizer)
                     .withLiveness("loop", this::isLive), authorizer,
                     new ApiPodReader(clients.client()), network::has, programs, Clock.systemUTC(), registry);
-            podWriter.podsSeenBy(kubelets::podChanged);
+            stages.podWatches.podsSeenBy(kubelets::podChanged);
+            stages.podWatches.podsCountedBy(kubelets.nodePages());
             kubelets.onContainerExit((node, uid, container, exitCode) -> loop
                     .submit(new NodeInput.ContainerExited(network.index(node), uid, container, exitCode)));
-            podWriter.podsCountedBy(kubelets.nodePages());
             server = kubelets;
         }
         sender.answerTo(loop::submit);
+        stages.start(network);
         thread.start();
         pools.start();
-        players.forEach(player -> player.start(clients.informers()));
     }
 
     NodesEndpoint.Nodes describe() {
@@ -162,10 +145,7 @@ public final class HollowNodeService implements Service {
         pools.close();
         programs.close();
         clients.closeInformers();
-        players.forEach(StagePlayer::close);
-        if (events != null) {
-            events.close();
-        }
+        stages.close();
         thread.interrupt();
         try {
             thread.join(STOP_MILLIS);

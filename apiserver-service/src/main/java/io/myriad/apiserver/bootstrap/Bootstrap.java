@@ -72,16 +72,20 @@ public final class Bootstrap {
      * @param securePort the API server's port
      * @param clientTrust the data of the ConfigMap {@code extension-apiserver-authentication}; empty for none
      * @param moreObjects a file with additional objects in the format of {@code objects.jsonl}, or null; entries with
-     *         {@code "update":true} also update existing objects
+     *         {@code "update":true} also update existing objects, and those with {@code "optional":true} may
+     *         be rejected
      */
     public record Settings(String serviceAddress, List<String> serviceRanges, int securePort,
             Map<String, String> clientTrust, @Nullable Path moreObjects) {}
 
-    /** @param update whether the {@code data} of an existing object is updated */
+    /**
+     * @param update whether the {@code data} of an existing object is updated
+     * @param optional whether the server starts even if the object is rejected, for example by a webhook
+     */
     private record Entry(GroupVersionResource resource, String namespace, String name, ObjectNode object,
-            boolean update) {
+            boolean update, boolean optional) {
         Entry(GroupVersionResource resource, String namespace, String name, ObjectNode object) {
-            this(resource, namespace, name, object, false);
+            this(resource, namespace, name, object, false, false);
         }
     }
 
@@ -215,6 +219,11 @@ public final class Bootstrap {
             writer.create(entry.resource, entry.namespace, object.deepCopy());
         } catch (StatusException e) {
             if (e.status().reason() == StatusReason.ALREADY_EXISTS) {
+                return false;
+            }
+            if (entry.optional) {
+                log.warn("Failed to create {} {}; the next start tries again: {}", entry.resource.resource(),
+                        entry.name, e.getMessage());
                 return false;
             }
             throw e;
@@ -401,6 +410,6 @@ public final class Bootstrap {
         JsonNode metadata = object.path("metadata");
         return new Entry(new GroupVersionResource(kind.group(), kind.version(), row.path("resource").stringValue("")),
                 metadata.path("namespace").stringValue(""), metadata.path("name").stringValue(""), object,
-                row.path("update").booleanValue(false));
+                row.path("update").booleanValue(false), row.path("optional").booleanValue(false));
     }
 }

@@ -8,6 +8,9 @@ import java.util.Base64;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.codec.YamlReader;
 import io.myriad.files.TextFile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -15,11 +18,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /**
  * The additional objects that the API server creates at startup if they are missing: the roles of the simulated nodes,
  * role bindings for each controller ({@code docs/design/identities.md}), the configuration and RBAC for
- * {@code kubeadm join}, and the default StorageClass.
+ * {@code kubeadm join}, the default StorageClass, and the kind Stage.
  */
 public final class BootstrapObjects {
     /** The name of the file, which is stored next to the certificates. */
     public static final String FILE = "bootstrap-objects.jsonl";
+    private static final String STAGE_DEFINITION = "stage-definition.yaml";
 
     private BootstrapObjects() {}
 
@@ -30,15 +34,26 @@ public final class BootstrapObjects {
      * @param serverUrl the URL at which nodes reach the API server
      * @param services the service CIDRs
      * @param update whether to overwrite the URL that an existing cluster publishes to nodes
+     * @param simulated whether the cluster has a simulator, and therefore the kind Stage
      */
-    public static void write(Path file, Pki pki, String serverUrl, ServiceRange services, boolean update)
-            throws IOException {
+    public static void write(Path file, Pki pki, String serverUrl, ServiceRange services, boolean update,
+            boolean simulated) throws IOException {
         byte[] authority = Files.readAllBytes(pki.certificate(Pki.Authority.CLUSTER));
         TextFile.replace(file, template()
                 .replace("$CERTIFICATE_AUTHORITY", Base64.getEncoder().encodeToString(authority))
                 .replace("$SERVICE_RANGE", services.text())
                 .replace("$DNS_ADDRESS", services.dnsAddress().orElse(""))
-                .replace("$SERVER", serverUrl).replace("\"$UPDATE\"", Boolean.toString(update)));
+                .replace("$SERVER", serverUrl).replace("\"$UPDATE\"", Boolean.toString(update))
+                + (simulated ? stageDefinition() + "\n" : ""));
+    }
+
+    /** Returns the entry for the kind Stage, as kubectl would apply it, so that users can apply KWOK's over it. */
+    private static String stageDefinition() throws IOException {
+        ObjectNode definition = (ObjectNode) YamlReader.read(resource(STAGE_DEFINITION));
+        String applied = definition.toString();
+        definition.withObject("/metadata/annotations").put("kubectl.kubernetes.io/last-applied-configuration", applied);
+        return definition.objectNode().put("resource", "customresourcedefinitions").put("optional", true)
+                .set("object", definition).toString();
     }
 
     /** Writes only the default StorageClass and its CSIDriver. */
@@ -57,8 +72,12 @@ public final class BootstrapObjects {
     }
 
     private static String template() throws IOException {
-        try (InputStream resource = BootstrapObjects.class.getResourceAsStream(FILE)) {
-            return new String(Objects.requireNonNull(resource, FILE).readAllBytes(), UTF_8);
+        return new String(resource(FILE), UTF_8);
+    }
+
+    private static byte[] resource(String name) throws IOException {
+        try (InputStream resource = BootstrapObjects.class.getResourceAsStream(name)) {
+            return Objects.requireNonNull(resource, name).readAllBytes();
         }
     }
 }

@@ -24,7 +24,7 @@ final class BootstrapObjectsTest {
                 InstantSource.system());
         Path file = directory.resolve(BootstrapObjects.FILE);
 
-        BootstrapObjects.write(file, pki, "https://192.0.2.7:6443", ServiceRange.DEFAULT, true);
+        BootstrapObjects.write(file, pki, "https://192.0.2.7:6443", ServiceRange.DEFAULT, true, false);
 
         String info = Files.readAllLines(file).stream().filter(line -> line.contains("\"name\":\"cluster-info\""))
                 .findFirst().orElseThrow();
@@ -35,5 +35,20 @@ final class BootstrapObjectsTest {
         assertThat(kubeconfig.get("clusters")).containsExactly(Map.of("name", "", "cluster", Map.of(
                 "server", "https://192.0.2.7:6443", "certificate-authority-data",
                 Base64.getEncoder().encodeToString(Files.readAllBytes(pki.certificate(Pki.Authority.CLUSTER))))));
+    }
+
+    @Test
+    void defineStagesOnlyInAClusterWithASimulator() throws Exception {
+        Pki pki = new Pki(directory);
+        pki.ensureServices(new Pki.Request(List.of(), List.of(), "https://192.0.2.7:6443", "myriad-test"),
+                InstantSource.system());
+        Path file = directory.resolve(BootstrapObjects.FILE);
+
+        BootstrapObjects.write(file, pki, "https://192.0.2.7:6443", ServiceRange.DEFAULT, false, false);
+        assertThat(file).content().doesNotContain("CustomResourceDefinition");
+
+        BootstrapObjects.write(file, pki, "https://192.0.2.7:6443", ServiceRange.DEFAULT, false, true);
+        assertThat(Files.readAllLines(file).getLast()).contains("\"optional\":true",
+                "\"name\":\"stages.kwok.x-k8s.io\"", "last-applied-configuration");
     }
 }

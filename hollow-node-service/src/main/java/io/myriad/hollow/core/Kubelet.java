@@ -118,7 +118,17 @@ final class Kubelet {
                 pods.handle(listed);
                 connectPods();
             }
+            case NodeInput.NodeHandedOver handedOver -> status.flush();
+            case NodeInput.StagedAddress staged -> stagedAddress(staged);
             case NodeInput.ForPods forPods -> pods.handle(forPods);
+        }
+    }
+
+    private void stagedAddress(NodeInput.StagedAddress staged) {
+        if (staged.used()) {
+            context.network().reserve(name, staged.address());
+        } else {
+            context.network().release(name, staged.address());
         }
     }
 

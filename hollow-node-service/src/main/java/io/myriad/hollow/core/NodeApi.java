@@ -13,8 +13,8 @@ public interface NodeApi {
      */
     void watchNodes(Shard shard);
 
-    /** Whether stages, rather than the simulated kubelets, control the conditions of Nodes. */
-    boolean hasNodeStages();
+    /** Whether stages, rather than the simulated kubelets, control the conditions of a Node. */
+    boolean hasNodeStages(String name);
 
     /** Creates a Node. Responds with {@link NodeInput.Registered}. */
     void createNode(String name, ObjectNode manifest);

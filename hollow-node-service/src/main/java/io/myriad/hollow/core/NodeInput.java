@@ -26,6 +26,12 @@ public sealed interface NodeInput {
     /** A pod on the node was added, updated or, if {@code now} is null, deleted. */
     record PodSeen(int node, @Nullable PodView before, @Nullable PodView now) implements ForPods {}
 
+    /** A pod that stages hold uses an IP, which may be empty, or has been deleted. */
+    record StagedAddress(int node, String address, boolean used) implements ForKubelet {}
+
+    /** Stages have taken the conditions of the Node, or have returned them to its kubelet. */
+    record NodeHandedOver(int node) implements ForKubelet {}
+
     /** The initial list of the node's pods has been delivered. */
     record PodsListed(int node) implements ForPods {}
 

@@ -224,7 +224,7 @@ final class NodeLease {
         if (waitMillis <= 0 && observed != null && !observed.equals(state.renewed())) {
             waitMillis = durationMillis; // the holder is alive, and its clock is behind
         }
-        if (waitMillis <= 0 || observed == null && isInherited(state)) {
+        if (waitMillis <= 0 || (observed == null && isInherited(state))) {
             own = state.isAsWritten(context.profile(), kubelet.state());
             write();
         } else {
@@ -241,11 +241,11 @@ final class NodeLease {
             return false;
         }
         boolean bySimulator = !state.simulator().isEmpty();
-        if (isUnansweredWrite(state) || bySimulator && !state.nodeUid().equals(node.uid())) {
+        if (isUnansweredWrite(state) || (bySimulator && !state.nodeUid().equals(node.uid()))) {
             return true;
         }
         // A real kubelet that renews a simulator's Lease keeps its annotations, but replaces the Node's status.
-        boolean simulated = node.reported().simulated() || bySimulator && context.api().hasNodeStages();
+        boolean simulated = node.reported().simulated() || (bySimulator && context.api().hasNodeStages(kubelet.name));
         return simulated && (isRegisteredHere() || state.simulator().equals(context.profile().simulator()));
     }
 

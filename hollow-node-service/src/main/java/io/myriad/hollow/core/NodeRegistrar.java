@@ -142,7 +142,7 @@ final class NodeRegistrar {
         new NodeStatus(context.profile(), state, resources,
                 addresses.ofNode(node.name(), node.index(), ranges, state.addresses().internalIps(), List.of()))
                 .complete(status, false);
-        if (!api.hasNodeStages()) { // the first stage may require a node that is not ready
+        if (!api.hasNodeStages(node.name())) { // the first stage may require a node that is not ready
             NodeStatus.conditions(status, NodeOutages.startsSlowly(state) ? NodeHealth.STARTING : NodeHealth.HEALTHY,
                     condition -> true, context.clock().instant());
         }

@@ -104,11 +104,11 @@ final class NodeStatusWriter {
     }
 
     private boolean needsCompletion() {
-        return !complete && !(wasEverComplete && context.api().hasNodeStages());
+        return !complete && !(wasEverComplete && context.api().hasNodeStages(kubelet.name));
     }
 
     private boolean ownsConditions() {
-        return !context.api().hasNodeStages() || kubelet.health() != NodeHealth.HEALTHY
+        return !context.api().hasNodeStages(kubelet.name) || kubelet.health() != NodeHealth.HEALTHY
                 || writtenHealth != null && writtenHealth != NodeHealth.HEALTHY;
     }
 

@@ -28,6 +28,7 @@ final class GoTemplate {
     private static final int NUMBER_LENGTH_MAX = 40;
     /** The work charged for a function call or a loop iteration. */
     private static final int STEP_WORK = 8;
+    private static final Pattern COMMENT = Pattern.compile("-?\\s*+/\\*");
     private static final Pattern TOKEN = Pattern.compile(
             """
                     \\s*+("(?:[^"\\\\]++|\\\\.)*+"|`[^`]*+`|-?[0-9][0-9.]*+|:=|[=|(),]|\\$?\\w*+(?:\\.\\w++)++|\\$\\w*+|\\w++|\\.)""");
@@ -151,7 +152,7 @@ final class GoTemplate {
         int from = 0;
         boolean trimmed = false;
         for (int open = template.indexOf("{{"); open >= 0; open = template.indexOf("{{", from)) {
-            int close = template.indexOf("}}", open + 2);
+            int close = endOfAction(template, open + 2);
             if (close < 0) {
                 break;
             }
@@ -167,6 +168,26 @@ final class GoTemplate {
         }
         String rest = template.substring(from);
         texts.add(trimmed ? rest.stripLeading() : rest);
+    }
+
+    /** Returns the index of the next closing braces that are not in a string, or -1. */
+    private static int endOfAction(String template, int from) {
+        if (COMMENT.matcher(template).region(from, template.length()).lookingAt()) {
+            return template.indexOf("}}", from);
+        }
+        char quote = 0;
+        int at = from;
+        while (at < template.length() && (quote != 0 || !template.startsWith("}}", at))) {
+            char letter = template.charAt(at);
+            at += quote == '"' && letter == '\\' ? 2 : 1;
+            if (quote == 0 ? letter == '"' || letter == '`' : letter == quote) {
+                quote = quote == 0 ? letter : 0;
+            }
+        }
+        if (quote != 0) {
+            throw new IllegalArgumentException("an action has an unterminated string");
+        }
+        return at < template.length() ? at : -1;
     }
 
     private void enter() {

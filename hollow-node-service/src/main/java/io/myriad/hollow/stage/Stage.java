@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
@@ -12,15 +13,15 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.YamlReader;
 import io.myriad.control.client.PatchType;
-import io.myriad.hollow.jq.JsonQuery;
 
 /**
- * A KWOK Stage: one step in the lifecycle of pods or nodes.
+ * A KWOK Stage: one step in the lifecycle of pods, nodes or other objects.
  *
- * @param kind {@code Pod} or {@code Node}
+ * @param kind the kind of the objects that it applies to
  * @param selects the stage's selector
  * @param weight the relative probability among matching stages; a stage with 0 is chosen only if none has more
  * @param delay the delay before the stage is played
@@ -28,8 +29,39 @@ import io.myriad.hollow.jq.JsonQuery;
  * @param steps the actions to perform, in order
  * @param immediate whether the next stage is matched even if this one did not change the object
  */
-public record Stage(String name, String kind, Predicate<JsonNode> selects, Setting weight, Setting delay,
+public record Stage(String name, GroupVersionKind kind, Selector selects, Setting weight, Setting delay,
         @Nullable Setting jitter, List<Step> steps, boolean immediate) {
+    public static final GroupVersionKind POD = GroupVersionKind.of("v1", "Pod");
+    public static final GroupVersionKind NODE = GroupVersionKind.of("v1", "Node");
+
+    /** Whether the objects of a kind belong to a kubelet, with which stages share them. */
+    static boolean hasKubelet(GroupVersionKind kind) {
+        return kind.equals(POD) || kind.equals(NODE);
+    }
+
+    boolean writesStatus() {
+        return steps.stream().anyMatch(step -> step instanceof Patch patch && patch.subresource.equals("status"));
+    }
+
+    boolean deletes() {
+        return steps.contains(new Delete());
+    }
+
+    /**
+     * The conditions of a selector, all of which must hold.
+     *
+     * @param scope those that say which objects the stage is meant for
+     * @param state those that mention the status, and so say when it is due
+     */
+    public record Selector(List<Predicate<JsonNode>> scope, List<Predicate<JsonNode>> state) {
+        public boolean test(JsonNode object) {
+            return hasInScope(object) && state.stream().allMatch(condition -> condition.test(object));
+        }
+
+        boolean hasInScope(JsonNode object) {
+            return scope.stream().allMatch(condition -> condition.test(object));
+        }
+    }
 
     /**
      * A numeric setting that each object can override.
@@ -37,7 +69,7 @@ public record Stage(String name, String kind, Predicate<JsonNode> selects, Setti
      * @param fallback the default value
      * @param from the query for an object's own value, or null
      */
-    record Setting(long fallback, @Nullable JsonQuery from) {}
+    record Setting(long fallback, @Nullable Function<JsonNode, List<JsonNode>> from) {}
 
     /** An action that a stage performs on an object. */
     sealed interface Step {}
@@ -69,13 +101,17 @@ public record Stage(String name, String kind, Predicate<JsonNode> selects, Setti
         }
     }
 
+    /** Creates or patches the object that the template of a patch describes. */
+    record Apply(Patch patch) implements Step {}
+
     /**
      * Patches the object.
      *
      * @param subresource such as {@code status}, or empty
      * @param root the field that the template renders, or empty for the whole object
+     * @param user the user to impersonate, or empty
      */
-    record Patch(String subresource, String root, PatchType type, GoTemplate template) implements Step {
+    record Patch(String subresource, String root, PatchType type, GoTemplate template, String user) implements Step {
         /**
          * Renders the patch for an object.
          *

@@ -4,6 +4,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -20,230 +21,375 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.control.client.ApiClient;
+import io.myriad.api.value.ResourceVersions;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
-import io.myriad.control.client.DeleteOptions;
-import io.myriad.control.client.PatchType;
-import io.myriad.control.client.Resources;
 import io.myriad.control.client.TransportException;
-import io.myriad.control.events.Event;
-import io.myriad.control.events.EventRecorder;
-import io.myriad.control.events.ObjectReference;
-import io.myriad.control.informer.Index;
-import io.myriad.control.informer.Informer;
-import io.myriad.control.informer.InformerFactory;
-import io.myriad.control.informer.InformerHandler;
-import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.hollow.core.SimulatedNetwork;
 import io.myriad.hollow.program.LimitException;
+import io.myriad.process.LogMarkers;
 
 /**
- * Plays stages on pods or nodes, as KWOK does: whenever an object changes, the stages are matched again, and the chosen
- * one is played after its delay.
+ * Plays the stages of one kind, as KWOK does: whenever an object changes, the stages are matched again, and the chosen
+ * one is played after its delay. An object is retained only while a stage is planned for it. Versions of an object may
+ * arrive from several watches and in any order. Thread-safe.
+ *
+ * <p>The player <em>holds</em> a pod or node, which its kubelet then leaves alone, while the chosen stage would compete
+ * with the kubelet, and afterwards while the object stays in the scope of the last stage that wrote its status.
  */
-public final class StagePlayer implements AutoCloseable {
+final class StagePlayer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(StagePlayer.class);
 
     /** Maximum number of stages played concurrently; others wait. */
     private static final int PLAYS_MAX = 64;
     private static final long RETRY_MILLIS = 1_000;
 
-    private final String kind;
+    /** The state of one object, guarded by its monitor. */
+    private static final class Tracked {
+        final ObjectKey key;
+        final String uid;
+        String node = "";
+        String version = "";
+        /** The generation of the stages that {@link #version} was matched against. */
+        int matched;
+        @Nullable
+        Future<?> planned;
+        /** Counts the plans, so that one that was replaced too late to cancel it does nothing. */
+        int plans;
+        boolean playing;
+        /** The latest version that arrived while a stage was being played. */
+        @Nullable
+        ObjectNode deferred;
+        /** The name of the last stage that wrote the status, or null. */
+        @Nullable
+        String statusWriter;
+        /** A pod IP that a template has allocated and the pod's status does not have yet, or empty. */
+        String allocated = "";
+        boolean gone;
+
+        Tracked(ObjectKey key, String uid) {
+            this.key = key;
+            this.uid = uid;
+        }
+    }
+
+    private final GroupVersionKind kind;
     private final GroupVersionResource resource;
-    private final Stages stages;
-    private final ApiClient client;
-    private final EventRecorder events;
-    private final SimulatedNetwork network;
+    private final boolean assumesPhase;
+    private final StageWriter writer;
+    private final StageHost host;
     private final InstantSource clock;
-    private final Map<ObjectKey, Future<?>> waiting = new ConcurrentHashMap<>();
-    /** The latest state of each object that is waiting to be matched against the stages. */
-    private final Map<ObjectKey, ObjectNode> unmatched = new ConcurrentHashMap<>();
+    private final RandomGenerator random;
+    private final Map<String, Tracked> byUid = new ConcurrentHashMap<>();
+    private final Set<String> held = ConcurrentHashMap.newKeySet();
     private final Semaphore plays = new Semaphore(PLAYS_MAX);
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1,
             Thread.ofPlatform().daemon().name("stages").factory(), new ThreadPoolExecutor.DiscardPolicy());
     private final ExecutorService players = Executors.newVirtualThreadPerTaskExecutor();
+    private volatile Stages stages;
+    private volatile boolean closed;
 
     /**
-     * @param kind {@code Pod} or {@code Node}
-     * @param stages the stages for this kind
-     * @param network the nodes that this process simulates; other nodes and their pods are ignored
+     * @param assumesPhase whether an object with conditions and without a phase counts as {@code Running}. KWOK's
+     *         stages recognize an initialized node by that phase, which kubelets do not report
+     * @param random must be thread-safe
      */
-    public StagePlayer(String kind, List<Stage> stages, ApiClient client, EventRecorder events,
-            SimulatedNetwork network, InstantSource clock, RandomGenerator random) {
+    StagePlayer(GroupVersionKind kind, GroupVersionResource resource, boolean assumesPhase, StageWriter writer,
+            StageHost host,
+            InstantSource clock, RandomGenerator random) {
         this.kind = kind;
-        this.resource = kind.equals("Pod") ? Resources.PODS : Resources.NODES;
-        this.stages = new Stages(stages, random);
-        this.client = client;
-        this.events = events;
-        this.network = network;
+        this.resource = resource;
+        this.assumesPhase = assumesPhase;
+        this.writer = writer;
+        this.host = host;
         this.clock = clock;
+        this.random = random;
+        this.stages = new Stages(List.of(), 0, random);
         timer.setRemoveOnCancelPolicy(true);
     }
 
-    /** Starts watching all objects of the kind. */
-    public void start(InformerFactory informers) {
-        Index<ObjectNode> byNode = new Index<>("node", (key, object) -> List.of(node(object)));
-        Informer<ObjectNode> objects = informers
-                .informer(InformerSpec.<ObjectNode>of(resource, ApiObject::content).indexed(byNode));
-        network.onChange(node -> timer.execute(() -> objects.byIndex(byNode, node).forEach(object -> {
-            JsonNode metadata = object.path("metadata");
-            seen(new ObjectKey(metadata.path("namespace").asString(""), metadata.path("name").asString("")), object);
-        })));
-        objects.addHandler(new InformerHandler<>() {
-            @Override
-            public void added(ObjectKey key, ObjectNode now, boolean initial) {
-                seen(key, now);
-            }
-
-            @Override
-            public void updated(ObjectKey key, ObjectNode before, ObjectNode now) {
-                added(key, now, false);
-            }
-
-            @Override
-            public void deleted(ObjectKey key, ObjectNode last) {
-                network.release(node(last), address(last));
-                unmatched.remove(key);
-                timer.execute(() -> cancel(waiting.remove(key)));
-            }
-        });
-        informers.start();
+    /**
+     * Replaces the stages. Each object is matched against them when it is observed again.
+     *
+     * @return the generation of these stages
+     */
+    int use(List<Stage> all) {
+        stages = new Stages(all, stages.generation() + 1, random);
+        return stages.generation();
     }
 
-    private void seen(ObjectKey key, ObjectNode object) {
-        network.reserve(node(object), address(object));
-        changed(key, object);
+    /** Whether the kubelet must leave an object alone: a pod given by its UID, or a node by its name. */
+    boolean holds(String id) {
+        return held.contains(id);
+    }
+
+    /** Matches a version of an object, unless it or a later one has been matched against the current stages. */
+    void observe(ApiObject object) {
+        Tracked known = byUid.get(object.uid());
+        if (known != null) {
+            synchronized (known) {
+                if (!isNew(known, object.resourceVersion())) {
+                    return;
+                }
+            }
+        }
+        ObjectNode content = object.content();
+        String node = node(content);
+        if (closed || (Stage.hasKubelet(kind) && !host.has(node))) {
+            forget(object.uid());
+            return;
+        }
+        Tracked tracked = byUid.computeIfAbsent(object.uid(),
+                uid -> new Tracked(new ObjectKey(object.namespace(), object.name()), uid));
+        boolean handedOver;
+        synchronized (tracked) {
+            tracked.node = node;
+            handedOver = isNew(tracked, object.resourceVersion()) && match(tracked, content);
+        }
+        announceIf(handedOver, tracked);
+    }
+
+    private boolean isNew(Tracked tracked, String version) {
+        return !tracked.gone && (version.equals(tracked.version)
+                ? tracked.matched != stages.generation()
+                : ResourceVersions.isOlder(tracked.version, version));
+    }
+
+    /** Forgets an object that was deleted, or whose node this process no longer simulates. */
+    void forget(String uid) {
+        Tracked tracked = byUid.remove(uid);
+        if (tracked != null) {
+            synchronized (tracked) {
+                tracked.gone = true;
+                cancel(tracked);
+                held.remove(id(tracked));
+                if (!tracked.allocated.isEmpty()) {
+                    host.release(tracked.node, tracked.allocated);
+                }
+            }
+        }
+    }
+
+    /** Forgets the objects that the list for a generation of the stages did not have. */
+    void forgetUnobserved(int generation) {
+        for (Tracked tracked : byUid.values()) {
+            boolean unobserved;
+            synchronized (tracked) {
+                unobserved = tracked.matched != 0 && tracked.matched < generation && !tracked.playing;
+            }
+            if (unobserved) {
+                forget(tracked.uid);
+                announceIf(true, tracked);
+            }
+        }
     }
 
     private String node(JsonNode object) {
-        return kind.equals("Pod")
-                ? object.path("spec").path("nodeName").asString("")
-                : object.path("metadata").path("name").asString("");
+        return kind.equals(Stage.NODE)
+                ? object.path("metadata").path("name").asString("")
+                : kind.equals(Stage.POD) ? object.path("spec").path("nodeName").asString("") : "";
     }
 
-    private static String address(JsonNode object) {
-        return object.path("status").path("podIP").asString("");
+    private String id(Tracked tracked) {
+        return kind.equals(Stage.NODE) ? tracked.node : tracked.uid;
     }
 
-    /** Schedules the matching of an object's next stage on the player's thread. */
-    void changed(ObjectKey key, ObjectNode object) {
-        if (unmatched.put(key, object) == null) {
-            timer.execute(() -> choose(key));
+    /** Plans the object's next stage. Returns whether that changes who is in charge of the object. */
+    private boolean match(Tracked tracked, ObjectNode object) {
+        Stages current = stages;
+        tracked.version = object.path("metadata").path("resourceVersion").asString("");
+        tracked.matched = current.generation();
+        if (tracked.playing) {
+            tracked.deferred = object;
+            return false;
         }
-    }
-
-    private void choose(ObjectKey key) {
-        ObjectNode object = unmatched.remove(key);
-        if (object == null) {
-            return;
-        }
-        cancel(waiting.remove(key));
-        if (!network.has(node(object)) || network.isDown(node(object))) {
-            return;
-        }
+        cancel(tracked);
+        complete(tracked, object);
+        boolean holds = false;
         try {
-            Stage stage = stages.next(object);
+            Stage stage = current.next(object,
+                    (failed, error) -> failed("match stage " + failed.name(), object, error));
+            boolean terminating = kind.equals(Stage.POD) && object.path("metadata").has("deletionTimestamp");
+            if (terminating || !current.hasInScope(tracked.statusWriter, object)) {
+                tracked.statusWriter = null;
+            }
+            holds = tracked.statusWriter != null
+                    || (stage != null && (stage.writesStatus() || (terminating && stage.deletes())));
             if (stage != null) {
-                planAfter(stages.delay(stage, object, clock.instant()), key, object, stage);
+                plan(tracked, current.delay(stage, object, clock.instant()), object, stage);
             }
         } catch (RuntimeException | Error e) {
-            failed("choose a stage", key, object, e);
+            failed("choose a stage", object, e);
+        }
+        return holds ? held.add(id(tracked)) : held.remove(id(tracked));
+    }
+
+    private void complete(Tracked tracked, ObjectNode object) {
+        if (address(object).equals(tracked.allocated)) {
+            tracked.allocated = ""; // from now on the kubelet accounts for it
+        }
+        if (assumesPhase && object.path("status") instanceof ObjectNode status
+                && !status.path("conditions").isEmpty() && status.path("phase").asString("").isEmpty()) {
+            status.put("phase", "Running");
         }
     }
 
-    /** Reports a failed stage. The object is not processed again until it changes. */
-    private void failed(String what, ObjectKey key, ObjectNode object, Throwable error) {
+    private String address(JsonNode object) {
+        return kind.equals(Stage.POD) ? object.path("status").path("podIP").asString("") : "";
+    }
+
+    /** Called without the object's monitor, since the kubelets' mailbox may block. */
+    private void announceIf(boolean handedOver, Tracked tracked) {
+        if (handedOver && kind.equals(Stage.POD)) {
+            host.podHandedOver(tracked.node, tracked.uid);
+        } else if (handedOver && kind.equals(Stage.NODE)) {
+            host.nodeHandedOver(tracked.node);
+        }
+    }
+
+    /** Reports a failed stage. The object is not processed again until it or the stages change. */
+    private void failed(String what, ObjectNode object, Throwable error) {
         boolean expected = error instanceof LimitException || error instanceof IllegalArgumentException
                 || error instanceof StatusException;
         String cause = expected ? String.valueOf(error.getMessage()) : error.toString();
-        log.warn("Failed to {} of {} {}: {}", what, kind, key, cause, expected ? null : error);
-        events.record(new Event(ObjectReference.of("v1", kind, object), null, true, "StageFailed", "",
-                "Failed to " + what + ": " + cause));
+        log.warn(LogMarkers.MAY_FLOOD, "Failed to {} of {} {}: {}", what, kind.kind(),
+                object.path("metadata").path("name").asString(""), cause, expected ? null : error);
+        writer.event(kind, object, true, "StageFailed", "Failed to " + what + ": " + cause);
     }
 
-    private void planAfter(long millis, ObjectKey key, ObjectNode object, Stage stage) {
-        cancel(waiting.put(key, timer.schedule(() -> players.submit(() -> play(key, object, stage)), millis,
-                TimeUnit.MILLISECONDS)));
+    private void plan(Tracked tracked, long millis, ObjectNode object, Stage stage) {
+        int plan = ++tracked.plans;
+        tracked.planned = timer.schedule(() -> players.execute(() -> playIfCurrent(tracked, plan, object, stage)),
+                millis, TimeUnit.MILLISECONDS);
     }
 
-    private static void cancel(@Nullable Future<?> planned) {
-        if (planned != null) {
-            planned.cancel(false);
+    private static void cancel(Tracked tracked) {
+        tracked.plans++;
+        if (tracked.planned != null) {
+            tracked.planned.cancel(false);
+            tracked.planned = null;
         }
     }
 
-    private void play(ObjectKey key, ObjectNode object, Stage stage) {
+    private void playIfCurrent(Tracked tracked, int plan, ObjectNode object, Stage stage) {
         plays.acquireUninterruptibly();
         try {
-            ObjectNode now = object;
-            for (Stage.Step step : stage.steps()) {
-                now = take(step, key, object, now);
+            if (begin(tracked, plan, object, stage)) {
+                play(tracked, object, stage);
             }
-            if (stage.immediate()) {
-                changed(key, now);
-            }
-        } catch (StatusException e) {
-            if (e.status().reason() != StatusReason.NOT_FOUND) {
-                failed("play stage " + stage.name(), key, object, e);
-            }
-        } catch (TransportException e) {
-            planAfter(RETRY_MILLIS, key, object, stage);
-        } catch (RuntimeException | Error e) {
-            failed("play stage " + stage.name(), key, object, e);
         } finally {
             plays.release();
         }
     }
 
-    /** @return the object after the step */
-    private ObjectNode take(Stage.Step step, ObjectKey key, ObjectNode object, ObjectNode now) {
-        ApiPath path = ApiPath.of(resource).in(key.namespace()).named(key.name());
-        return switch (step) {
-            case Stage.RecordEvent event -> {
-                events.record(new Event(ObjectReference.of("v1", kind, object), null, event.warning(), event.reason(),
-                        "", event.message()));
-                yield now;
+    private boolean begin(Tracked tracked, int plan, ObjectNode object, Stage stage) {
+        synchronized (tracked) {
+            if (plan != tracked.plans || closed || !stages.all().contains(stage)) {
+                return false;
             }
-            case Stage.Delete delete -> client.delete(path, DeleteOptions
-                    .ofUid(object.path("metadata").path("uid").asString("")).withGracePeriodSeconds(0));
-            case Stage.Finalizers finalizers -> client.patch(path, PatchType.MERGE, finalizers.patch(now));
-            case Stage.Patch patch -> client.patch(path.sub(patch.subresource()), patch.type(),
-                    patch.body(object, functions(object)));
-        };
+            tracked.planned = null;
+            if (!tracked.node.isEmpty() && !host.has(tracked.node)) {
+                forget(tracked.uid);
+                return false;
+            }
+            if ((!tracked.node.isEmpty() && host.isDown(tracked.node))
+                    || (kind.equals(Stage.POD) && !host.hasListedPods(tracked.node))) {
+                plan(tracked, RETRY_MILLIS, object, stage);
+                return false;
+            }
+            if (stage.writesStatus()) {
+                tracked.statusWriter = stage.name();
+            }
+            tracked.playing = true;
+            return true;
+        }
     }
 
-    private TemplateFunctions functions(ObjectNode object) {
+    private void play(Tracked tracked, ObjectNode object, Stage stage) {
+        ObjectNode result = null;
+        boolean retry = false;
+        try {
+            result = writer.play(stage, ApiPath.of(resource).in(tracked.key.namespace()).named(tracked.key.name()),
+                    object, functions(tracked, object));
+        } catch (StatusException e) {
+            retry = e.status().code() == 429 || e.status().code() == 503 || e.status().code() == 504;
+            if (!retry && e.status().reason() != StatusReason.NOT_FOUND) {
+                failed("play stage " + stage.name(), object, e);
+            }
+        } catch (TransportException e) {
+            retry = true;
+        } catch (RuntimeException | Error e) {
+            failed("play stage " + stage.name(), object, e);
+        }
+        boolean handedOver = false;
+        synchronized (tracked) {
+            tracked.playing = false;
+            ObjectNode next = tracked.deferred;
+            tracked.deferred = null;
+            // The result supersedes the versions between the steps, which could select the stage again.
+            if (result != null && (isNew(tracked, result.path("metadata").path("resourceVersion").asString(""))
+                    || (next == null && stage.immediate()))) {
+                next = result;
+            }
+            if (tracked.gone || closed) {
+                return;
+            }
+            if (next != null) {
+                handedOver = match(tracked, next);
+            } else if (retry) {
+                plan(tracked, RETRY_MILLIS, object, stage);
+            }
+        }
+        announceIf(handedOver, tracked);
+    }
+
+    private TemplateFunctions functions(Tracked tracked, ObjectNode object) {
         String node = node(object);
-        List<String> taken = new ArrayList<>(1);
         return new TemplateFunctions(clock, node, new TemplateFunctions.Network() {
             @Override
             public List<String> ofNode(String name) {
-                return network.ofNode(name);
+                return host.addresses(name);
             }
 
             @Override
             public List<String> ofPod() {
-                if (taken.isEmpty()) {
-                    taken.add(address(object).isEmpty() ? network.allocate(node) : address(object));
+                if (!kind.equals(Stage.POD)) {
+                    return List.of();
                 }
-                return network.withOtherFamily(node, taken.getFirst());
+                String address = address(object);
+                synchronized (tracked) {
+                    if (address.isEmpty() && tracked.allocated.isEmpty()) {
+                        tracked.allocated = host.allocate(node);
+                    }
+                    return host.withOtherFamily(node, address.isEmpty() ? tracked.allocated : address);
+                }
             }
 
             @Override
             public int kubeletPort() {
-                return network.kubeletPort();
+                return host.kubeletPort();
             }
         });
     }
 
+    /** Stops playing, and returns all objects to their kubelets. */
+    void release() {
+        close();
+        for (Tracked tracked : new ArrayList<>(byUid.values())) {
+            boolean wasHeld = holds(id(tracked));
+            forget(tracked.uid);
+            announceIf(wasHeld, tracked);
+        }
+    }
+
     @Override
     public void close() {
+        closed = true;
         timer.shutdownNow();
-        players.shutdownNow();
+        players.shutdown();
     }
 }

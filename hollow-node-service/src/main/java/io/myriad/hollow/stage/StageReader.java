@@ -2,22 +2,23 @@ package io.myriad.hollow.stage;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Predicate;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.GroupVersionKind;
 import io.myriad.control.client.PatchType;
 import io.myriad.hollow.core.KnownFields;
-import io.myriad.hollow.jq.JsonQuery;
 
 /** Parses a {@link Stage} as KWOK defines it. Unsupported fields are rejected. */
 public final class StageReader {
     public static final String API_VERSION = "kwok.x-k8s.io/v1alpha1";
     public static final String KIND = "Stage";
 
-    private static final Set<String> KINDS = Set.of("Pod", "Node");
+    private static final Pattern USER = Pattern.compile("[ -~]+");
     private static final String STATUS = "status";
 
     private StageReader() {}
@@ -41,10 +42,8 @@ public final class StageReader {
         KnownFields.require(spec, "spec", "resourceRef", "selector", "weight", "weightFrom", "delay", "next", "steps",
                 "immediateNextStage");
         KnownFields.require(spec.path("resourceRef"), "spec.resourceRef", "apiGroup", "kind");
-        String kind = spec.path("resourceRef").path("kind").asString("");
-        if (!KINDS.contains(kind) || !spec.path("resourceRef").path("apiGroup").asString("v1").equals("v1")) {
-            throw new IllegalArgumentException("spec.resourceRef: must be Pod or Node of v1");
-        }
+        GroupVersionKind kind = kind(spec.path("resourceRef"));
+        PatchType usual = Stage.hasKubelet(kind) ? PatchType.STRATEGIC : PatchType.MERGE;
         JsonNode delay = spec.path("delay");
         if (!delay.isMissingNode()) {
             KnownFields.require(delay, "spec.delay", "durationMilliseconds", "durationFrom",
@@ -53,104 +52,67 @@ public final class StageReader {
         boolean hasJitter = delay.has("jitterDurationMilliseconds") || delay.has("jitterDurationFrom");
         List<Stage.Step> steps = new ArrayList<>();
         if (spec.path("steps").isEmpty() && spec.has("next")) {
-            next(spec.path("next"), steps);
+            next(spec.path("next"), usual, steps);
         }
+        int index = 0;
         for (JsonNode step : spec.path("steps")) {
-            step(step, "spec.steps[" + steps.size() + "]", steps);
+            step(step, "spec.steps[" + index++ + "]", usual, steps);
         }
-        return new Stage(name, kind, selector(spec), setting(spec, "weight", "weightFrom", "spec"),
+        return new Stage(name, kind, StageExpressions.selector(spec.path("selector")),
+                setting(spec, "weight", "weightFrom", "spec"),
                 setting(delay, "durationMilliseconds", "durationFrom", "spec.delay"),
                 hasJitter ? setting(delay, "jitterDurationMilliseconds", "jitterDurationFrom", "spec.delay") : null,
                 List.copyOf(steps), spec.path("immediateNextStage").asBoolean(false));
     }
 
+    private static GroupVersionKind kind(JsonNode reference) {
+        GroupVersionKind kind = GroupVersionKind.of(reference.path("apiGroup").asString("v1"),
+                reference.path("kind").asString(""));
+        if (!kind.kind().matches("[A-Z][A-Za-z0-9]*")) {
+            throw new IllegalArgumentException("spec.resourceRef.kind: must be a kind, such as Pod or Node");
+        }
+        if (!kind.version().matches("v[0-9][a-z0-9]*")) {
+            throw new IllegalArgumentException(
+                    "spec.resourceRef.apiGroup: must be an API version, such as v1 or apps/v1");
+        }
+        return kind;
+    }
+
     private static Stage.Setting setting(JsonNode object, String number, String from, String at) {
         return new Stage.Setting(object.path(number).asLong(0),
-                object.has(from) ? expression(object.path(from), at + "." + from) : null);
-    }
-
-    private static JsonQuery expression(JsonNode from, String at) {
-        KnownFields.require(from, at, "expressionFrom", "jq");
-        String text = from.path("expressionFrom").asString(from.path("jq").path("expression").asString(""));
-        return query(text, at);
-    }
-
-    private static JsonQuery query(String text, String at) {
-        try {
-            return JsonQuery.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(at + ": " + e.getMessage(), e);
-        }
-    }
-
-    // ---- selectors
-
-    /** As in KWOK, a stage without a selector selects nothing. */
-    private static Predicate<JsonNode> selector(JsonNode spec) {
-        JsonNode selector = spec.path("selector");
-        if (selector.isMissingNode() || selector.isNull()) {
-            return object -> false;
-        }
-        KnownFields.require(selector, "spec.selector", "matchLabels", "matchAnnotations", "matchExpressions");
-        List<Predicate<JsonNode>> conditions = new ArrayList<>();
-        for (String field : List.of("labels", "annotations")) {
-            String match = field.equals("labels") ? "matchLabels" : "matchAnnotations";
-            selector.path(match).forEachEntry((key, value) -> conditions
-                    .add(object -> value.asString("")
-                            .equals(object.path("metadata").path(field).path(key).stringValue(null))));
-        }
-        int index = 0;
-        for (JsonNode expression : selector.path("matchExpressions")) {
-            conditions.add(requirement(expression, "spec.selector.matchExpressions[" + index++ + "]"));
-        }
-        return object -> conditions.stream().allMatch(condition -> condition.test(object));
-    }
-
-    private static Predicate<JsonNode> requirement(JsonNode expression, String at) {
-        KnownFields.require(expression, at, "key", "operator", "values", "jq");
-        JsonNode requirement = expression.has("jq") ? expression.path("jq") : expression;
-        JsonQuery key = query(requirement.path("key").asString(""), at + ".key");
-        List<String> values = requirement.path("values").valueStream().map(value -> value.asString("")).toList();
-        Predicate<JsonNode> isIn = object -> key.apply(object).stream()
-                .anyMatch(found -> values.contains(found.asString("")));
-        Predicate<JsonNode> exists = object -> !key.apply(object).isEmpty();
-        String operator = requirement.path("operator").asString("");
-        return switch (operator) {
-            case "In" -> isIn;
-            case "NotIn" -> isIn.negate();
-            case "Exists" -> exists;
-            case "DoesNotExist" -> exists.negate();
-            default -> throw new IllegalArgumentException(
-                    at + ".operator: must be In, NotIn, Exists or DoesNotExist, not \"" + operator + "\"");
-        };
+                object.has(from) ? StageExpressions.value(object.path(from), at + "." + from) : null);
     }
 
     // ---- steps
 
-    private static void next(JsonNode next, List<Stage.Step> steps) {
+    private static void next(JsonNode next, PatchType usual, List<Stage.Step> steps) {
         String at = "spec.next";
         KnownFields.require(next, at, "event", "finalizers", "delete", "patches", "statusTemplate",
-                "statusSubresource");
+                "statusSubresource", "statusPatchAs");
         event(next, at, steps);
         finalizers(next, at, steps);
         int index = 0;
         for (JsonNode patch : next.path("patches")) {
-            steps.add(patch(patch, at + ".patches[" + index++ + "]"));
+            steps.add(patch(patch, at + ".patches[" + index++ + "]", usual));
         }
         if (index == 0 && next.has("statusTemplate")) {
-            steps.add(new Stage.Patch(next.path("statusSubresource").asString(STATUS), STATUS, PatchType.STRATEGIC,
-                    template(next.path("statusTemplate"), at + ".statusTemplate")));
+            steps.add(new Stage.Patch(next.path("statusSubresource").asString(STATUS), STATUS, usual,
+                    template(next.path("statusTemplate"), at + ".statusTemplate"),
+                    user(next.path("statusPatchAs"), at + ".statusPatchAs")));
         }
         delete(next, steps);
     }
 
-    private static void step(JsonNode step, String at, List<Stage.Step> steps) {
-        KnownFields.require(step, at, "event", "finalizers", "delete", "patch");
+    private static void step(JsonNode step, String at, PatchType usual, List<Stage.Step> steps) {
+        KnownFields.require(step, at, "event", "finalizers", "delete", "patch", "apply");
         event(step, at, steps);
         finalizers(step, at, steps);
         delete(step, steps);
         if (step.has("patch")) {
-            steps.add(patch(step.path("patch"), at + ".patch"));
+            steps.add(patch(step.path("patch"), at + ".patch", usual));
+        }
+        if (step.has("apply")) {
+            steps.add(apply(step.path("apply"), at + ".apply"));
         }
     }
 
@@ -182,17 +144,41 @@ public final class StageReader {
         }
     }
 
-    private static Stage.Patch patch(JsonNode patch, String at) {
-        KnownFields.require(patch, at, "subresource", "root", "template", "type");
-        String type = patch.path("type").asString("strategic");
-        return new Stage.Patch(patch.path("subresource").asString(""), patch.path("root").asString(""),
-                switch (type) {
-                    case "strategic" -> PatchType.STRATEGIC;
-                    case "merge" -> PatchType.MERGE;
-                    case "json" -> PatchType.JSON;
-                    default -> throw new IllegalArgumentException(
-                            at + ".type: must be json, merge or strategic, not \"" + type + "\"");
-                }, template(patch.path("template"), at + ".template"));
+    private static Stage.Patch patch(JsonNode patch, String at, PatchType usual) {
+        KnownFields.require(patch, at, "subresource", "root", "template", "type", "impersonation");
+        return write(patch, at, usual, PatchType.JSON);
+    }
+
+    private static Stage.Apply apply(JsonNode apply, String at) {
+        KnownFields.require(apply, at, "subresource", "template", "type", "impersonation");
+        return new Stage.Apply(write(apply, at, PatchType.APPLY, PatchType.APPLY));
+    }
+
+    /** @param other the type that is allowed besides merge and strategic */
+    private static Stage.Patch write(JsonNode step, String at, PatchType usual, PatchType other) {
+        String named = step.path("type").asString(name(usual));
+        PatchType type = Stream.of(other, PatchType.MERGE, PatchType.STRATEGIC).filter(one -> name(one).equals(named))
+                .findFirst().orElseThrow(() -> new IllegalArgumentException(
+                        at + ".type: must be " + name(other) + ", merge or strategic, not \"" + named + "\""));
+        return new Stage.Patch(step.path("subresource").asString(""), step.path("root").asString(""), type,
+                template(step.path("template"), at + ".template"),
+                user(step.path("impersonation"), at + ".impersonation"));
+    }
+
+    private static String name(PatchType type) {
+        return type.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static String user(JsonNode impersonation, String at) {
+        if (impersonation.isMissingNode()) {
+            return "";
+        }
+        KnownFields.require(impersonation, at, "username");
+        String user = impersonation.path("username").asString("");
+        if (!USER.matcher(user).matches()) {
+            throw new IllegalArgumentException(at + ".username: must be printable ASCII characters");
+        }
+        return user;
     }
 
     private static GoTemplate template(@Nullable JsonNode template, String at) {

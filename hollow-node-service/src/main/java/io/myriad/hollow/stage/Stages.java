@@ -2,8 +2,10 @@ package io.myriad.hollow.stage;
 
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
@@ -12,16 +14,39 @@ import tools.jackson.databind.node.MissingNode;
 
 import io.myriad.api.value.GoDuration;
 import io.myriad.api.value.Timestamps;
+import io.myriad.hollow.program.LimitException;
 
-/** The stages for one kind of object. Selects an object's next stage and its delay. */
-record Stages(List<Stage> all, RandomGenerator random) {
+/**
+ * The stages for one kind of object. Selects an object's next stage and its delay.
+ *
+ * @param generation increases with each change of the stages
+ */
+record Stages(List<Stage> all, int generation, RandomGenerator random) {
     /** Weights and delays from objects are capped at this value, so that sums cannot overflow. */
     private static final long NUMBER_MAX = 1L << 40;
 
-    /** Returns an object's next stage, chosen randomly by weight if several match; null if none matches. */
+    /** Whether a stage of this name exists and still has the object in its scope. */
+    boolean hasInScope(@Nullable String name, JsonNode object) {
+        return all.stream().anyMatch(stage -> stage.name().equals(name) && stage.selects().hasInScope(object));
+    }
+
+    /**
+     * Returns an object's next stage, chosen randomly by weight if several match; null if none matches.
+     *
+     * @param failures gets the stages whose selector fails, which do not match
+     */
     @Nullable
-    Stage next(JsonNode object) {
-        List<Stage> possible = all.stream().filter(stage -> stage.selects().test(object)).toList();
+    Stage next(JsonNode object, BiConsumer<Stage, RuntimeException> failures) {
+        List<Stage> possible = new ArrayList<>();
+        for (Stage stage : all) {
+            try {
+                if (stage.selects().test(object)) {
+                    possible.add(stage);
+                }
+            } catch (LimitException | IllegalArgumentException e) {
+                failures.accept(stage, e);
+            }
+        }
         if (possible.size() < 2) {
             return possible.isEmpty() ? null : possible.getFirst();
         }

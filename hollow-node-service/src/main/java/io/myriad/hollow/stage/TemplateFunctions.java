@@ -19,7 +19,7 @@ import io.myriad.api.value.Timestamps;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.JsonCost;
 
-/** The functions available in stage templates: Go's built-ins and KWOK's additions for pods and nodes. */
+/** The functions available in stage templates: Go's built-ins, some of Sprig's, and KWOK's additions. */
 final class TemplateFunctions implements GoTemplate.Functions {
     private static final JsonNode CONDITIONS = JsonMapper.shared().readTree("""
             [{"type": "Ready", "status": "True", "reason": "KubeletReady",
@@ -68,6 +68,7 @@ final class TemplateFunctions implements GoTemplate.Functions {
     /** @param node the node being rendered, or the node of the pod being rendered */
     TemplateFunctions(InstantSource clock, String node, Network network) {
         addGeneral();
+        SprigFunctions.ALL.forEach(this::deep);
         add("Now", arguments -> text(Timestamps.formatMicro(clock.instant())));
         add("Version", arguments -> text("myriad"));
         add("NodeConditions", arguments -> CONDITIONS);
@@ -148,7 +149,7 @@ final class TemplateFunctions implements GoTemplate.Functions {
         return StringNode.valueOf(text);
     }
 
-    private static JsonNode argument(List<JsonNode> arguments, int index) {
+    static JsonNode argument(List<JsonNode> arguments, int index) {
         return index >= 0 && index < arguments.size() ? arguments.get(index) : MissingNode.getInstance();
     }
 

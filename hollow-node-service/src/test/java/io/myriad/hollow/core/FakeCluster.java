@@ -255,7 +255,7 @@ final class FakeCluster {
         }
 
         @Override
-        public boolean hasNodeStages() {
+        public boolean hasNodeStages(String name) {
             return false;
         }
 

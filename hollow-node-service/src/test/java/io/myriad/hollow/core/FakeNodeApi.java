@@ -64,7 +64,7 @@ final class FakeNodeApi implements NodeApi, PodApi {
     }
 
     @Override
-    public boolean hasNodeStages() {
+    public boolean hasNodeStages(String name) {
         return false;
     }
 

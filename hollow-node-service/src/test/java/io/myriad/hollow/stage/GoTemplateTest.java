@@ -35,6 +35,7 @@ class GoTemplateTest {
             "{{ range .none }}a{{ else }}empty{{ end }}~empty", "{{ with .name }}{{ . }}{{ end }}~web",
             "{{ $found := false }}{{ range .items }}{{ if eq .n \"b\" }}{{ $found = true }}{{ end }}{{ end }}{{ $found }}~true",
             "{{ (index .items 1).n }}{{ index .labels \"app/x\" }}~b2", "{{ printf \"%s-%d%%\" .name .count }}~web-3%",
+            "{{ `{{ .a }}` }}{{ \"\\\"}}\" }}{{/* \" */}}~{{ .a }}\"}}",
             "{{ len .items }}{{ `raw` }}{{ default 5 .none }}~2raw5",
             "{{ YAML .labels }}~{\"z\":\"1\",\"app/x\":\"2\"}"})
     void rendersAsGoDoes(String template, String text) {

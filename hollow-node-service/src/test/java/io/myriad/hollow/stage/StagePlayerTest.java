@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import com.sun.net.httpserver.HttpServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -26,17 +27,19 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.YamlReader;
 import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ClientOptions;
 import io.myriad.control.client.Credentials;
+import io.myriad.control.client.Discovery;
+import io.myriad.control.client.Resources;
 import io.myriad.control.events.EventRecorder;
-import io.myriad.control.informer.ObjectKey;
-import io.myriad.hollow.core.TestNetworks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What is sent to the API when objects reach their stages. */
 class StagePlayerTest {
-    private static final ObjectKey WEB = new ObjectKey("default", "web");
+    private final AtomicInteger versions = new AtomicInteger();
+    private final FakeStageHost host = new FakeStageHost();
 
     private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
     private final AtomicBoolean clockFails = new AtomicBoolean();
@@ -51,9 +54,11 @@ class StagePlayerTest {
         server.createContext("/", exchange -> {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             boolean event = exchange.getRequestURI().getPath().endsWith("/events");
-            requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath() + " "
+            String user = exchange.getRequestHeaders().getFirst("Impersonate-User");
+            requests.add((user == null ? "" : "as " + user + " ") + exchange.getRequestMethod() + " "
+                    + exchange.getRequestURI().getPath() + " "
                     + (event ? JsonMapper.shared().readTree(body).path("message").asString() : body));
-            byte[] answer = pod("'phase':'Running'").toString().getBytes(StandardCharsets.UTF_8);
+            byte[] answer = pod("", "'phase':'Running'").toString().getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/json");
             exchange.sendResponseHeaders(200, answer.length);
             exchange.getResponseBody().write(answer);
@@ -75,25 +80,33 @@ class StagePlayerTest {
         server.stop(0);
     }
 
-    private static ObjectNode pod(String status) {
-        return (ObjectNode) JsonMapper.shared().readTree(("{'metadata':{'name':'web','namespace':'default','uid':'u'},"
-                + "'spec':{'nodeName':'node-1'},'status':{" + status + "}}").replace('\'', '"'));
+    private static ObjectNode pod(String metadata, String status) {
+        return (ObjectNode) JsonMapper.shared().readTree(("{'metadata':{'name':'web','namespace':'default','uid':'u'"
+                + metadata + "},'spec':{'nodeName':'node-1'},'status':{" + status + "}}").replace('\'', '"'));
     }
 
-    private StagePlayer player(String... specs) {
-        List<Stage> stages = Arrays.stream(specs).map(spec -> StageReader.read(YamlReader.read(
+    /** Returns a new version of the pod. */
+    private ApiObject version(String metadata, String status) {
+        return ApiObject.of(pod(",'resourceVersion':'" + versions.incrementAndGet() + "'" + metadata, status));
+    }
+
+    private static List<Stage> stages(String... specs) {
+        return Arrays.stream(specs).map(spec -> StageReader.read(YamlReader.read(
                 ("{apiVersion: kwok.x-k8s.io/v1alpha1, kind: Stage, metadata: {name: s}, spec: {resourceRef: {kind: Pod}, "
                         + spec + "}}").getBytes(StandardCharsets.UTF_8))))
                 .toList();
-        return new StagePlayer("Pod", stages, client, events,
-                TestNetworks.ofDefaultNodes(3),
-                () -> {
+    }
+
+    private StagePlayer player(String... specs) {
+        StagePlayer player = new StagePlayer(Stage.POD, Resources.PODS, false,
+                new StageWriter(client, new Discovery(client, System::nanoTime), events), host, () -> {
                     if (clockFails.getAndSet(false)) {
                         throw new StackOverflowError("on purpose");
                     }
                     return Instant.now();
-                },
-                new Random(1));
+                }, new Random(1));
+        player.use(stages(specs));
+        return player;
     }
 
     private String request() throws InterruptedException {
@@ -106,10 +119,10 @@ class StagePlayerTest {
                 selector: {matchExpressions: [{key: .status.phase, operator: DoesNotExist}]},
                 delay: {durationMilliseconds: 20}, next: {statusTemplate: "podIP: {{ PodIP }}"}""", """
                 selector: {matchExpressions: [{key: .status.phase, operator: Exists}]}, next: {delete: true}""")) {
-            player.changed(WEB, pod(""));
+            player.observe(version("", ""));
             assertThat(request()).isEqualTo("PATCH /api/v1/namespaces/default/pods/web/status "
                     + "{\"status\":{\"podIP\":\"10.128.1.2\"}}");
-            player.changed(WEB, pod("'phase':'Running'"));
+            player.observe(version("", "'phase':'Running'"));
             assertThat(request()).startsWith("DELETE /api/v1/namespaces/default/pods/web ").contains("\"uid\":\"u\"");
         }
     }
@@ -121,11 +134,11 @@ class StagePlayerTest {
                 next: {statusTemplate: "a: {{ YAML . 1000000000 }}"}""", """
                 selector: {matchExpressions: [{key: .status.phase, operator: Exists}]}, next: {delete: true}""")) {
             clockFails.set(true);
-            player.changed(WEB, pod(""));
+            player.observe(version("", ""));
             assertThat(request()).endsWith("events Failed to choose a stage: java.lang.StackOverflowError: on purpose");
-            player.changed(WEB, pod(""));
+            player.observe(version("", ""));
             assertThat(request()).endsWith("events Failed to play stage s: exceeded the work limit of 2000000 steps");
-            player.changed(WEB, pod("'phase':'Running'"));
+            player.observe(version("", "'phase':'Running'"));
             assertThat(request()).startsWith("DELETE ");
         }
     }
@@ -137,8 +150,8 @@ class StagePlayerTest {
                 delay: {durationMilliseconds: 60000}, next: {delete: true}""", """
                 selector: {matchExpressions: [{key: .status.phase, operator: Exists}]},
                 next: {event: {type: Normal, reason: Changed, message: hello}}""")) {
-            player.changed(WEB, pod(""));
-            player.changed(WEB, pod("'phase':'Running'"));
+            player.observe(version("", ""));
+            player.observe(version("", "'phase':'Running'"));
             assertThat(request()).isEqualTo("POST /api/v1/namespaces/default/events hello");
             assertThat(requests).isEmpty();
         }
@@ -150,10 +163,58 @@ class StagePlayerTest {
                 selector: {matchExpressions: [{key: .status.phase, operator: DoesNotExist}]}, immediateNextStage: true,
                 next: {finalizers: {add: [{value: a/b}]}}""", """
                 selector: {matchExpressions: [{key: .status.phase, operator: Exists}]}, next: {delete: true}""")) {
-            player.changed(WEB, pod(""));
+            player.observe(version("", ""));
             assertThat(request()).isEqualTo("PATCH /api/v1/namespaces/default/pods/web "
                     + "{\"metadata\":{\"finalizers\":[\"a/b\"]}}");
             assertThat(request()).startsWith("DELETE ");
+        }
+    }
+
+    @Test
+    void aStageThatWritesTheStatusHoldsThePodWhileItIsInScope() throws InterruptedException {
+        String labelled = ",'labels':{'chaos':'on'}";
+        try (StagePlayer player = player(
+                """
+                        selector: {matchLabels: {chaos: "on"}, matchExpressions: [{key: .status.reason, operator: DoesNotExist}]},
+                        next: {statusTemplate: "reason: Chaos", statusPatchAs: {username: monkey}}""")) {
+            ApiObject plain = version("", "");
+            player.observe(plain);
+            assertThat(player.holds("u")).isFalse();
+            player.observe(version(labelled, ""));
+            assertThat(player.holds("u")).isTrue();
+            assertThat(request()).startsWith("as monkey PATCH ");
+            player.observe(plain); // from a watch that lags
+            player.observe(version(labelled, "'reason':'Chaos'"));
+            assertThat(player.holds("u")).isTrue();
+            player.observe(version("", "'reason':'Chaos'"));
+            assertThat(host.handOvers.poll(20, TimeUnit.SECONDS)).isEqualTo("u");
+            assertThat(host.handOvers.poll(20, TimeUnit.SECONDS)).isEqualTo("u");
+            assertThat(player.holds("u")).isFalse();
+        }
+    }
+
+    @Test
+    void aStageThatDeletesHoldsOnlyATerminatingPodAndUntilItIsRemoved() {
+        try (StagePlayer player = player("selector: {}, delay: {durationMilliseconds: 60000}, next: {delete: true}")) {
+            player.observe(version("", ""));
+            assertThat(player.holds("u")).isFalse();
+            ApiObject terminating = version(",'deletionTimestamp':'2026-01-01T00:00:00Z'", "");
+            player.observe(terminating);
+            assertThat(player.holds("u")).isTrue();
+            player.use(stages());
+            player.observe(terminating);
+            assertThat(player.holds("u")).isFalse();
+        }
+    }
+
+    @Test
+    void aSelectorThatFailsDoesNotAffectOtherStages() throws InterruptedException {
+        try (StagePlayer player = player(
+                "selector: {matchExpressions: [{key: '." + "|[.,.]".repeat(40) + "|..', operator: Exists}]}",
+                "selector: {}, next: {delete: true}")) {
+            player.observe(version("", ""));
+            assertThat(List.of(request(), request())).anyMatch(request -> request.startsWith("DELETE "))
+                    .anyMatch(request -> request.contains("Failed to match stage s: "));
         }
     }
 }

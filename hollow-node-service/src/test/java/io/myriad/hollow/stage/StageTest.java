@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BiConsumer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class StageTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+
+    private static final BiConsumer<Stage, RuntimeException> UNEXPECTED = (stage, error) -> {
+        throw error;
+    };
 
     private static Stage stage(String name, String spec) {
         return StageReader.read(YamlReader.read(("""
@@ -57,11 +62,11 @@ class StageTest {
     void choosesByWeightWhichObjectsMayHaveOfTheirOwn() {
         Stage usual = stage("usual", "selector: {}\nweight: 1");
         Stage rare = stage("rare", "selector: {}\nweightFrom: {expressionFrom: '.metadata.annotations.weight'}");
-        Stages stages = new Stages(List.of(rare, usual), new Random(1));
+        Stages stages = new Stages(List.of(rare, usual), 1, new Random(1));
 
-        assertThat(stages.next(pod("", ""))).isSameAs(usual);
-        assertThat(stages.next(pod("'annotations':{'weight':'100000000'}", ""))).isSameAs(rare);
-        assertThat(new Stages(List.of(), new Random(1)).next(pod("", ""))).isNull();
+        assertThat(stages.next(pod("", ""), UNEXPECTED)).isSameAs(usual);
+        assertThat(stages.next(pod("'annotations':{'weight':'100000000'}", ""), UNEXPECTED)).isSameAs(rare);
+        assertThat(new Stages(List.of(), 1, new Random(1)).next(pod("", ""), UNEXPECTED)).isNull();
     }
 
     @Test
@@ -72,7 +77,7 @@ class StageTest {
                   durationFrom: {jq: {expression: .metadata.annotations.delay}}
                   jitterDurationMilliseconds: 3000
                 """);
-        Stages stages = new Stages(List.of(stage), new Random(1));
+        Stages stages = new Stages(List.of(stage), 1, new Random(1));
 
         assertThat(stages.delay(stage, pod("", ""), NOW)).isBetween(1_000L, 3_000L);
         assertThat(stages.delay(stage, pod("'annotations':{'delay':'2500ms'}", ""), NOW)).isBetween(2_500L, 3_000L);
@@ -115,6 +120,30 @@ class StageTest {
     }
 
     @Test
+    void celSelectsAndSetsDelays() {
+        Stage stage = stage("cel", """
+                selector: {matchExpressions: [{cel: {expression: "self.status.phase in ['Pending']"}}]}
+                delay: {durationFrom: {cel: {expression: "duration(string(size(self.spec.containers) * 3) + 's')"}}}
+                """);
+        assertThat(stage.selects().test(pod("", "'phase':'Pending'"))).isTrue();
+        assertThat(stage.selects().test(pod("", "'phase':'Running'"))).isFalse();
+        assertThat(stage.selects().test(pod("", ""))).isFalse();
+        assertThat(new Stages(List.of(stage), 1, new Random(1)).delay(stage, pod("", ""), NOW)).isEqualTo(3_000);
+    }
+
+    @Test
+    void templatesHaveSprigFunctions() {
+        Stage stage = stage("sprig", """
+                next:
+                  statusTemplate: |
+                    podIP: {{ printf "10.0.%d.%d" (mod .index 256) (mod (add "255" 3) 256) }}
+                    reason: {{ .spec.nodeName | hasPrefix "node" | ternary "a" "b" | upper | quote }}
+                """);
+        assertThat(((Stage.Patch) stage.steps().getFirst()).body(pod("", ""), TemplateFunctions.NAMES))
+                .hasToString("{\"status\":{\"podIP\":\"10.0.0.2\",\"reason\":\"A\"}}");
+    }
+
+    @Test
     void changesFinalizers() {
         JsonNode pod = pod("'finalizers':['a/b','c/d']", "");
         assertThat(new Stage.Finalizers(List.of("e/f", "c/d"), List.of("a/b"), false).patch(pod))
@@ -126,11 +155,11 @@ class StageTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
             "next: {statusTemplate: '{{ env }}'}|spec.next.statusTemplate: function \"env\"",
-            "next: {statusPatchAs: {username: a}}|spec.next.statusPatchAs: unknown field",
-            "selector: {matchExpressions: [{cel: {expression: a}}]}|spec.selector.matchExpressions[0].cel: unknown field",
+            "next: {statusPatchAs: {name: a}, statusTemplate: a}|spec.next.statusPatchAs.name: unknown field",
+            "selector: {matchExpressions: [{cel: {expression: a}}]}|spec.selector.matchExpressions[0].cel.expression: compilation failed",
             "selector: {matchExpressions: [{key: .a, operator: Has}]}|spec.selector.matchExpressions[0].operator: must be",
             "weightFrom: {expressionFrom: input}|spec.weightFrom: jq expression \"input\" is not supported",
-            "steps: [{apply: {template: a}}]|spec.steps[0].apply: unknown field"})
+            "steps: [{delete: true, event: {}}, {apply: {type: json}}]|spec.steps[1].apply.type: must be apply"})
     void namesWhatHasNoEffect(String spec, String problem) {
         assertThatThrownBy(() -> stage("s", spec)).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("Stage s: " + problem);

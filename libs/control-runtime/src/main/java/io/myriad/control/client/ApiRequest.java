@@ -16,32 +16,37 @@ import org.jspecify.annotations.Nullable;
  * @param body the body, or null; it is not copied and must not change until the request completes
  * @param accept the acceptable media types in order of preference
  * @param timeoutMillis the timeout for the complete response, including retries; 0 for the client's default
+ * @param impersonated the user to impersonate, or empty
  */
 @SuppressWarnings("ArrayRecordComponent") // the body is only passed on, never compared
 public record ApiRequest(String method, String path, String query, String contentType, byte @Nullable [] body,
-        String accept, long timeoutMillis) {
+        String accept, long timeoutMillis, String impersonated) {
     public static final String JSON = "application/json";
     public static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
 
     /** Creates a request without a body that accepts JSON. */
     public static ApiRequest of(String method, String path) {
-        return new ApiRequest(method, path, "", JSON, null, JSON, 0);
+        return new ApiRequest(method, path, "", JSON, null, JSON, 0, "");
     }
 
     public ApiRequest withQuery(String newQuery) {
-        return new ApiRequest(method, path, newQuery, contentType, body, accept, timeoutMillis);
+        return new ApiRequest(method, path, newQuery, contentType, body, accept, timeoutMillis, impersonated);
     }
 
     public ApiRequest withBody(String newContentType, byte[] newBody) {
-        return new ApiRequest(method, path, query, newContentType, newBody, accept, timeoutMillis);
+        return new ApiRequest(method, path, query, newContentType, newBody, accept, timeoutMillis, impersonated);
     }
 
     public ApiRequest withAccept(String newAccept) {
-        return new ApiRequest(method, path, query, contentType, body, newAccept, timeoutMillis);
+        return new ApiRequest(method, path, query, contentType, body, newAccept, timeoutMillis, impersonated);
     }
 
     public ApiRequest withTimeoutMillis(long newTimeoutMillis) {
-        return new ApiRequest(method, path, query, contentType, body, accept, newTimeoutMillis);
+        return new ApiRequest(method, path, query, contentType, body, accept, newTimeoutMillis, impersonated);
+    }
+
+    public ApiRequest impersonating(String user) {
+        return new ApiRequest(method, path, query, contentType, body, accept, timeoutMillis, user);
     }
 
     /** Whether the request is safe to retry. */

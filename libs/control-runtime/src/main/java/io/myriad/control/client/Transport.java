@@ -162,6 +162,9 @@ final class Transport implements AutoCloseable {
         if (body != null) {
             fields.addAll(List.of("content-type", request.contentType()));
         }
+        if (!request.impersonated().isEmpty()) {
+            fields.addAll(List.of("impersonate-user", request.impersonated()));
+        }
         String token = options.credentials().bearerToken().get();
         if (token != null) {
             fields.addAll(List.of("authorization", "Bearer " + token));
