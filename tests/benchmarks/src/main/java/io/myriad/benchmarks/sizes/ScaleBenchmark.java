@@ -64,7 +64,9 @@ final class ScaleBenchmark {
 
     private void run() throws IOException, InterruptedException {
         progress("creating a cluster with " + settings.nodes() + " nodes");
-        List<String> flags = new ArrayList<>(List.of("--nodes", Integer.toString(settings.nodes())));
+        List<String> flags = new ArrayList<>(settings.pools() == 0
+                ? List.of("--nodes", Integer.toString(settings.nodes()))
+                : List.of("--pools", Files.writeString(work.resolve("pools.yaml"), pools()).toString()));
         flags.addAll(settings.createFlags());
         MemoryMonitor memory = MemoryMonitor.start(cluster);
         double seconds = cluster.create(flags.toArray(String[]::new));
@@ -86,6 +88,23 @@ final class ScaleBenchmark {
         if (settings.keep()) {
             progress("left running: KUBECONFIG=" + cluster.kubeconfig() + " MYRIAD_HOME=" + work.resolve("home"));
         }
+    }
+
+    /** Returns pools that differ in size and labels. Each has three zones, and every third has GPUs. */
+    private String pools() {
+        StringBuilder file = new StringBuilder("apiVersion: config.myriad.io/v1alpha1\nkind: NodePools\npools:\n");
+        for (int i = 0; i < settings.pools(); i++) {
+            int cores = 16 << i % 4;
+            file.append("""
+                    - name: pool-%1$d
+                      count: %2$d
+                      resources: {cpu: %3$d, memory: %4$dGi%5$s}
+                      labels: {node.kubernetes.io/instance-type: type-%1$d}
+                      zones: 3
+                    """.formatted(i, (settings.nodes() + i) / settings.pools(), cores, cores * 8,
+                    i % 3 == 0 ? ", nvidia.com/gpu: 8" : ""));
+        }
+        return file.toString();
     }
 
     private void load() throws IOException, InterruptedException {

@@ -7,6 +7,7 @@ import java.util.List;
  * The options of the scale test.
  *
  * @param nodes the number of simulated nodes
+ * @param pools the number of node pools that share the nodes; 0 for the default pool alone
  * @param pods the total number of pods
  * @param workload the kind of workload that owns the pods
  * @param objects the number of workload objects
@@ -16,11 +17,13 @@ import java.util.List;
  * @param keep whether to leave the cluster running
  * @param createFlags additional flags for {@code create cluster}
  */
-record Settings(int nodes, int pods, Workload workload, int objects, boolean json, boolean rest, boolean restart,
+record Settings(int nodes, int pools, int pods, Workload workload, int objects, boolean json, boolean rest,
+        boolean restart,
         boolean keep, List<String> createFlags) {
     /** Parses the command line. */
     static Settings parse(String... arguments) {
         int nodes = 1_000;
+        int pools = 0;
         int pods = 10_000;
         Workload workload = Workload.DEPLOYMENTS;
         int objects = 20;
@@ -32,6 +35,7 @@ record Settings(int nodes, int pods, Workload workload, int objects, boolean jso
         for (int i = 0; i < arguments.length; i++) {
             switch (arguments[i]) {
                 case "--nodes" -> nodes = number(arguments, ++i, 1, 10_000);
+                case "--pool-count" -> pools = number(arguments, ++i, 1, 1_000);
                 case "--pods" -> pods = number(arguments, ++i, 0, 200_000);
                 case "--workload" -> workload = workload(arguments, ++i);
                 case "--objects", "--deployments" -> objects = number(arguments, ++i, 1, 10_000);
@@ -45,7 +49,7 @@ record Settings(int nodes, int pods, Workload workload, int objects, boolean jso
         if (workload == Workload.DAEMONSETS) {
             pods = Math.multiplyExact(nodes, objects);
         }
-        return new Settings(nodes, pods, workload, objects, json, rest, restart, keep, List.copyOf(flags));
+        return new Settings(nodes, pools, pods, workload, objects, json, rest, restart, keep, List.copyOf(flags));
     }
 
     private static int number(String[] arguments, int at, int min, int max) {
