@@ -214,7 +214,7 @@ final class PoolReader {
         String text = field.text();
         try {
             Duration duration = Duration.ofNanos(GoDuration.parse(text));
-            if (!duration.isNegative() && duration.getNano() == 0 && duration.compareTo(READY_AFTER_MAX) <= 0) {
+            if (!duration.isNegative() && duration.toNanosPart() == 0 && duration.compareTo(READY_AFTER_MAX) <= 0) {
                 return duration;
             }
         } catch (IllegalArgumentException e) {
