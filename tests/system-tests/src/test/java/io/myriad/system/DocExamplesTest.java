@@ -92,6 +92,39 @@ class DocExamplesTest {
         return tests("node-pools.md");
     }
 
+    @TestFactory
+    Stream<DynamicTest> stages() throws IOException {
+        after("name: pod-fail", () -> {
+            shell.awaitFields("pod victim", "{.status.phase} {.status.reason}", "Failed Chaos");
+            shell.awaitFields("pod bystander", "{.status.phase}", "Running");
+            shell.run("kubectl delete pod victim bystander --timeout=60s && kubectl delete stage pod-fail");
+        });
+        after("# stages.yaml", () -> {
+            shell.run("kubectl run staged --image=app && kubectl wait pod/staged --for=condition=Ready");
+            shell.awaitFields("events", "{.items[*].message}", ".*Started by a stage.*");
+            shell.run("kubectl delete pod staged --timeout=60s");
+        });
+        after("clusterrole stages", () -> shell.await("kubectl auth can-i patch persistentvolumeclaims"
+                + " --subresource=status --as=simulator --as-group=myriad:hollow-nodes", "yes\\s*"));
+        return tests("stages.md");
+    }
+
+    @TestFactory
+    Stream<DynamicTest> simulatedMetrics() throws IOException {
+        after("kubectl autoscale", () -> shell.await("kubectl top pods -l app=api", "(?s).*300m.*"));
+        // The five minutes are not waited for.
+        after("cpu=5m", () -> shell.awaitFields("hpa api",
+                "{.status.currentMetrics[0].resource.current.averageUtilization} {.status.conditions[*].reason}",
+                "5 ScaleDownStabilized.*"));
+        after("10m..90m/30m", () -> {
+            shell.run("kubectl rollout status deployment api");
+            shell.await("kubectl top pods -l app=api --no-headers", "(\\S+ +[1-9][0-9]m +\\S+\\s*)+");
+        });
+        after("queue_length", () -> shell.awaitFields("deployment worker", "{.spec.replicas}", "3"));
+        after("run hot", () -> shell.await("kubectl top pod hot", "(?s).* 500m .*"));
+        return tests("simulated-metrics.md");
+    }
+
     private void checkClusters() {
         after("# behavior.yaml", () -> {
             shell.run("kubectl create namespace shop && kubectl create job sum --image=app");
@@ -104,11 +137,6 @@ class DocExamplesTest {
             shell.run("kubectl run known --image=shop/payment:2.1 && kubectl run unknown --image=shop/payment:2.2");
             shell.awaitFields("pod known", "{.status.phase}", "Running");
             shell.awaitFields("pod unknown", "{" + CONTAINER + ".state.waiting.reason}", "ImagePullBackOff");
-        });
-        after("# stages.yaml", () -> {
-            shell.run("kubectl run staged --image=app && kubectl wait pod/staged --for=condition=Ready");
-            shell.awaitFields("events", "{.items[*].message}", ".*Started by a stage.*");
-            shell.run("kubectl delete pod staged --timeout=60s");
         });
         after("--service-cluster-ip-range=", () -> {
             shell.run("kubectl run dual --image=app");
@@ -159,15 +187,6 @@ class DocExamplesTest {
     }
 
     private void checkWorkloads() {
-        after("kubectl autoscale", () -> shell.await("kubectl top pods -l app=api", "(?s).*300m.*"));
-        // The five minutes are not waited for.
-        after("cpu=5m", () -> shell.awaitFields("hpa api",
-                "{.status.currentMetrics[0].resource.current.averageUtilization} {.status.conditions[*].reason}",
-                "5 ScaleDownStabilized.*"));
-        after("10m..90m/30m", () -> {
-            shell.run("kubectl rollout status deployment api");
-            shell.await("kubectl top pods -l app=api --no-headers", "(\\S+ +[1-9][0-9]m +\\S+\\s*)+");
-        });
         checks.put("kubectl logs box", DocExamplesTest::transcript);
         checks.put("kubectl exec shop", DocExamplesTest::transcript);
         checks.put("kubectl exec notes", DocExamplesTest::transcript);
