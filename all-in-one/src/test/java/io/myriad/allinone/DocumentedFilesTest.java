@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The configuration files that the manual shows load as they are shown. {@code DocExamplesTest} runs clusters with them. */
 final class DocumentedFilesTest {
     @ParameterizedTest
-    @ValueSource(strings = {"simulated-nodes.md", "simulated-pods.md", "scheduler.md"})
+    @ValueSource(strings = {"stages.md", "simulated-pods.md", "scheduler.md"})
     void everyExampleIsACommandOrAFileThatLoads(String page, @TempDir Path directory) throws IOException {
         List<DocExample> examples = DocExample.of(page);
         assertThat(examples).anyMatch(example -> example.file().isPresent());
