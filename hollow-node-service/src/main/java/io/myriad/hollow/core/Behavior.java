@@ -18,11 +18,12 @@ import io.myriad.model.simulation.QuantityWave;
  * @param stopSeconds the time from SIGTERM until they exit, or -1
  * @param fault the injected fault
  * @param memory their total memory usage, or null
+ * @param imagesLoaded whether the node has the images of all containers without pulling them
  * @param problems validation errors of the annotations
  */
 record Behavior(String container, int regularCount, int runSeconds, int exitCode, int startSeconds, int flapSeconds,
         int stopSeconds,
-        Fault fault, @Nullable QuantityWave memory, List<String> problems) {
+        Fault fault, @Nullable QuantityWave memory, boolean imagesLoaded, List<String> problems) {
     /** A fault that is injected into containers. */
     enum Fault {
         NONE(""),
@@ -44,7 +45,7 @@ record Behavior(String container, int regularCount, int runSeconds, int exitCode
     }
 
     /** The behavior of a pod without annotations. */
-    static final Behavior DEFAULT = new Behavior("", 0, -1, -1, 0, -1, -1, Fault.NONE, null, List.of());
+    static final Behavior DEFAULT = new Behavior("", 0, -1, -1, 0, -1, -1, Fault.NONE, null, false, List.of());
 
     /** The run time of containers that must exit but specify no duration. */
     static final long DEFAULT_RUN_MILLIS = 1_000;

@@ -19,7 +19,7 @@ final class BehaviorReader {
     static final String PREFIX = "myriad.io/";
     /** Valid annotation names. The log and usage annotations are read by the code that serves logs and metrics. */
     private static final Set<String> KNOWN = Set.of("container", "run-seconds", "exit-code", "start-seconds",
-            "flap-seconds", "stop-seconds", "fail", "log", "cpu", "memory");
+            "flap-seconds", "stop-seconds", "images-loaded", "fail", "log", "cpu", "memory");
     private static final int EXIT_CODE_MAX = 255;
 
     private final JsonNode annotations;
@@ -68,7 +68,7 @@ final class BehaviorReader {
         int regularCount = (int) spec.path("containers").valueStream()
                 .filter(one -> container.isEmpty() || isNamed(one, container)).count();
         return new Behavior(container, regularCount, runSeconds, exitCode, startSeconds, flapSeconds, stopSeconds,
-                fault, memory,
+                fault, memory, flag("images-loaded"),
                 problems.entrySet().stream()
                         .map(problem -> "Ignoring annotation " + PREFIX + problem.getKey() + ": " + problem.getValue())
                         .toList());
@@ -96,6 +96,13 @@ final class BehaviorReader {
         }
         ignore(key, "is not a number from " + min + " to " + max);
         return fallback;
+    }
+
+    private boolean flag(String key) {
+        if (annotations.has(PREFIX + key) && !text(key).equals("true") && !text(key).equals("false")) {
+            ignore(key, "is neither true nor false");
+        }
+        return text(key).equals("true");
     }
 
     private @Nullable QuantityWave usage(String key) {

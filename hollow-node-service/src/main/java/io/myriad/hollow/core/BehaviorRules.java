@@ -131,8 +131,8 @@ public final class BehaviorRules {
         }
         ObjectNode annotations = JsonNodeFactory.instance.objectNode();
         behavior.forEachEntry((name, value) -> {
-            if (!value.isString() && !value.isNumber()) {
-                throw new IllegalArgumentException(at + "." + name + ": must be a text or a number");
+            if (!value.isString() && !value.isNumber() && !value.isBoolean()) {
+                throw new IllegalArgumentException(at + "." + name + ": must be a string, a number or a boolean");
             }
             annotations.put(BehaviorReader.PREFIX + name, value.asString());
         });

@@ -9,24 +9,32 @@ import io.myriad.hollow.shell.Ending;
 record ContainerLaunch(Container container, PodSync sync) {
     /** The waiting reason right after a failed pull. */
     static final String PULL_ERROR = "ErrImagePull";
+    /** The waiting reason while the node lacks an image that it may not pull. */
+    static final String NEVER_PULL = "ErrImageNeverPull";
     /** The waiting reason until the next pull. */
     static final String PULL_BACK_OFF = "ImagePullBackOff";
 
     /**
      * Returns why the image is not available, or null if it is. A problem that the container's current state already
      * shows is not reported again.
+     *
+     * @param hasRun whether the container has run before
      */
-    ContainerState.@Nullable Waiting getImage(ContainerState current) {
+    ContainerState.@Nullable Waiting getImage(ContainerState current, boolean hasRun) {
         String invalid = container.launch().imageProblem();
         if (!invalid.isEmpty()) {
             return refuse(current, "InspectFailed", new ContainerState.Waiting("InvalidImageName", invalid));
         }
-        if (sync.spec().behavior().of(container).fault() != Behavior.Fault.IMAGE_PULL) {
-            return null;
+        boolean fails = sync.spec().behavior().of(container).fault() == Behavior.Fault.IMAGE_PULL;
+        if (container.launch().neverPulls() && (fails || !(hasRun || sync.nodeHasImage(container.image())))) {
+            return refuse(current, NEVER_PULL, new ContainerState.Waiting(NEVER_PULL,
+                    "Container image " + image() + " is not present with pull policy of Never" + (fails
+                            ? ""
+                            : "; to simulate that it is, set the annotation " + BehaviorReader.PREFIX
+                                    + "images-loaded=true")));
         }
-        if (container.launch().neverPulls()) {
-            return refuse(current, "ErrImageNeverPull", new ContainerState.Waiting("ErrImageNeverPull",
-                    "Container image " + image() + " is not present with pull policy of Never"));
+        if (!fails) {
+            return null;
         }
         String error = "rpc error: code = NotFound desc = failed to pull and unpack image " + image()
                 + ": failed to resolve reference " + image() + ": " + container.image() + ": not found";
@@ -74,15 +82,9 @@ record ContainerLaunch(Container container, PodSync sync) {
     /**
      * Records the creation and the start.
      *
-     * @param first whether this is the container's first run
      * @param outcome what its command does, if that is known already
      */
-    void start(boolean first, @Nullable ContainerOutcome outcome) {
-        if (first && container.launch().neverPulls()) {
-            sync.normal(container, "ImageAssumedPresent", "Assuming that image " + image() + " is present on the node,"
-                    + " as its pull policy of Never requires; to change that, set the annotation "
-                    + BehaviorReader.PREFIX + "fail=image-pull");
-        }
+    void start(@Nullable ContainerOutcome outcome) {
         reportImage();
         sync.normal(container, "Created", "Container created");
         if (outcome == null || !(outcome.ending() instanceof Ending.StartError)) {

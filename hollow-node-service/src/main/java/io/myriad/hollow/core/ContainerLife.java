@@ -20,6 +20,8 @@ import io.myriad.hollow.shell.ContainerOutcome;
 final class ContainerLife {
     /** The back-off for restarts and image pulls. */
     private static final Backoff BACKOFF = new Backoff(10_000, 300_000);
+    /** How often a container that may not pull its image looks whether another pod has. */
+    private static final long IMAGE_CHECK_MILLIS = 10_000;
     private static final String CRASH_LOOP = "CrashLoopBackOff";
     /** The exit code that the runtime reports for a container that ran when its node went down. */
     private static final int LOST = 255;
@@ -192,7 +194,7 @@ final class ContainerLife {
             return;
         }
         ContainerLaunch launch = new ContainerLaunch(spec, sync);
-        ContainerState.Waiting problem = launch.getImage(state);
+        ContainerState.Waiting problem = launch.getImage(state, hasRun());
         if (problem != null) {
             awaitImage(problem, sync);
             return;
@@ -214,7 +216,7 @@ final class ContainerLife {
         } else {
             backOffMillis = 0;
         }
-        launch.start(restarts == 0, sync.outcome(spec, restarts));
+        launch.start(sync.outcome(spec, restarts));
         process = ContainerProcess.start(spec, sync);
         sync.change();
     }
@@ -239,6 +241,8 @@ final class ContainerLife {
         long until = PodSync.NEVER;
         if (problem.reason().equals(ContainerLaunch.PULL_ERROR)) {
             until = sync.now + PodSync.PERIOD_MILLIS;
+        } else if (problem.reason().equals(ContainerLaunch.NEVER_PULL)) {
+            until = sync.now + IMAGE_CHECK_MILLIS;
         } else if (problem.reason().equals(ContainerLaunch.PULL_BACK_OFF)) {
             backOffMillis = (int) BACKOFF.nextMillis(backOffMillis);
             until = sync.now + backOffMillis;

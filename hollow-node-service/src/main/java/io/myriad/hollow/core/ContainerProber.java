@@ -3,10 +3,12 @@ package io.myriad.hollow.core;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.hollow.shell.ContainerOutcome;
+import io.myriad.hollow.shell.Ending;
 
 /**
  * Runs the probes of one run of a container: the startup probe first, then the liveness and readiness probes. An exec
- * probe has the result of its command; others succeed unless an annotation fails them.
+ * probe has the result of its command; others succeed unless an annotation fails them or no
+ * program of the pod can listen.
  *
  * <p>Once a probe has reached its threshold, it is not run again until its result may change, so a healthy container
  * needs no timer. Times are milliseconds since the container started.
@@ -88,7 +90,11 @@ final class ContainerProber {
     }
 
     private Streak streakOf(Probe probe) {
-        return streaks[probe.kind().ordinal()];
+        return switch (probe.kind()) {
+            case STARTUP -> streaks[0];
+            case LIVENESS -> streaks[1];
+            case READINESS -> streaks[2];
+        };
     }
 
     /** Which threshold a probe has just reached. */
@@ -116,7 +122,7 @@ final class ContainerProber {
         Verdict run(Probe probe, Streak streak) {
             boolean annotated = isFailedByAnnotation(probe);
             if (!sync.isDue(PodSync.after(since, Math.max(streak.nextProbe, probe.delayMillis())))
-                    || (outcome == null && probe.isExec() && !annotated)) {
+                    || (outcome == null && !annotated)) {
                 return Verdict.NONE;
             }
             String output = annotated ? probe.refusal(sync.address()) : commandFailure(probe);
@@ -138,7 +144,24 @@ final class ContainerProber {
         }
 
         private @Nullable String commandFailure(Probe probe) {
+            if (!probe.isExec()) {
+                return behavior.affectsProbes() || probe.hasOtherHost() || mayListen()
+                        ? null
+                        : probe.connectionError(sync.address());
+            }
             return outcome == null ? null : probe.failure(outcome.exec(probe.kind().handler, ran()));
+        }
+
+        /** Whether anything but the built-in shell, which opens no port, may run in the pod's network namespace. */
+        private boolean mayListen() {
+            for (Container one : sync.spec().containers()) {
+                ContainerOutcome known = sync.outcome(one, 0);
+                if (one.kind() != Container.Kind.INIT && (known == null || known.ending() instanceof Ending.Unknown
+                        || !known.assumption().isEmpty() || one.hook(ContainerOutcome.Handler.POST_START) != null)) {
+                    return true;
+                }
+            }
+            return sync.spec().hostNetwork();
         }
 
         /** @param output the output of a failed probe, or null after a success */

@@ -19,7 +19,8 @@ record ExitPlan(PodSpec pod, Container container, @Nullable Ending ending, long 
     /** Returns the exit, or null if the container keeps running. */
     @Nullable
     ContainerExit exit(long now) {
-        return ContainerExit.earlier(byAnnotationsOrCommand(), byMemoryLimit(now));
+        ContainerExit own = byAnnotationsOrCommand();
+        return ContainerExit.earlier(byMemoryLimit(own == null ? now : Math.min(now, own.at())), own);
     }
 
     private @Nullable ContainerExit byAnnotationsOrCommand() {
@@ -140,6 +141,10 @@ record ExitPlan(PodSpec pod, Container container, @Nullable Ending ending, long 
                 ? "Container " + container.name() + " runs the entrypoint of its image, which is not simulated"
                 : "Cannot interpret the command of container " + container.name() + ": " + cause;
         ContainerExit exit = byAnnotationsOrCommand();
+        ContainerExit killed = byMemoryLimit(started);
+        if (killed != null && exit != null && killed.at() <= exit.at()) {
+            return null;
+        }
         String effect = exit == null
                 ? "keeps running"
                 : "exits with code " + exit.code() + " after "

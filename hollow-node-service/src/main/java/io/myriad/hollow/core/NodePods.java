@@ -99,6 +99,13 @@ final class NodePods {
         return pods.size();
     }
 
+    /** Whether an admitted pod has a container that pulls the image. */
+    boolean pulls(String image) {
+        return pods.values().stream().filter(PodWorker::holdsResources).map(PodWorker::allocated)
+                .anyMatch(spec -> spec.containers().stream().anyMatch(one -> one.image().equals(image)
+                        && !one.launch().neverPulls() && spec.behavior().of(one).fault() != Behavior.Fault.IMAGE_PULL));
+    }
+
     /** Returns what the kubelet knows of its Node. */
     NodeView view() {
         return kubelet.view();

@@ -54,6 +54,11 @@ final class PodSync {
         return runtime.address();
     }
 
+    /** Whether the image is on the node: by the pod's annotation, or because a pod there pulls it. */
+    boolean nodeHasImage(String image) {
+        return spec().behavior().imagesLoaded() || runtime.worker().node().pulls(image);
+    }
+
     /** Returns how long a process takes to exit on SIGTERM. */
     long stopMillis() {
         return runtime.worker().node().context.profile().podStopMillis();

@@ -1,6 +1,8 @@
 package io.myriad.hollow.core;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,8 +28,8 @@ record Probe(Kind kind, JsonNode handler, int port, long delayMillis, long perio
         long graceMillis, int successThreshold, int failureThreshold) {
     private static final int PERIOD_SECONDS = 10;
     private static final int FAILURES = 3;
-    private static final List<Probe> DEFAULTS = Stream.of(Kind.values())
-            .map(kind -> of(kind, MissingNode.getInstance())).toList();
+    private static final Map<Kind, Probe> DEFAULTS = Stream.of(Kind.values())
+            .collect(Collectors.toUnmodifiableMap(kind -> kind, kind -> of(kind, MissingNode.getInstance())));
 
     /** The probe type. */
     enum Kind {
@@ -56,12 +58,12 @@ record Probe(Kind kind, JsonNode handler, int port, long delayMillis, long perio
 
     /** Returns the probe that an annotation fails if the container has none. */
     static Probe byDefault(Kind kind) {
-        return DEFAULTS.get(kind.ordinal());
+        return Objects.requireNonNull(DEFAULTS.get(kind));
     }
 
     private static Probe of(Kind kind, JsonNode container) {
         JsonNode probe = container.path(kind.field);
-        return new Probe(kind, probe, port(probe.path("tcpSocket").path("port"), container.path("ports")),
+        return new Probe(kind, probe, port(target(probe).path("port"), container.path("ports")),
                 probe.path("initialDelaySeconds").asInt(0) * 1_000L,
                 Math.max(1, probe.path("periodSeconds").asInt(PERIOD_SECONDS)) * 1_000L,
                 Math.max(1, probe.path("timeoutSeconds").asInt(1)) * 1_000L,
@@ -70,6 +72,11 @@ record Probe(Kind kind, JsonNode handler, int port, long delayMillis, long perio
                         : -1,
                 Math.max(1, probe.path("successThreshold").asInt(1)),
                 Math.max(1, probe.path("failureThreshold").asInt(FAILURES)));
+    }
+
+    /** Returns the action of a probe that connects to a port, otherwise a missing node. */
+    private static JsonNode target(JsonNode probe) {
+        return probe.path(probe.has("httpGet") ? "httpGet" : probe.has("grpc") ? "grpc" : "tcpSocket");
     }
 
     private static int port(JsonNode port, JsonNode ports) {
@@ -92,11 +99,21 @@ record Probe(Kind kind, JsonNode handler, int port, long delayMillis, long perio
 
     boolean isExec() { return handler.has("exec"); }
 
+    /** Whether the probe connects to a host that it names, instead of the pod. */
+    boolean hasOtherHost() {
+        return !target(handler).path("host").asString("").isEmpty();
+    }
+
+    /** Returns the output of a probe at whose port nothing listens, for a pod with the given IP. */
+    String connectionError(String address) {
+        return "dial tcp " + target(handler).path("host").asString(address) + ":" + port
+                + ": connect: connection refused";
+    }
+
     /** Returns the output of a probe that fails because of an annotation, for a pod with the given IP. */
     String refusal(String address) {
         if (handler.has("tcpSocket")) {
-            String host = handler.path("tcpSocket").path("host").asString(address);
-            return "dial tcp " + host + ":" + port + ": connect: connection refused";
+            return connectionError(address);
         }
         if (handler.has("grpc")) {
             return "service unhealthy (responded with \"NOT_SERVING\")";

@@ -23,7 +23,7 @@ final class ContainerView {
     /** The entrypoint of the pause image. */
     static final String PAUSE = "pause";
     /** The search path that a typical image sets. */
-    private static final String IMAGE_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+    static final String IMAGE_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
     /** The fixed work charged for reading an object from the API server, in addition to its size. */
     private static final int READ_WORK = 20_000;
 

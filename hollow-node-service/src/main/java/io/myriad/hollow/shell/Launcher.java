@@ -80,7 +80,13 @@ final class Launcher {
             words.addAll(invocation.arguments());
             return ShellProgram.run(invocation.replacedWith(words, invocation.environment(), invocation.init()));
         }
-        invocation.sandbox().unsupported("program \"" + path + "\"");
+        Sandbox sandbox = invocation.sandbox();
+        String what = "program \"" + path + "\"";
+        if (sandbox.predicts() && Busybox.lacks(invocation)) {
+            sandbox.assume(what + ", which busybox does not have,");
+            return invocation.fail(NOT_FOUND, "not found");
+        }
+        sandbox.unsupported(what);
         String message = "exec: \"" + path + "\": executable file not found in $PATH. Simulated containers know "
                 + String.join(", ", Programs.names()) + "\n";
         invocation.budget().spend(message.length());

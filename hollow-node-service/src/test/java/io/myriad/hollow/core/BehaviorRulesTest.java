@@ -26,6 +26,12 @@ class BehaviorRulesTest {
     }
 
     @Test
+    void aRuleMayHaveABoolean() {
+        TestNode node = new TestNode(rules("rules: [{behavior: {images-loaded: true}}]"));
+        assertThat(node.pod("web", "", CONTAINERS, "").spec().behavior().imagesLoaded()).isTrue();
+    }
+
+    @Test
     void selectsPodsByAllConditions() {
         assertThat(selects("namespaces: [default]", "")).isTrue();
         assertThat(selects("namespaces: [shop, test]", "")).isFalse();
@@ -134,7 +140,7 @@ class BehaviorRulesTest {
             "rules: [{behavior: {fail: boom}}]|rules[0].behavior.fail: \"boom\" is none of",
             "rules: [{behavior: {exitCode: 1}}]|rules[0].behavior.exitCode: is not known",
             "rules: [{behavior: {exit-code: 256}}]|rules[0].behavior.exit-code: \"256\" is not a number from 0 to 255",
-            "rules: [{behavior: {log: [a]}}]|rules[0].behavior.log: must be a text or a number"})
+            "rules: [{behavior: {log: [a]}}]|rules[0].behavior.log: must be a string, a number or a boolean"})
     void namesTheFieldThatIsWrong(String rules, String message) {
         assertThatThrownBy(() -> rules(rules)).isInstanceOf(IllegalArgumentException.class)
                 .message().startsWith(message);

@@ -30,6 +30,28 @@ class ContainerProbesTest extends PodFixture {
         assertThat(events("Unhealthy")).hasSize(3).allMatch(event -> event.contains(output));
     }
 
+    @ParameterizedTest
+    @CsvSource({"httpGet", "tcpSocket", "grpc"})
+    void aProbeIsRefusedIfOnlyTheShellRuns(String action) {
+        start(containers(sh("c", "sleep 900", "'readinessProbe':{'" + action + "':{'port':81}}")));
+        assertThat(after(60_000)).isEqualTo("Running c=Running");
+        assertThat(events("Unhealthy")).hasSize(3)
+                .allMatch(event -> event.contains(":81: connect: connection refused"));
+    }
+
+    @Test
+    void anotherContainerMayListenAtAProbesPort() {
+        start(containers(sh("c", "sleep 900", "'readinessProbe':{'httpGet':{'port':81}}"), app("d")));
+        assertThat(after(1_000)).isEqualTo("Running c=Ready d=Ready");
+    }
+
+    @Test
+    void anAnnotationDecidesAProbeEvenIfOnlyTheShellRuns() {
+        annotate("start-seconds=5");
+        start(containers(sh("c", "sleep 900", "'readinessProbe':{'httpGet':{'port':81}}")));
+        assertThat(after(6_000)).isEqualTo("Running c=Ready");
+    }
+
     @Test
     void readinessFollowsWhatTheCommandDoes() {
         start(containers(sh("c", "sleep 5; touch /tmp/up; sleep 10; rm /tmp/up; sleep 900",

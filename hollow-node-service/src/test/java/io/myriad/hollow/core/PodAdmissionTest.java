@@ -166,14 +166,22 @@ class PodAdmissionTest extends PodFixture {
     }
 
     @Test
-    void anImageThatIsNeverPulledIsAssumedToBePresentUnlessAnAnnotationSaysOtherwise() {
+    void anImageThatIsNeverPulledIsAbsentUnlessAnAnnotationSaysOtherwise() {
         String spec = containers(app("c", "'imagePullPolicy':'Never'"));
-        annotate("fail=image-pull");
         start(spec);
         assertThat(after(60_000)).isEqualTo("Pending c=ErrImageNeverPull");
-        annotate();
+        assertThat(events("ErrImageNeverPull")).singleElement().asString().contains("myriad.io/images-loaded=true");
+        annotate("images-loaded=true", "fail=image-pull");
+        update(spec);
+        assertThat(after(60_000)).isEqualTo("Pending c=ErrImageNeverPull");
+        annotate("images-loaded=true");
         update(spec);
         assertThat(summary()).isEqualTo(RUNNING);
-        assertThat(events("ImageAssumedPresent")).hasSize(1);
+    }
+
+    @Test
+    void anImageThatIsNeverPulledIsPresentIfAnotherContainerPullsIt() {
+        start(containers(app("c", "'imagePullPolicy':'Never'"), app("d", "'imagePullPolicy':'Always'")));
+        assertThat(after(1_000)).startsWith("Running").doesNotContain("ErrImageNeverPull");
     }
 }

@@ -201,6 +201,23 @@ class PodInterpreterTest {
         assertThat(describe(job(script, fields).ending())).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(quoteCharacter = '`', delimiter = '~', textBlock = """
+            curl db                   ~ 127 after 0.0
+            sleep 2; curl db || exit 3 ~ 3 after 2.0
+            sleep 2; wget db          ~ 0 after 2.0
+            sleep 2; umask 077        ~ 0 after 2.0
+            sleep 2; wget db; curl db ~ 0 after 2.0
+            sleep 2; PATH=/opt curl db ~ 0 after 2.0
+            httpd -p 80; exit 2       ~ 2 after 0.0
+            """)
+    void knowsWhichProgramsBusyboxHas(String script, String expected) {
+        ContainerOutcome outcome = job(script, "'image': 'busybox'");
+
+        assertThat(describe(outcome.ending())).isEqualTo(expected);
+        assertThat(outcome.assumption()).startsWith("program");
+    }
+
     @Test
     void aLongLogIsCutToItsTail() {
         Ending ending = job("seq 1000; exit 1", "'terminationMessagePolicy': 'FallbackToLogsOnError'").ending();
