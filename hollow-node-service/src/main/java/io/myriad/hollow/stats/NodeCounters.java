@@ -78,8 +78,12 @@ final class NodeCounters implements PodCounters.Totals {
             unlisted.remove(pod.path("metadata").path("uid").asString(""));
             observe(pod, now);
         }
-        unlisted.stream().filter(uid -> pods.get(uid) instanceof PodCounters pod && pod.firstSeen.isBefore(requested))
-                .forEach(this::podDeleted);
+        for (String uid : unlisted) {
+            PodCounters pod = pods.get(uid);
+            if (pod != null && pod.firstSeen.isBefore(requested)) {
+                podDeleted(uid);
+            }
+        }
         List<NodeStats.Pod> stats = new ArrayList<>();
         double baseCores = NodeStats.amount(SimulatedUsage.CPU.ofIdleNode());
         double cores = baseCores;
