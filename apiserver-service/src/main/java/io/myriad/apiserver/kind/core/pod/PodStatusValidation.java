@@ -43,8 +43,7 @@ final class PodStatusValidation {
         addresses(status, "podIP", "podIPs");
         addresses(status, "hostIP", "hostIPs");
         claims(status, pod.path("spec"));
-        terminatedStaysTerminated(status, old, "containerStatuses", "containers");
-        terminatedStaysTerminated(status, old, "initContainerStatuses", "initContainers");
+        ContainerTransitions.validate(status, old);
         boolean windows = pod.path("spec").path("os").path("name").stringValue("").equals("windows");
         for (String list : new String[]{"containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses"}) {
             status.at(list).items(container -> container(container, windows));
@@ -174,37 +173,5 @@ final class PodStatusValidation {
             user.at("gid").range(0, Integer.MAX_VALUE);
             user.at("supplementalGroups").items(group -> group.range(0, Integer.MAX_VALUE));
         }
-    }
-
-    /** Forbids restarting a terminated container with restart policy Never, or with OnFailure after it succeeded. */
-    private static void terminatedStaysTerminated(Check status, JsonNode old, String list, String containers) {
-        String policy = old.path("spec").path("restartPolicy").stringValue("Always");
-        if (policy.equals("Always")) {
-            return;
-        }
-        for (JsonNode before : old.path("status").path(list)) {
-            JsonNode ended = before.path("state").path("terminated");
-            boolean mayRestart = policy.equals("OnFailure") && ended.path("exitCode").intValue(0) != 0
-                    || restartable(old.path("spec").path(containers), before.path("name").stringValue(""));
-            if (!ended.isObject() || mayRestart) {
-                continue;
-            }
-            status.at(list).items(now -> {
-                if (now.at("name").text().equals(before.path("name").stringValue(""))
-                        && !now.at("state").at("terminated").present()) {
-                    now.at("state").forbidden("may not be transitioned to non-terminated state");
-                }
-            });
-        }
-    }
-
-    private static boolean restartable(JsonNode containers, String name) {
-        for (JsonNode container : containers) {
-            if (container.path("name").stringValue("").equals(name)) {
-                return container.path("restartPolicy").stringValue("").equals("Always")
-                        || !container.path("restartPolicyRules").isEmpty();
-            }
-        }
-        return false;
     }
 }
