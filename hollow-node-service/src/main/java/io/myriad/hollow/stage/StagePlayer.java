@@ -4,7 +4,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -85,7 +84,8 @@ final class StagePlayer implements AutoCloseable {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final Map<String, Tracked> byUid = new ConcurrentHashMap<>();
-    private final Set<String> held = ConcurrentHashMap.newKeySet();
+    /** The UID of each held object by its ID, which a Node shares with one that replaces it. */
+    private final Map<String, String> held = new ConcurrentHashMap<>();
     private final Semaphore plays = new Semaphore(PLAYS_MAX);
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1,
             Thread.ofPlatform().daemon().name("stages").factory(), new ThreadPoolExecutor.DiscardPolicy());
@@ -124,7 +124,7 @@ final class StagePlayer implements AutoCloseable {
 
     /** Whether the kubelet must leave an object alone: a pod given by its UID, or a node by its name. */
     boolean holds(String id) {
-        return held.contains(id);
+        return held.containsKey(id);
     }
 
     /** Matches a version of an object, unless it or a later one has been matched against the current stages. */
@@ -166,7 +166,7 @@ final class StagePlayer implements AutoCloseable {
             synchronized (tracked) {
                 tracked.gone = true;
                 cancel(tracked);
-                held.remove(id(tracked));
+                held.remove(id(tracked), uid);
                 if (!tracked.allocated.isEmpty()) {
                     host.release(tracked.node, tracked.allocated);
                 }
@@ -225,7 +225,7 @@ final class StagePlayer implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             failed("choose a stage", object, e);
         }
-        return holds ? held.add(id(tracked)) : held.remove(id(tracked));
+        return holds ? held.put(id(tracked), tracked.uid) == null : held.remove(id(tracked)) != null;
     }
 
     private void complete(Tracked tracked, ObjectNode object) {

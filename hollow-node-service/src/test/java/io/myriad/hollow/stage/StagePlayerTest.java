@@ -194,6 +194,24 @@ class StagePlayerTest {
     }
 
     @Test
+    void aNodeStaysHeldWhenTheOneThatItReplacedIsForgotten() {
+        try (StagePlayer player = new StagePlayer(Stage.NODE, Resources.NODES, false,
+                new StageWriter(client, new Discovery(client, System::nanoTime), events), host, InstantSource.system(),
+                new Random(1))) {
+            player.use(stages("selector: {}, delay: {durationMilliseconds: 3600000}, next: {statusTemplate: 'a: b'}"));
+            for (String uid : List.of("old", "new")) {
+                ObjectNode node = JsonMapper.shared().createObjectNode();
+                node.putObject("metadata").put("name", "node-1").put("uid", uid).put("resourceVersion", "1");
+                player.observe(ApiObject.of(node));
+            }
+            player.forget("old");
+            assertThat(player.holds("node-1")).isTrue();
+            player.forget("new");
+            assertThat(player.holds("node-1")).isFalse();
+        }
+    }
+
+    @Test
     void aStageThatDeletesHoldsOnlyATerminatingPodAndUntilItIsRemoved() {
         try (StagePlayer player = player("selector: {}, delay: {durationMilliseconds: 60000}, next: {delete: true}")) {
             player.observe(version("", ""));

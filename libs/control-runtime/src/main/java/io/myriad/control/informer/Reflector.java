@@ -91,6 +91,8 @@ final class Reflector implements AutoCloseable {
     private final Timing timing;
     private final Backoff backoff;
     private int retries;
+    /** Whether the last watch found that the resource is not served, which is logged once because it may last. */
+    private boolean absent;
     private final List<Sink> sinks = new CopyOnWriteArrayList<>();
     final LongAdder lists = new LongAdder();
     final LongAdder watches = new LongAdder();
@@ -309,6 +311,8 @@ final class Reflector implements AutoCloseable {
             }
             int code = code(why);
             long lastedNanos = timing.nanoTime.getAsLong() - startNanos;
+            boolean stillAbsent = absent && code == 404;
+            absent = code == 404;
             if (code == 410) {
                 log.info(LogMarkers.MAY_FLOOD, "Watch of {} expired, relisting", path);
                 resourceVersion = "";
@@ -323,7 +327,7 @@ final class Reflector implements AutoCloseable {
             } else if (why == null && (useful || lastedNanos > SHORT_WATCH_NANOS)) {
                 proceed();
             } else {
-                if (why != null && !(why instanceof TransportException)) {
+                if (why != null && !(why instanceof TransportException) && !stillAbsent) {
                     log.warn(LogMarkers.MAY_FLOOD, "Watch of {} failed, retrying: {}", path, why.toString());
                 } else {
                     log.debug("Watch of {} was interrupted", path, why);
