@@ -118,7 +118,7 @@ final class Kubelet {
                 pods.handle(listed);
                 connectPods();
             }
-            case NodeInput.NodeHandedOver handedOver -> status.flush();
+            case NodeInput.NodeHandedOver handedOver -> status.heartbeatNow();
             case NodeInput.StagedAddress staged -> stagedAddress(staged);
             case NodeInput.ForPods forPods -> pods.handle(forPods);
         }

@@ -217,9 +217,12 @@ final class NodeStatusWriter {
     private void heartbeatAfter(long delayMillis) {
         close();
         heartbeatDue = false;
-        timer = context.wheel().after(delayMillis, () -> {
-            heartbeatDue = true;
-            flush();
-        });
+        timer = context.wheel().after(delayMillis, this::heartbeatNow);
+    }
+
+    /** Writes the conditions, which also replaces the reasons and messages that a stage has left. */
+    void heartbeatNow() {
+        heartbeatDue = true;
+        flush();
     }
 }

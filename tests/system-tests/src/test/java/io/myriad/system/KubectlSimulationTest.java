@@ -50,7 +50,7 @@ class KubectlSimulationTest {
         kubectl.run("run", "staged", "--image=x", "--labels=staged=yes");
         await("pod/staged", ready + ".status", "True");
 
-        for (String reason : new String[] {"First", "Second"}) {
+        for (String reason : new String[]{"First", "Second"}) {
             applyStage("Pod", "{key: '.status.conditions[].reason', operator: NotIn, values: [" + reason + "]}",
                     "conditions: [{type: Ready, status: \"False\", reason: " + reason + "}]");
             await("pod/staged", ready + ".reason", reason);
@@ -91,8 +91,9 @@ class KubectlSimulationTest {
 
     @Test
     void autoscalersFollowAnnotatedMetrics() {
-        kubectl.run("annotate", "namespace", "simulation", "external.metrics.myriad.io/load={queue=a} 20; {queue=b} 70");
-        for (String name : new String[] {"by-pods", "by-object", "by-external"}) {
+        kubectl.run("annotate", "namespace", "simulation",
+                "external.metrics.myriad.io/load={queue=a} 20; {queue=b} 70");
+        for (String name : new String[]{"by-pods", "by-object", "by-external"}) {
             kubectl.run("create", "deployment", name, "--image=x");
             kubectl.run("rollout", "status", "deployment/" + name, "--timeout=90s");
         }
