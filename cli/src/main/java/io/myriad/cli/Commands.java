@@ -78,6 +78,12 @@ final class Commands {
             Map.entry("delete cluster", List.of("myriad delete cluster --name ha")),
             Map.entry("delete clusters", List.of("myriad delete clusters one two", "myriad delete clusters --all")),
             Map.entry("scale nodes", List.of("myriad scale nodes 500", "myriad scale nodes 16 --pool gpu")),
+            Map.entry("nodes fail", List.of("myriad nodes fail node-3 node-4",
+                    "myriad nodes fail topology.kubernetes.io/zone=zone-a",
+                    "myriad nodes fail myriad.io/pool=gpu --kind memory-pressure",
+                    "myriad nodes fail node-3 --kind reboot --duration 2m --output json")),
+            Map.entry("nodes recover",
+                    List.of("myriad nodes recover node-3", "myriad nodes recover myriad.io/simulated=true")),
             Map.entry("restart", List.of("myriad restart apiserver", "myriad restart store-2 --name ha --kill")),
             Map.entry("logs", List.of("myriad logs apiserver", "myriad logs scheduler -f")),
             Map.entry("kubectl", List.of("myriad kubectl get pods -A", "myriad kubectl --name ha logs deploy/web")),
@@ -111,6 +117,7 @@ final class Commands {
         root.addSubcommand("kubectl", named(group("kubectl",
                 "Run kubectl against a cluster, regardless of the current context. Further arguments are passed to kubectl.")));
         root.addSubcommand("scale", with(group("scale", "Change the number of nodes."), "nodes", scaleNodes()));
+        root.addSubcommand("nodes", NodeCommands.spec());
         root.addSubcommand("snapshot", SnapshotCommands.spec());
         root.addSubcommand("debug", DebugCollectCommand.spec());
         root.addSubcommand("token", token());

@@ -1,0 +1,173 @@
+package io.myriad.cli.api;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
+import io.myriad.api.selector.LabelSelector;
+import io.myriad.cli.error.UserError;
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiObject;
+import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.ApiRequest;
+import io.myriad.control.client.ListPage;
+import io.myriad.control.client.PatchType;
+import io.myriad.control.client.Resources;
+import io.myriad.control.client.Selection;
+import io.myriad.model.simulation.NodeOutage;
+import io.myriad.model.simulation.SimulatedNodes;
+
+/** Starts and ends outages of simulated nodes by annotating their Node objects. */
+public final class NodeOutages {
+    private static final int PAGE_OBJECTS = 5_000;
+    private static final int PATCHES_IN_FLIGHT_MAX = 64;
+    private static final int NAMES_IN_MESSAGE_MAX = 3;
+
+    /** The metadata of a Node. */
+    record Node(String name, Map<String, String> labels, Map<String, String> annotations) {}
+
+    private final ApiClient client;
+
+    public NodeOutages(ApiClient client) {
+        this.client = client;
+    }
+
+    /**
+     * Makes the selected nodes fail, and returns their names.
+     *
+     * @param rebootDuration the duration of a reboot, or null for the default
+     */
+    public List<String> fail(List<String> selectors, NodeOutage outage, @Nullable Duration rebootDuration)
+            throws InterruptedException {
+        List<Node> nodes = select(selectors);
+        Set<String> leasedByOthers = list(ApiPath.of(Resources.LEASES).in(SimulatedNodes.LEASE_NAMESPACE)).stream()
+                .filter(lease -> !lease.annotations().containsKey(SimulatedNodes.SIMULATOR)).map(ApiObject::name)
+                .collect(Collectors.toSet());
+        refuse(nodes.stream().filter(node -> leasedByOthers.contains(node.name)).toList(),
+                "another program, such as a real kubelet, holds the Lease of ", "; select only simulated nodes");
+        return annotate(nodes, outage.text(),
+                rebootDuration == null ? null : Long.toString(Math.ceilDiv(rebootDuration.toMillis(), 1_000)));
+    }
+
+    /** Ends the outages of the selected nodes, and returns the names of those that had one. */
+    public List<String> recover(List<String> selectors) throws InterruptedException {
+        return annotate(
+                select(selectors).stream().filter(node -> node.annotations.containsKey(NodeOutage.ANNOTATION)).toList(),
+                null, null);
+    }
+
+    private List<Node> select(List<String> selectors) {
+        return select(selectors, list(ApiPath.of(Resources.NODES)).stream()
+                .map(node -> new Node(node.name(), node.labels(), node.annotations())).toList());
+    }
+
+    /**
+     * Returns the nodes that match any selector, sorted by name. A selector is a node's name or else a label selector.
+     *
+     * @throws UserError if a selector is invalid, matches no node, or matches a node that is not simulated
+     */
+    static List<Node> select(List<String> selectors, List<Node> all) {
+        Map<String, Node> byName = all.stream().collect(Collectors.toMap(Node::name, node -> node));
+        Map<String, Node> selected = new TreeMap<>();
+        for (String text : selectors) {
+            Node named = byName.get(text);
+            List<Node> matches = named != null ? List.of(named) : matches(text, all);
+            if (matches.isEmpty()) {
+                throw new UserError("no node has the name or the labels '" + text
+                        + "' (see 'kubectl get nodes --show-labels')");
+            }
+            matches.forEach(node -> selected.put(node.name, node));
+        }
+        refuse(selected.values().stream().filter(node -> !SimulatedNodes.isMarked(node.labels, node.annotations))
+                .toList(),
+                "only simulated nodes have outages, not ",
+                "; add " + SimulatedNodes.LABEL + "=true to the label selector");
+        return List.copyOf(selected.values());
+    }
+
+    private static List<Node> matches(String text, List<Node> all) {
+        if (text.isBlank()) {
+            throw new UserError("the selector is empty; " + SimulatedNodes.LABEL + "=true selects all simulated nodes");
+        }
+        try {
+            LabelSelector selector = LabelSelector.parse(text);
+            return all.stream().filter(node -> selector.matches(node.labels)).toList();
+        } catch (IllegalArgumentException | StatusException e) {
+            throw new UserError("'" + text + "' is neither the name of a node nor a label selector: " + e.getMessage());
+        }
+    }
+
+    private static void refuse(List<Node> nodes, String cause, String wayOut) {
+        if (!nodes.isEmpty()) {
+            int more = nodes.size() - NAMES_IN_MESSAGE_MAX;
+            throw new UserError(cause
+                    + nodes.stream().limit(NAMES_IN_MESSAGE_MAX).map(Node::name).collect(Collectors.joining(", "))
+                    + (more > 0 ? " and " + more + " more" : "") + wayOut);
+        }
+    }
+
+    private List<ApiObject> list(ApiPath path) {
+        List<ApiObject> objects = new ArrayList<>();
+        String continueToken = "";
+        do {
+            ListPage page = client.list(path, Selection.METADATA, PAGE_OBJECTS, continueToken);
+            objects.addAll(page.items());
+            continueToken = page.continueToken();
+        } while (!continueToken.isEmpty());
+        return objects;
+    }
+
+    /** Sets the annotations, or removes those that are null. Returns the names of the nodes that still exist. */
+    private List<String> annotate(List<Node> nodes, @Nullable String outage, @Nullable String rebootSeconds)
+            throws InterruptedException {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("metadata").putObject("annotations").put(NodeOutage.ANNOTATION, outage)
+                .put(NodeOutage.REBOOT_SECONDS, rebootSeconds);
+        byte[] body = patch.toString().getBytes(StandardCharsets.UTF_8);
+        Queue<String> patched = new ConcurrentLinkedQueue<>();
+        Queue<String> failures = new ConcurrentLinkedQueue<>();
+        Semaphore slots = new Semaphore(PATCHES_IN_FLIGHT_MAX);
+        for (Node node : nodes) {
+            slots.acquire();
+            if (!failures.isEmpty()) {
+                slots.release();
+                break;
+            }
+            CompletableFuture<?> unused = client
+                    .sendAsync(ApiRequest.of("PATCH", ApiPath.of(Resources.NODES).named(node.name).text())
+                            .withBody(PatchType.MERGE.mediaType(), body).withAccept(ApiRequest.PROTOBUF))
+                    .whenComplete((response, error) -> {
+                        Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+                        if (cause == null) {
+                            patched.add(node.name);
+                        } else if (!(cause instanceof StatusException status
+                                && status.status().reason() == StatusReason.NOT_FOUND)) {
+                            failures.add(node.name + ": " + cause.getMessage());
+                        }
+                        slots.release();
+                    });
+        }
+        slots.acquire(PATCHES_IN_FLIGHT_MAX);
+        if (!failures.isEmpty()) {
+            throw new UserError("failed to annotate node " + failures.element() + "; " + patched.size() + " of "
+                    + nodes.size() + " nodes were changed, so run the command again");
+        }
+        return patched.stream().sorted().toList();
+    }
+}
