@@ -79,14 +79,15 @@ class SimulatorFaultsTest {
             public void onDelete(Node node, boolean stateUnknown) {}
         })) {
             TestCluster.Service victim = cluster.services("hollow-nodes").getLast();
-            Instant graceEnd = Instant.now().plus(GRACE);
+            Instant killed = Instant.now();
             TestCluster.kill(victim.pid());
             cluster.awaitAnother(victim);
+            Duration restart = Duration.between(killed, Instant.now());
             await("all Leases are renewed after the grace period", () -> leases().stream()
-                    .allMatch(lease -> lease.getSpec().getRenewTime().toInstant().isAfter(graceEnd)));
+                    .allMatch(lease -> lease.getSpec().getRenewTime().toInstant().isAfter(killed.plus(GRACE))));
+            assertThat(notReady).as("nodes that were not ready during a restart of %s", restart).isEmpty();
         }
 
-        assertThat(notReady).isEmpty();
         assertThat(endpoints()).isEqualTo(endpoints);
         for (String node : endpoints.keySet()) {
             assertThat(client.pods().withName("on-" + node).getLog()).contains("container c started");
