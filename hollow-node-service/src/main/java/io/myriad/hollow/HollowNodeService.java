@@ -1,5 +1,6 @@
 package io.myriad.hollow;
 
+import io.myriad.model.pool.PoolOwnership;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
@@ -64,7 +65,7 @@ public final class HollowNodeService implements Service {
                 ThreadLocalRandom.current(), millis());
         this.thread = Thread.ofPlatform().name("hollow-nodes").unstarted(() -> loop.run(HollowNodeService::millis));
         this.pools = new PoolSync(new PoolReconciler(PoolApi.of(clients.client()), options.pools(),
-                new PoolNodes(options.profile().namePrefix()), options.shard()::owns,
+                new PoolOwnership(options.profile().namePrefix(), clients.server()), options.shard()::owns,
                 name -> NodeObjects.node(options.profile(), name)), loop::hasStarted);
         this.network = loop.network();
         registry.gauge("hollow_nodes", loop, NodeLoop::nodes);

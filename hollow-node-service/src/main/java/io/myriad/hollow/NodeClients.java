@@ -1,5 +1,6 @@
 package io.myriad.hollow;
 
+import java.net.URI;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +27,7 @@ final class NodeClients implements AutoCloseable {
 
     private record Own(ApiClient client, InformerFactory informers) {}
 
+    private final URI server;
     private final ClientOptions options;
     private final MeterRegistry silent = new CompositeMeterRegistry();
     private final ApiClient client;
@@ -37,6 +39,7 @@ final class NodeClients implements AutoCloseable {
     NodeClients(HollowNodeOptions told, MeterRegistry registry) throws IOException {
         KubeConfig config = told.api().config();
         ComponentCertificates.register(config, told.serving(), registry);
+        this.server = config.server();
         this.options = ClientOptions.of(config, told.api().servers(), USER_AGENT);
         this.separate = told.separateConnections();
         // The sum of all per-kind limits, so that no kind of request waits for another.
@@ -46,6 +49,11 @@ final class NodeClients implements AutoCloseable {
         silent.config().meterFilter(MeterFilter.deny());
         this.watchClient = ApiClient.create(options.withConnections(1), silent);
         this.informers = new InformerFactory(watchClient, silent);
+    }
+
+    /** Returns the API server that the kubeconfig names. */
+    URI server() {
+        return server;
     }
 
     /** Returns the client for requests that are not specific to one node. */

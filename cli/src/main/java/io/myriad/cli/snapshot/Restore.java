@@ -1,5 +1,6 @@
 package io.myriad.cli.snapshot;
 
+import io.myriad.model.pool.PoolOwnership;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -116,7 +117,22 @@ public record Restore(Installation installation, SnapshotFile snapshot, Progress
                     }
                 });
             }
+            retainNodes(members.getFirst(), pki);
             return "";
+        });
+    }
+
+    /** Keeps the simulator from deleting the restored Nodes that the installation's pools do not have. */
+    private void retainNodes(Instance member, Pki pki) throws InterruptedException {
+        String prefix = installation.instances(ServiceKind.APISERVER).stream()
+                .flatMap(server -> server.flag("etcd-prefix").stream()).findFirst().orElse("/registry");
+        String key = String.join("/", "", prefix, "configmaps", PoolOwnership.NAMESPACE, PoolOwnership.NAME)
+                .replaceAll("/+", "/");
+        Polling.until(member.name() + " does not accept writes", limit, () -> {
+            try (StoreClient client = StoreClient.connect(installation, member, pki)) {
+                client.delete(key);
+                return true;
+            }
         });
     }
 

@@ -1,5 +1,6 @@
 package io.myriad.cli.snapshot;
 
+import io.myriad.store.api.DeleteRangeRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -106,6 +107,11 @@ final class StoreClient implements AutoCloseable {
         return call(() -> KVGrpc.newBlockingStub(channel).withDeadlineAfter(REQUEST_LIMIT)
                 .range(RangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS).setCountOnly(true)
                         .setSerializable(!linearizable).build()));
+    }
+
+    void delete(String key) throws IOException {
+        call(() -> KVGrpc.newBlockingStub(channel).withDeadlineAfter(REQUEST_LIMIT)
+                .deleteRange(DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build()));
     }
 
     void download(Download download) throws IOException {

@@ -24,6 +24,9 @@ public interface PoolApi {
     /** Applies a JSON merge patch, and returns the changed object. */
     ObjectNode patch(ApiPath object, ObjectNode patch);
 
+    /** Creates or updates an object with server-side apply. */
+    void apply(ApiPath object, String fieldManager, ObjectNode configuration);
+
     void delete(ApiPath object, DeleteOptions options);
 
     /** Returns the implementation that calls an API server. */
@@ -54,6 +57,11 @@ public interface PoolApi {
             @Override
             public ObjectNode patch(ApiPath object, ObjectNode patch) {
                 return client.patch(object, PatchType.MERGE, patch);
+            }
+
+            @Override
+            public void apply(ApiPath object, String fieldManager, ObjectNode configuration) {
+                client.apply(object, fieldManager, true, configuration);
             }
 
             @Override

@@ -1,5 +1,6 @@
 package io.myriad.hollow.pool;
 
+import io.myriad.model.pool.PoolOwnership;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,25 +41,30 @@ public final class PoolReconciler {
     private static final ApiPath SLICES = ApiPath
             .of(new GroupVersionResource("resource.k8s.io", "v1", "resourceslices"));
 
+    private static final ApiPath OWNERSHIP = ApiPath.of(Resources.CONFIG_MAPS).in(PoolOwnership.NAMESPACE)
+            .named(PoolOwnership.NAME);
+
     private record Member(NodePool pool, int index) {}
 
     private final PoolApi api;
     private final NodePools pools;
+    private final PoolOwnership ownership;
     private final PoolNodes poolNodes;
     private final Predicate<String> shard;
     private final Function<String, ObjectNode> defaultNode;
-    /** The existing Nodes that no pool of this simulator has registered. */
+    /** The existing Nodes that no pool of this simulator has registered, or that are retained. */
     private final Set<String> foreign = ConcurrentHashMap.newKeySet();
 
     /**
      * @param shard selects, by name, the Nodes for which this process is responsible
      * @param defaultNode builds the named Node as it is without a pool's template
      */
-    public PoolReconciler(PoolApi api, NodePools pools, PoolNodes poolNodes, Predicate<String> shard,
+    public PoolReconciler(PoolApi api, NodePools pools, PoolOwnership ownership, Predicate<String> shard,
             Function<String, ObjectNode> defaultNode) {
         this.api = api;
         this.pools = pools;
-        this.poolNodes = poolNodes;
+        this.ownership = ownership;
+        this.poolNodes = new PoolNodes(ownership.namePrefix());
         this.shard = shard;
         this.defaultNode = defaultNode;
     }
@@ -73,24 +79,64 @@ public final class PoolReconciler {
         return members;
     }
 
-    /** Returns the updates of Nodes whose template has changed, and the deletions of those that no pool has any more. */
-    List<Runnable> nodeChanges() {
+    /** Whether a simulator of this installation has applied its pools to the cluster's current data before. */
+    boolean isOwner() {
+        try {
+            return ownership.isRecordedIn(api.get(OWNERSHIP));
+        } catch (StatusException e) {
+            if (!List.of(StatusReason.NOT_FOUND, StatusReason.FORBIDDEN).contains(e.status().reason())) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** Lets later starts delete surplus Nodes. Call it after the {@link #nodeChanges} are made. */
+    void recordOwnership() {
+        try {
+            api.apply(OWNERSHIP, ownership.key(), ownership.configMap());
+        } catch (StatusException e) {
+            if (e.status().reason() != StatusReason.FORBIDDEN) {
+                throw e;
+            }
+            log.warn("Nodes will not be deleted when their pool shrinks: {}", e.getMessage());
+        }
+    }
+
+    /**
+     * Returns the updates of Nodes whose template has changed, and the deletions of those that no pool has.
+     *
+     * @param owner see {@link #isOwner}. If false, the Nodes that no pool has are retained instead, those of other shards
+     *        too: their processes may find the ownership recorded
+     */
+    List<Runnable> nodeChanges(boolean owner) {
         Map<String, Member> members = members(pools.all());
         List<Runnable> changes = new ArrayList<>();
         api.list(NODES, Selection.METADATA, node -> {
             String name = node.name();
             Member member = members.get(name);
-            if (!shard.test(name)) {
-                return;
-            }
-            if (member == null && !poolNodes.mayBeRegisteredByPool(name, node.annotations())) {
+            if (member == null && (node.labels().containsKey(PoolNodes.RETAINED_LABEL)
+                    || !poolNodes.mayBeRegisteredByPool(name, node.annotations()))) {
                 foreign.add(name);
-            } else if (member == null || !PoolNodes.isUpToDate(node.labels(), node.annotations(),
-                    poolNodes.apply(member.pool, member.index, JsonNodeFactory.instance.objectNode()))) {
+            } else if (member == null && !owner) {
+                foreign.add(name);
+                changes.add(() -> retain(name));
+            } else if (shard.test(name) && (member == null || !PoolNodes.isUpToDate(node.labels(), node.annotations(),
+                    poolNodes.apply(member.pool, member.index, JsonNodeFactory.instance.objectNode())))) {
                 changes.add(() -> reconcile(name, member));
             }
         });
         return changes;
+    }
+
+    private void retain(String name) {
+        ApiPath path = NODES.named(name);
+        if (poolNodes.isRegisteredByPool(api.get(path))) {
+            log.info("Retaining Node {}, which is not part of a pool of this installation", name);
+            ObjectNode patch = JsonNodeFactory.instance.objectNode();
+            patch.putObject("metadata").putObject("labels").put(PoolNodes.RETAINED_LABEL, "true");
+            api.patch(path, patch);
+        }
     }
 
     private void reconcile(String name, @Nullable Member member) {

@@ -67,7 +67,11 @@ public final class PoolSync implements AutoCloseable {
         try {
             try {
                 if (!nodesApplied) {
-                    apply(reconciler.nodeChanges());
+                    boolean owner = reconciler.isOwner();
+                    apply(reconciler.nodeChanges(owner));
+                    if (!owner) {
+                        reconciler.recordOwnership();
+                    }
                     nodesApplied = true;
                 }
             } catch (StatusException e) {

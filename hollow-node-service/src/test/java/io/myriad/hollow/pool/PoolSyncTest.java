@@ -1,5 +1,7 @@
 package io.myriad.hollow.pool;
 
+import io.myriad.model.pool.PoolOwnership;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +36,14 @@ final class PoolSyncTest {
     private static final String NODES = "/api/v1/nodes/";
     private static final String SLICES = "/apis/resource.k8s.io/v1/resourceslices/";
     private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/";
+    private static final String OWNERSHIP = "/api/v1/namespaces/kube-system/configmaps/" + PoolOwnership.NAME;
     private static final String GPU = "{name: gpu, count: %d, devices: [{driver: gpu.example.com, count: %d}]}";
 
     private final Map<String, ObjectNode> objects = new ConcurrentSkipListMap<>();
     private final List<String> writes = new CopyOnWriteArrayList<>();
     private final AtomicInteger failures = new AtomicInteger();
     private String prefix = "node-";
+    private URI server = URI.create("https://127.0.0.1:6443");
     private Predicate<String> shard = name -> true;
 
     @Test
@@ -109,10 +113,40 @@ final class PoolSyncTest {
 
         start(1, "");
 
-        assertThat(names(NODES)).containsExactly("node-0");
+        assertThat(names(NODES)).containsExactly("node-0", "node-1");
         assertThat(objects.get(NODES + "node-0").at("/metadata/labels").path(NodePool.LABEL).asString())
                 .isEqualTo("default");
         assertThat(objects.get(NODES + "node-0").at("/status/capacity/cpu").asString()).isEqualTo("128");
+    }
+
+    @Test
+    void restoredNodesAreRetainedUntilAPoolHasThemAgain() {
+        start(3, GPU.formatted(2, 1));
+        objects.remove(OWNERSHIP);
+
+        start(1, "");
+        start(1, "");
+
+        assertThat(retained()).containsExactly("gpu-0", "gpu-1", "node-1", "node-2");
+        assertThat(names(SLICES)).hasSize(2);
+
+        start(2, "");
+        start(0, "");
+
+        assertThat(names(NODES)).containsExactly("gpu-0", "gpu-1", "node-2");
+    }
+
+    @Test
+    void theFirstShardOfACloneRetainsTheNodesOfAllShards() {
+        start(3, "");
+        server = URI.create("https://127.0.0.1:7443");
+
+        shard = "node-1"::equals;
+        start(1, "");
+        shard = "node-2"::equals;
+        start(1, "");
+
+        assertThat(retained()).containsExactly("node-1", "node-2");
     }
 
     @Test
@@ -171,7 +205,7 @@ final class PoolSyncTest {
             }
         }
         try (PoolSync sync = new PoolSync(
-                new PoolReconciler(new Api(), pools, poolNodes, shard, PoolSyncTest::defaultNode),
+                new PoolReconciler(new Api(), pools, new PoolOwnership(prefix, server), shard, PoolSyncTest::defaultNode),
                 () -> true)) {
             sync.start();
             Await.until("the pools are applied", sync::isSettled);
@@ -202,6 +236,11 @@ final class PoolSyncTest {
         return (ObjectNode) JsonMapper.shared().readTree(text.replace('\'', '"'));
     }
 
+    private List<String> retained() {
+        return names(NODES).stream()
+                .filter(name -> objects.get(NODES + name).at("/metadata/labels").has(PoolNodes.RETAINED_LABEL)).toList();
+    }
+
     private List<String> names(String collection) {
         return objects.keySet().stream().filter(path -> path.startsWith(collection))
                 .map(path -> path.substring(collection.length())).toList();
@@ -218,7 +257,11 @@ final class PoolSyncTest {
 
         @Override
         public ObjectNode get(ApiPath object) {
-            return objects.get(object.text()).deepCopy();
+            ObjectNode found = objects.get(object.text());
+            if (found == null) {
+                throw new StatusException(Status.notFound("objects", object.text()));
+            }
+            return found.deepCopy();
         }
 
         @Override
@@ -230,6 +273,11 @@ final class PoolSyncTest {
         public ObjectNode patch(ApiPath object, ObjectNode patch) {
             return objects.merge(write(object).replace("/status", ""), patch,
                     (existing, change) -> merged(existing, change.toString()));
+        }
+
+        @Override
+        public void apply(ApiPath object, String fieldManager, ObjectNode configuration) {
+            patch(object, configuration);
         }
 
         @Override

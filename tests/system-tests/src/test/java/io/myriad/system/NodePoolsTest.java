@@ -18,7 +18,7 @@ import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The pools of a cluster with two simulators: created, scaled, redefined and cloned. */
+/** The pools of a cluster with two simulators: created, scaled, redefined, restored and cloned. */
 @Tag("long")
 class NodePoolsTest {
     private static final String CONFIG = """
@@ -78,6 +78,15 @@ class NodePoolsTest {
 
             String pools = cluster.run("get", "pools");
             cluster.run("snapshot", "save", "pools.zip");
+            cluster.run("scale", "nodes", "0", "--pool", "gpu");
+            cluster.run("snapshot", "restore", "pools.zip");
+            cluster.run("restart", "hollow-nodes-1");
+            cluster.run("restart", "hollow-nodes-2");
+
+            assertThat(client.nodes().withName("gpu-0").get().getMetadata().getLabels())
+                    .containsKey("myriad.io/retained");
+            assertThat(nodesWithSlices(client)).containsExactly("gpu-0");
+
             cluster.run("stop");
             try {
                 myriad.run("create", "cluster", "--from-snapshot", "pools.zip", "--simulators", "1");

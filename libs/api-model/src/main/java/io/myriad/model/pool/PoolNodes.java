@@ -31,6 +31,8 @@ import io.myriad.model.taint.Taint;
  *        pools
  */
 public record PoolNodes(String namePrefix) {
+    /** The label of Nodes that are outside the pools, but {@linkplain PoolOwnership must not be deleted}. */
+    public static final String RETAINED_LABEL = "myriad.io/retained";
     static final String ZONE_LABEL = "topology.kubernetes.io/zone";
     static final String REGION_LABEL = "topology.kubernetes.io/region";
     private static final String INSTANCE_TYPE_LABEL = "node.kubernetes.io/instance-type";
@@ -161,7 +163,7 @@ public record PoolNodes(String namePrefix) {
 
     /** Whether a Node with this metadata has been made from the same template as a new one from {@link #apply}. */
     public static boolean isUpToDate(Map<String, String> labels, Map<String, String> annotations, JsonNode wanted) {
-        return applied(wanted).equals(annotations.getOrDefault(APPLIED, "")) && wanted.path("metadata").path("labels")
+        return !labels.containsKey(RETAINED_LABEL) && applied(wanted).equals(annotations.getOrDefault(APPLIED, "")) && wanted.path("metadata").path("labels")
                 .path(NodePool.LABEL).asString("").equals(labels.get(NodePool.LABEL));
     }
 
@@ -195,7 +197,7 @@ public record PoolNodes(String namePrefix) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         ObjectNode metadata = patch.putObject("metadata");
         Set<String> labels = Part.LABELS.keys(existing, wanted);
-        labels.add(NodePool.LABEL);
+        labels.addAll(List.of(NodePool.LABEL, RETAINED_LABEL));
         copy(labels, wanted.path("metadata").path("labels"), metadata.putObject("labels"));
         copy(Set.of(APPLIED), wanted.path("metadata").path("annotations"), metadata.putObject("annotations"));
         Set<String> taints = Part.TAINTS.keys(existing, wanted);
