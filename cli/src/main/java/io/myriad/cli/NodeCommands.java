@@ -47,7 +47,8 @@ final class NodeCommands {
         return named(spec).addOption(outputOption())
                 .addPositional(PositionalParamSpec.builder().paramLabel("SELECTOR").type(List.class)
                         .auxiliaryTypes(String.class).index("0..*").arity("1..*").required(true)
-                        .description("the name of a node, or a label selector such as topology.kubernetes.io/zone=zone-a")
+                        .description(
+                                "the name of a node, or a label selector such as topology.kubernetes.io/zone=zone-a")
                         .build());
     }
 

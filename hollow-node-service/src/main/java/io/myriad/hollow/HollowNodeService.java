@@ -1,6 +1,5 @@
 package io.myriad.hollow;
 
-import io.myriad.model.pool.PoolOwnership;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
@@ -29,6 +28,7 @@ import io.myriad.hollow.pool.PoolSync;
 import io.myriad.hollow.program.ProgramExecutor;
 import io.myriad.hollow.server.KubeletServer;
 import io.myriad.model.pool.PoolNodes;
+import io.myriad.model.pool.PoolOwnership;
 import io.myriad.starter.Service;
 
 /** Runs all simulated nodes on a single loop. */

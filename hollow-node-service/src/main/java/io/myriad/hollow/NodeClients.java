@@ -1,7 +1,7 @@
 package io.myriad.hollow;
 
-import java.net.URI;
 import java.io.IOException;
+import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -149,7 +149,7 @@ public final class NodeOutages {
                 slots.release();
                 break;
             }
-            CompletableFuture<?> unused = client
+            CompletableFuture<?> _ = client
                     .sendAsync(ApiRequest.of("PATCH", ApiPath.of(Resources.NODES).named(node.name).text())
                             .withBody(PatchType.MERGE.mediaType(), body).withAccept(ApiRequest.PROTOBUF))
                     .whenComplete((response, error) -> {

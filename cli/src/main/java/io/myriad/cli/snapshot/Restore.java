@@ -1,6 +1,5 @@
 package io.myriad.cli.snapshot;
 
-import io.myriad.model.pool.PoolOwnership;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +20,7 @@ import io.myriad.cli.settings.ExtraFlags;
 import io.myriad.cli.terminal.Progress;
 import io.myriad.files.FileErrors;
 import io.myriad.files.TextFile;
+import io.myriad.model.pool.PoolOwnership;
 import io.myriad.store.api.StatusResponse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;

@@ -1,6 +1,5 @@
 package io.myriad.cli.snapshot;
 
-import io.myriad.store.api.DeleteRangeRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -23,6 +22,7 @@ import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.cluster.ServiceKind;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.installation.Installation;
+import io.myriad.store.api.DeleteRangeRequest;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.MaintenanceGrpc;
 import io.myriad.store.api.RangeRequest;

@@ -1,6 +1,5 @@
 package io.myriad.hollow.pool;
 
-import io.myriad.model.pool.PoolOwnership;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +26,7 @@ import io.myriad.control.client.Selection;
 import io.myriad.model.pool.NodePool;
 import io.myriad.model.pool.NodePools;
 import io.myriad.model.pool.PoolNodes;
+import io.myriad.model.pool.PoolOwnership;
 import io.myriad.model.pool.ResourceSlices;
 import io.myriad.model.simulation.SimulatedNodes;
 
@@ -147,6 +147,8 @@ public final class PoolReconciler {
                 log.warn("Node {} was not registered by pool {}, which neither changes nor deletes it", name,
                         member.pool.name());
             }
+        } else if (member == null && existing.path("metadata").path("labels").has(PoolNodes.RETAINED_LABEL)) {
+            foreign.add(name); // the list was older than another shard's label
         } else if (member == null) {
             log.info("Deleting Node {}, which is no longer part of a pool", name);
             api.delete(path, DeleteOptions.ofUid(existing.path("metadata").path("uid").asString("")));

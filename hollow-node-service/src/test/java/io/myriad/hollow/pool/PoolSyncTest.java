@@ -1,6 +1,5 @@
 package io.myriad.hollow.pool;
 
-import io.myriad.model.pool.PoolOwnership;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -27,6 +26,7 @@ import io.myriad.control.client.Selection;
 import io.myriad.model.pool.NodePool;
 import io.myriad.model.pool.NodePools;
 import io.myriad.model.pool.PoolNodes;
+import io.myriad.model.pool.PoolOwnership;
 import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -205,7 +205,8 @@ final class PoolSyncTest {
             }
         }
         try (PoolSync sync = new PoolSync(
-                new PoolReconciler(new Api(), pools, new PoolOwnership(prefix, server), shard, PoolSyncTest::defaultNode),
+                new PoolReconciler(new Api(), pools, new PoolOwnership(prefix, server), shard,
+                        PoolSyncTest::defaultNode),
                 () -> true)) {
             sync.start();
             Await.until("the pools are applied", sync::isSettled);
@@ -238,7 +239,8 @@ final class PoolSyncTest {
 
     private List<String> retained() {
         return names(NODES).stream()
-                .filter(name -> objects.get(NODES + name).at("/metadata/labels").has(PoolNodes.RETAINED_LABEL)).toList();
+                .filter(name -> objects.get(NODES + name).at("/metadata/labels").has(PoolNodes.RETAINED_LABEL))
+                .toList();
     }
 
     private List<String> names(String collection) {

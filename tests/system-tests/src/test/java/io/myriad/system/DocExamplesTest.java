@@ -56,6 +56,7 @@ class DocExamplesTest {
 
     @TestFactory
     Stream<DynamicTest> simulatedNodes() throws IOException {
+        checkNodes();
         checkClusters();
         checkFailures();
         checkWorkloads();
@@ -123,6 +124,19 @@ class DocExamplesTest {
         after("queue_length", () -> shell.awaitFields("deployment worker", "{.spec.replicas}", "3"));
         after("run hot", () -> shell.await("kubectl top pod hot", "(?s).* 500m .*"));
         return tests("simulated-metrics.md");
+    }
+
+    private void checkNodes() {
+        after("name: trainer", () -> {
+            shell.awaitFields("node trainer", "{.status.allocatable.nvidia\\.com/gpu} {.status.conditions[*].status}",
+                    "8 False False False True");
+            shell.run("kubectl delete node trainer");
+        });
+        after("nodes fail node-1", () -> {
+            shell.awaitFields("nodes node-1 node-2", "{.items[*].status.conditions[*].status}",
+                    "False False False True True False False True");
+            shell.run("./myriad nodes recover node-2");
+        });
     }
 
     private void checkClusters() {

@@ -1,7 +1,5 @@
 package io.myriad.system;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.testing.Await;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** Two simulator processes that share the nodes of a cluster: one is killed, and nodes of both fail. */
 @Tag("faults")
@@ -64,7 +64,7 @@ class SimulatorFaultsTest {
         endpoints.keySet().forEach(node -> runPod("on-" + node, node));
         Set<String> notReady = ConcurrentHashMap.newKeySet();
 
-        try (SharedIndexInformer<Node> unused = client.nodes().inform(new ResourceEventHandler<>() {
+        try (SharedIndexInformer<Node> _ = client.nodes().inform(new ResourceEventHandler<>() {
             @Override
             public void onAdd(Node node) {}
 

@@ -163,8 +163,9 @@ public record PoolNodes(String namePrefix) {
 
     /** Whether a Node with this metadata has been made from the same template as a new one from {@link #apply}. */
     public static boolean isUpToDate(Map<String, String> labels, Map<String, String> annotations, JsonNode wanted) {
-        return !labels.containsKey(RETAINED_LABEL) && applied(wanted).equals(annotations.getOrDefault(APPLIED, "")) && wanted.path("metadata").path("labels")
-                .path(NodePool.LABEL).asString("").equals(labels.get(NodePool.LABEL));
+        return !labels.containsKey(RETAINED_LABEL) && applied(wanted).equals(annotations.getOrDefault(APPLIED, ""))
+                && wanted.path("metadata").path("labels")
+                        .path(NodePool.LABEL).asString("").equals(labels.get(NodePool.LABEL));
     }
 
     /**
