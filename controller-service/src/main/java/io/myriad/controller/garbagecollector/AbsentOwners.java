@@ -8,8 +8,8 @@ import io.myriad.api.codec.ObjectBytes.OwnerReference;
 /**
  * A cache of owners that are known not to exist, so that their dependents need not each look them up. The key is
  * the complete reference, not just the UID: a reference with the right UID but a wrong name, kind or namespace finds
- * nothing, and must not cause the deletion of dependents with correct references. UIDs are never reused, so entries
- * never become stale. Thread-safe.
+ * nothing, and must not cause the deletion of dependents with correct references. UIDs are never reused, but a
+ * restore of the store brings deleted objects back. Thread-safe.
  */
 final class AbsentOwners {
     private record Coordinates(String namespace, String apiVersion, String kind, String name, String uid) {}
@@ -34,6 +34,14 @@ final class AbsentOwners {
      */
     void add(OwnerReference reference, String namespace) {
         known.put(coordinates(reference, namespace), true);
+    }
+
+    /** Forgets the owners of a dependent that has appeared or has new owners: they may have been restored with it. */
+    void forgetOwnersOf(GraphNode dependent) {
+        for (OwnerReference reference : dependent.owners()) {
+            known.invalidate(coordinates(reference, ""));
+            known.invalidate(coordinates(reference, dependent.namespace()));
+        }
     }
 
     /** Whether a dependent's owner is known to be absent, in the dependent's namespace or at cluster scope. */

@@ -184,6 +184,9 @@ public final class GarbageCollector implements Controller {
         informer.addHandler(new InformerHandler<>() {
             @Override
             public void added(ObjectKey key, GraphNode now, boolean initial) {
+                if (!initial) {
+                    absentOwners.forgetOwnersOf(now);
+                }
                 enqueue(graph.put(now));
             }
 
@@ -191,6 +194,9 @@ public final class GarbageCollector implements Controller {
             public void updated(ObjectKey key, GraphNode before, GraphNode now) {
                 if (!before.uid().equals(now.uid())) {
                     deleted(key, before); // recreated under the same name; the deletion was missed
+                }
+                if (!before.uid().equals(now.uid()) || !before.owners().equals(now.owners())) {
+                    absentOwners.forgetOwnersOf(now);
                 }
                 enqueue(graph.put(now));
             }
