@@ -184,7 +184,7 @@ final class Kubelet {
 
     /** Whether the kubelet holds its Lease, or is not meant to renew it because of an outage. */
     boolean isReady() {
-        return lease.isHeld() || outages.isDown() && !isStandingBy();
+        return lease.isHeld() || (outages.isDown() && !isStandingBy());
     }
 
     /**

@@ -56,7 +56,7 @@ final class NodeOutages {
         NodeOutage wanted = NodeOutage.of(node.annotations().fail());
         long bootMillis = (outage == NodeOutage.REBOOT ? sinceMillis : now)
                 + millis(node.annotations().rebootSeconds(), NodeOutage.REBOOT_SECONDS_DEFAULT);
-        boolean wasRebooting = outage == NodeOutage.REBOOT || wanted == NodeOutage.REBOOT && !finishedReboot;
+        boolean wasRebooting = outage == NodeOutage.REBOOT || (wanted == NodeOutage.REBOOT && !finishedReboot);
         if (wasRebooting && outage != NodeOutage.REBOOT) {
             kubelet.rebootBegan();
         }

@@ -99,8 +99,8 @@ final class NodeStatusWriter {
     private boolean isStale() {
         boolean healthChanged = writtenHealth != null && writtenHealth != kubelet.health();
         boolean newer = kubelet.state().version() > writtenVersion;
-        return !bootId.isEmpty() || newer && (needsCompletion() || kubelet.hasFinishedReboot())
-                || (presumedNotReady || healthChanged || newer && conditionsDiffer) && ownsConditions();
+        return !bootId.isEmpty() || (newer && (needsCompletion() || kubelet.hasFinishedReboot()))
+                || ((presumedNotReady || healthChanged || (newer && conditionsDiffer)) && ownsConditions());
     }
 
     private boolean needsCompletion() {
@@ -109,7 +109,7 @@ final class NodeStatusWriter {
 
     private boolean ownsConditions() {
         return !context.api().hasNodeStages(kubelet.name) || kubelet.health() != NodeHealth.HEALTHY
-                || writtenHealth != null && writtenHealth != NodeHealth.HEALTHY;
+                || (writtenHealth != null && writtenHealth != NodeHealth.HEALTHY);
     }
 
     /** Writes the status if it is out of date and the kubelet may write. */
@@ -118,7 +118,7 @@ final class NodeStatusWriter {
             return;
         }
         boolean stale = isStale();
-        if (stale || heartbeatDue && ownsConditions()) {
+        if (stale || (heartbeatDue && ownsConditions())) {
             write(stale);
         }
     }
