@@ -122,7 +122,7 @@ class DocExamplesTest {
             shell.await("kubectl top pods -l app=api --no-headers", "(\\S+ +[1-9][0-9]m +\\S+\\s*)+");
         });
         after("queue_length", () -> shell.awaitFields("deployment worker", "{.spec.replicas}", "3"));
-        after("run hot", () -> shell.await("kubectl top pod hot", "(?s).* 500m .*"));
+        after("name: hot", () -> shell.await("kubectl top pod hot", "(?s).* 500m .*"));
         return tests("simulated-metrics.md");
     }
 
