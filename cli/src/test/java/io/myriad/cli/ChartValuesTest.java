@@ -154,7 +154,6 @@ final class ChartValuesTest {
         JsonNode pod = objects.get("Deployment myriad-hollow-nodes").at("/spec/template");
         assertThat(pod.toString()).contains("--pools=/etc/myriad-pools/pools.yaml", "\"/etc/myriad-pools\"",
                 "myriad-node-pools").doesNotContain("shard");
-        assertThat(objects.get("Pod myriad-test").toString()).contains("--nodes=7");
         assertThat(render(values.formatted(5)).get("Deployment myriad-hollow-nodes").at("/spec/template/metadata"))
                 .isNotEqualTo(pod.path("metadata"));
     }

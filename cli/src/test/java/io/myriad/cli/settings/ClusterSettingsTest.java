@@ -138,8 +138,8 @@ final class ClusterSettingsTest {
         Path file = file(HEADER + "nodes: 10\nnode: 3\n");
 
         assertComplaint(file,
-                file + ":4: unknown key 'node'; known keys: apiVersion, kind, name, nodes, stores, apiservers, "
-                        + "controllers, schedulers, listen, taint, separate, behavior, scheduling, wait, extraFlags");
+                file + ":4: unknown key 'node'; known keys: apiVersion, kind, name, nodes, pools, stores, apiservers, "
+                        + "controllers, schedulers, simulators, listen, taint, separate, behavior, scheduling, wait, extraFlags");
     }
 
     @Test
