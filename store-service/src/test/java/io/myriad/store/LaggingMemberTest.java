@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import io.myriad.testing.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A member that was away for longer than the others' logs go back: it gets a state, and is a member as any other after that. */
+@Tag("faults")
 final class LaggingMemberTest {
 
     private static final int MEMBERS = 3;
