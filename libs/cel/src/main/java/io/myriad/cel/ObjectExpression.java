@@ -22,7 +22,11 @@ public final class ObjectExpression {
         this.program = program;
     }
 
-    /** @throws IllegalArgumentException with the compiler's message */
+    /**
+     * Compiles an expression.
+     *
+     * @throws IllegalArgumentException with the compiler's message
+     */
     public static ObjectExpression compile(String expression) {
         try {
             return new ObjectExpression(Environment.program(Environment.check(COMPILER, expression)));
