@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
@@ -77,7 +76,7 @@ final class CorruptionTest {
         for (int i = 0; i < SIZE; i++) {
             peerUrls.add("http://127.0.0.1:" + FreePorts.one());
         }
-        try (ExecutorService starters = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService starters = TestStore.starters()) {
             List<Future<TestStore>> starts = new ArrayList<>();
             for (int i = 0; i < SIZE; i++) {
                 int number = i;

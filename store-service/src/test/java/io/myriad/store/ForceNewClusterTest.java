@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -71,7 +70,7 @@ final class ForceNewClusterTest {
     }
 
     private void startTogether(String... names) throws Exception {
-        try (ExecutorService starters = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService starters = TestStore.starters()) {
             for (Future<TestStore> started : Stream.of(names)
                     .map(name -> starters.submit(() -> start(name, "new"))).toList()) {
                 started.get();
@@ -188,7 +187,7 @@ final class ForceNewClusterTest {
     void aNewMemberBeginsAsAlways() throws Exception {
         addUrl("m0");
         addUrl("m1");
-        try (ExecutorService starters = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService starters = TestStore.starters()) {
             Future<TestStore> other = starters.submit(() -> start("m1", "new"));
             TestStore first = start("m0", "new", FLAG);
             other.get();

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
@@ -51,7 +50,7 @@ final class LaggingMemberTest {
     }
 
     private void startAll(String... flags) throws Exception {
-        try (ExecutorService starters = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService starters = TestStore.starters()) {
             List<Future<TestStore>> started = new ArrayList<>();
             for (int i = 0; i < MEMBERS; i++) {
                 int member = i;

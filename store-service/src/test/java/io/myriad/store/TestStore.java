@@ -70,7 +70,7 @@ final class TestStore implements AutoCloseable {
         }
         String cluster = "m0=" + peers.get(0) + ",m1=" + peers.get(1) + ",m2=" + peers.get(2);
         // Together: each waits for the others.
-        try (ExecutorService starters = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService starters = starters()) {
             List<Callable<TestStore>> starts = new ArrayList<>();
             for (int i = 0; i < peers.size(); i++) {
                 String name = "m" + i;
@@ -87,6 +87,14 @@ final class TestStore implements AutoCloseable {
             }
             return stores;
         }
+    }
+
+    /**
+     * Returns an executor for starting stores concurrently. Virtual threads can deadlock here: those that initialize or
+     * wait for a class pin all carriers, and the holder of a logging lock cannot run.
+     */
+    static ExecutorService starters() {
+        return Executors.newCachedThreadPool();
     }
 
     int port() {
