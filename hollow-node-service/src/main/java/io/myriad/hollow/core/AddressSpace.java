@@ -35,7 +35,7 @@ final class AddressSpace {
         this.slots = Addresses.subnets(network, slotPrefix);
         this.descending = descending;
         this.reserved = Math.clamp(reserved, 0, slots);
-        long free = slots - this.reserved;
+        long free = (long) slots - this.reserved;
         this.regionStart = this.reserved + (int) (free * shard.index() / shard.count());
         this.regionEnd = this.reserved + (int) (free * (shard.index() + 1) / shard.count());
         this.next = regionStart + (int) ((regionEnd - regionStart) * offset);

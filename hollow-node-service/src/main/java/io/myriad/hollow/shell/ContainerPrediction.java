@@ -153,7 +153,7 @@ final class ContainerPrediction {
     Ending ending() {
         boolean doubtful = assumedEnding instanceof Ending.Exit && !assumption().isEmpty()
                 && (pod.restartPolicy(start.index).equals("Always")
-                        || command != null && command.isOnlyAssumed(sandbox));
+                        || (command != null && command.isOnlyAssumed(sandbox)));
         return doubtful ? new Ending.Unknown(assumption()) : assumedEnding;
     }
 
@@ -214,7 +214,7 @@ final class ContainerPrediction {
             noteSharedAccess(process);
         }
         Ending ending = run.ending();
-        if (run.isOnlyAssumed(process) || ending.equals(Ending.NEVER) && !process.assumption().isEmpty()) {
+        if (run.isOnlyAssumed(process) || (ending.equals(Ending.NEVER) && !process.assumption().isEmpty())) {
             ending = new Ending.Unknown(process.assumption());
         } else if (ending instanceof Ending.Exit exit && exit.code() != 0) {
             String output = run.output().tail();

@@ -193,7 +193,7 @@ final class FileAccess {
         if (before == null) {
             requireParent(path);
         }
-        if (before == null || !appends || system().isPredicted(path) && !sandbox.predicts()) {
+        if (before == null || !appends || (system().isPredicted(path) && !sandbox.predicts())) {
             byte[] content = !appends
                     ? new byte[0]
                     : before == null ? Sandbox.bytes(unknownAt(path)) : before.content();

@@ -68,7 +68,7 @@ final class Grep {
                 }
                 regex.append(basic && EXTENDED_OPERATORS.indexOf(escaped) >= 0 ? "" : "\\").append(escaped);
             } else {
-                boolean literal = basic && (EXTENDED_OPERATORS.indexOf(c) >= 0 || c == '*' && i == 0);
+                boolean literal = basic && (EXTENDED_OPERATORS.indexOf(c) >= 0 || (c == '*' && i == 0));
                 regex.append(literal ? "\\" : "").append(c);
             }
         }
@@ -83,7 +83,7 @@ final class Grep {
             if (given.charAt(i) == ']' && i > first && !inClass) {
                 return i + 1;
             }
-            inClass = given.startsWith("[:", i) || inClass && given.charAt(i) != ']';
+            inClass = given.startsWith("[:", i) || (inClass && given.charAt(i) != ']');
         }
         return given.length();
     }

@@ -37,7 +37,7 @@ public final class PodInputs {
         boolean restarts = spec.path("restartPolicy").asString("Always").equals("Always");
         // A container of the pause image that is always restarted behaves like any that has no command.
         if (containers(spec).noneMatch(container -> hasExec(container)
-                || hasCommand(container) && !(restarts && isPlainPause(container)))) {
+                || (hasCommand(container) && !(restarts && isPlainPause(container))))) {
             return null;
         }
         ObjectNode inputs = select(spec, POD_FIELDS);

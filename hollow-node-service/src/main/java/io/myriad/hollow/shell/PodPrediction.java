@@ -206,7 +206,7 @@ final class PodPrediction {
         JsonNode spec = run.start.view().spec;
         String policy = restartPolicy(run.start.index());
         if (run.ending() instanceof Ending.Exit exit) {
-            return policy.equals("Always") || policy.equals("OnFailure") && exit.code() != 0
+            return policy.equals("Always") || (policy.equals("OnFailure") && exit.code() != 0)
                     || spec.has("restartPolicyRules");
         }
         return run.start.number() == 0 && run.writesShared() && run.ending().equals(Ending.NEVER)

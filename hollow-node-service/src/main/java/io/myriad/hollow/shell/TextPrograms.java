@@ -26,7 +26,7 @@ final class TextPrograms {
 
     /** Consumes the content of a file. */
     interface ContentConsumer {
-        /** @param path empty for stdin */
+        /** Handles one input. The path is empty for stdin. */
         void of(String path, InputStream content) throws IOException;
     }
 
