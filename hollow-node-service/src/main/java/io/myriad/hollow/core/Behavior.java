@@ -4,6 +4,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.model.simulation.Assumption;
 import io.myriad.model.simulation.QuantityWave;
 
 /**
@@ -19,11 +20,13 @@ import io.myriad.model.simulation.QuantityWave;
  * @param fault the injected fault
  * @param memory their total memory usage, or null
  * @param imagesLoaded whether the node has the images of all containers without pulling them
+ * @param assumption what replaces the interpretation of commands, probes and hooks
  * @param problems validation errors of the annotations
  */
 record Behavior(String container, int regularCount, int runSeconds, int exitCode, int startSeconds, int flapSeconds,
         int stopSeconds,
-        Fault fault, @Nullable QuantityWave memory, boolean imagesLoaded, List<String> problems) {
+        Fault fault, @Nullable QuantityWave memory, boolean imagesLoaded, Assumption assumption,
+        List<String> problems) {
     /** A fault that is injected into containers. */
     enum Fault {
         NONE(""),
@@ -45,7 +48,8 @@ record Behavior(String container, int regularCount, int runSeconds, int exitCode
     }
 
     /** The behavior of a pod without annotations. */
-    static final Behavior DEFAULT = new Behavior("", 0, -1, -1, 0, -1, -1, Fault.NONE, null, false, List.of());
+    static final Behavior DEFAULT = new Behavior("", 0, -1, -1, 0, -1, -1, Fault.NONE, null, false, Assumption.NONE,
+            List.of());
 
     /** The run time of containers that must exit but specify no duration. */
     static final long DEFAULT_RUN_MILLIS = 1_000;
@@ -53,6 +57,11 @@ record Behavior(String container, int regularCount, int runSeconds, int exitCode
     /** Returns the behavior of one container: this one if it applies, otherwise the default. */
     Behavior of(Container one) {
         return appliesTo(one) ? this : DEFAULT;
+    }
+
+    /** Whether commands, probes and hooks decide what the containers do. */
+    boolean isInterpreted() {
+        return assumption == Assumption.NONE;
     }
 
     boolean appliesTo(Container one) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
+import io.myriad.model.simulation.Assumption;
 import io.myriad.model.simulation.QuantityWave;
 
 /** Reads a {@link Behavior} from a pod's annotations. Invalid annotations are ignored and reported. */
@@ -19,7 +20,7 @@ final class BehaviorReader {
     static final String PREFIX = "myriad.io/";
     /** Valid annotation names. The log and usage annotations are read by the code that serves logs and metrics. */
     private static final Set<String> KNOWN = Set.of("container", "run-seconds", "exit-code", "start-seconds",
-            "flap-seconds", "stop-seconds", "images-loaded", "fail", "log", "cpu", "memory");
+            "flap-seconds", "stop-seconds", "images-loaded", "assume", "fail", "log", "cpu", "memory");
     private static final int EXIT_CODE_MAX = 255;
 
     private final JsonNode annotations;
@@ -68,7 +69,7 @@ final class BehaviorReader {
         int regularCount = (int) spec.path("containers").valueStream()
                 .filter(one -> container.isEmpty() || isNamed(one, container)).count();
         return new Behavior(container, regularCount, runSeconds, exitCode, startSeconds, flapSeconds, stopSeconds,
-                fault, memory, flag("images-loaded"),
+                fault, memory, flag("images-loaded"), assumption(),
                 problems.entrySet().stream()
                         .map(problem -> "Ignoring annotation " + PREFIX + problem.getKey() + ": " + problem.getValue())
                         .toList());
@@ -114,6 +115,14 @@ final class BehaviorReader {
             }
         }
         return null;
+    }
+
+    private Assumption assumption() {
+        Assumption assumption = Assumption.of(text("assume"));
+        if (!assumption.text().equals(text("assume"))) {
+            ignore("assume", "is neither healthy nor unchanged");
+        }
+        return assumption;
     }
 
     private Behavior.Fault fault() {

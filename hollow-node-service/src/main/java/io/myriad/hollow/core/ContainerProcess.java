@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.hollow.shell.ContainerOutcome;
 import io.myriad.hollow.shell.ContainerOutcome.Handler;
 import io.myriad.hollow.shell.Ending;
+import io.myriad.model.simulation.Assumption;
 
 /** One run of a container, from its start to its exit: its command, its postStart hook, its probes and its stop. */
 final class ContainerProcess {
@@ -39,7 +40,7 @@ final class ContainerProcess {
     /** Adopts a run that an earlier simulator process started, with the results that its probes had. */
     static ContainerProcess adopt(Container container, PodSpec pod, long started, boolean startedUp, boolean ready) {
         ContainerProcess process = new ContainerProcess(started);
-        if (isProbed(container, pod)) {
+        if (isProbed(container, pod) || (!ready && pod.behavior().assumption() == Assumption.UNCHANGED)) {
             process.prober = new ContainerProber(startedUp, ready);
         }
         return process;
@@ -78,7 +79,7 @@ final class ContainerProcess {
     /** Records an event for each command whose result is assumed. Returns whether there was any. */
     boolean reportAssumptions(Container container, PodSync sync) {
         ContainerOutcome known = outcome;
-        if (known == null) {
+        if (known == null || !sync.spec().behavior().isInterpreted()) {
             return false;
         }
         ExitPlan.Assumption assumed = plan(container, sync.spec()).assumption(known.assumption());

@@ -94,7 +94,7 @@ record ExitPlan(PodSpec pod, Container container, @Nullable Ending ending, long 
         return switch (container.kind()) {
             case INIT -> true;
             case REGULAR -> container.restart().policy() != RestartRules.Policy.ALWAYS
-                    && !container.launch().interactive() && !isAccompanying();
+                    && !container.launch().interactive() && !isAccompanying() && pod.behavior().isInterpreted();
             case SIDECAR, EPHEMERAL -> false;
         };
     }

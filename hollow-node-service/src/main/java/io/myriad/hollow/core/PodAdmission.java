@@ -28,7 +28,7 @@ record PodAdmission(NodeView node, Collection<PodWorker> pods, PodWorker pod) {
         if (isRepelledByPressure(spec, required)) {
             return PodFailure.evicted("The node had condition: [" + String.join(" ", pressures()) + "]. ");
         }
-        if (!required.forbiddenSysctl().isEmpty()) {
+        if (!required.forbiddenSysctl().isEmpty() && spec.behavior().isInterpreted()) {
             return new PodFailure("SysctlForbidden", "forbidden sysctl: " + required.forbiddenSysctl());
         }
         if (!required.osLabel().isEmpty() && !required.osLabel().equals(node.os())) {

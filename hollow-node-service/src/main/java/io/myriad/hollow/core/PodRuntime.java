@@ -5,6 +5,8 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.model.simulation.Assumption;
+
 /**
  * Runs an admitted pod until its containers have stopped for good. Every input and timer leads to a {@link PodSync}
  * over the pod's sandbox and containers. Times are epoch milliseconds.
@@ -27,6 +29,8 @@ final class PodRuntime {
     private long time;
     /** Whether the status has changed since the last write was scheduled. */
     private boolean changed;
+    /** Whether the containers stay as the status reported them, for {@link Assumption#UNCHANGED}. */
+    private boolean held;
     private boolean closed;
     private TimingWheel.@Nullable Timer timer;
 
@@ -39,6 +43,7 @@ final class PodRuntime {
                 ? pod.spec()
                 : pod.spec().withResources(reported.total(), pod.spec().memoryLimit(), reported.containers());
         this.containers = new PodContainers(pod, allocated);
+        this.held = pod.startTimeMillis() > 0 && allocated.behavior().assumption() == Assumption.UNCHANGED;
         this.accepted = pod.startTimeMillis() > 0 ? pod.startTimeMillis() : now();
         this.lastTransition = Math.max(accepted, pod.startedMillis());
     }
@@ -118,6 +123,7 @@ final class PodRuntime {
     }
 
     private void applySpec(PodSpec wanted, PodSync sync) {
+        held = false;
         boolean annotated = !allocated.behavior().equals(wanted.behavior());
         if (resize != null || !wanted.hasResourcesOf(allocated)) {
             allocate(sync);
@@ -174,11 +180,14 @@ final class PodRuntime {
 
     /** Ends a running container whose process has exited in a session of a client. */
     void containerExited(String container, int exitCode) {
-        sync(sync -> containers.exit(container, exitCode, sync));
+        if (!held) {
+            sync(sync -> containers.exit(container, exitCode, sync));
+        }
     }
 
     /** Restarts the containers as their restart rules allow, because the node has rebooted. */
     void reboot() {
+        held = false;
         sync(containers::reboot);
     }
 
@@ -214,6 +223,9 @@ final class PodRuntime {
         PodSync sync = new PodSync(this, now());
         boolean wasReady = isReady();
         change.accept(sync);
+        if (held && !isEnding()) {
+            return;
+        }
         failIfDue(sync);
         if (!isEnding()) {
             sandbox.sync(worker, sync);

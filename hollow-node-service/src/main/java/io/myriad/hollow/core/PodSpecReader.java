@@ -25,7 +25,8 @@ final class PodSpecReader {
 
     /** @param annotations the pod's annotations, including those added by a behavior rule */
     static PodSpec read(JsonNode pod, JsonNode annotations) {
-        JsonNode spec = pod.path("spec");
+        Behavior behavior = BehaviorReader.read(annotations, pod.path("spec"));
+        JsonNode spec = behavior.isInterpreted() ? pod.path("spec") : HealthySpec.of(pod.path("spec"));
         String namespace = pod.path("metadata").path("namespace").asString("");
         List<Container> containers = new ArrayList<>();
         for (JsonNode container : spec.path("initContainers")) {
@@ -42,7 +43,7 @@ final class PodSpecReader {
                 PodSync.millis(spec.path("terminationGracePeriodSeconds").asLong(DEFAULT_GRACE_SECONDS)),
                 spec.path("priority").asInt(0), resources, PodSpec.Request.allOf(resources.path("requests")),
                 PodSpec.Request.amount("memory", spec.path("resources").path("limits")),
-                BehaviorReader.read(annotations, spec), ReferenceReader.ofVolumes(namespace, spec), hostPorts(spec));
+                behavior, ReferenceReader.ofVolumes(namespace, spec), hostPorts(spec));
     }
 
     private static boolean isSidecar(JsonNode initContainer) {

@@ -19,6 +19,7 @@ import io.myriad.api.codec.ObjectView;
 import io.myriad.api.codec.SharedParts;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
+import io.myriad.model.simulation.Assumption;
 
 /**
  * Reads a {@link PodView} from a Pod. Equal specs and names are interned, so that 100,000 pods of a few controllers use
@@ -109,13 +110,18 @@ public final class PodViewReader {
             log.error("Failed to read pod {}/{}", metadata.at("namespace").text(), metadata.at("name").text(), e);
             parsed = new ParsedSpec(PodSpec.EMPTY, null, null, e.toString());
         }
+        Behavior behavior = parsed.spec.behavior();
         return new PodView(metadata.at("uid").text(), share(metadata.at("namespace").text()),
                 metadata.at("name").text(), metadata.at("generation").integer(), parsed.spec,
-                tokenVolume(spec.at("volumes")), share(gateProblem(spec.at("readinessGates"), conditions)),
+                tokenVolume(spec.at("volumes")),
+                behavior.assumption() == Assumption.HEALTHY
+                        ? ""
+                        : share(gateProblem(spec.at("readinessGates"), conditions)),
+
                 metadata.at("deletionTimestamp").isPresent(), metadata.at("deletionGracePeriodSeconds").integer(),
                 phase, status.at("podIP").text(), acceptedMillis, allRun ? startedMillis : 0, reported,
                 "True".equals(conditions.get("PodScheduled")), "True".equals(conditions.get("Ready")), required,
-                parsed.ruleAnnotations, parsed.commands, parsed.problem);
+                parsed.ruleAnnotations, behavior.isInterpreted() ? parsed.commands : null, parsed.problem);
     }
 
     /** @param isNew whether behavior rules apply to the pod */
