@@ -326,6 +326,7 @@ controller:
   - v
   - management-port
   - simulated-load-balancers
+  - skip-job-backoff
 scheduler:
   - config
   - kubeconfig

@@ -23,6 +23,7 @@ import io.myriad.controller.properties.ConcurrencyProperties;
  * @param rootAuthority the CA bundle that pods get; null for the one that the controllers trust
  * @param terminatedPodsMax the number of terminated pods to keep; 0 for all
  * @param simulatedLoadBalancers whether Services and Ingresses get simulated load balancer addresses
+ * @param skipJobBackoff whether Jobs replace failed pods without a delay
  * @param mirroredEndpointsMax the maximum number of addresses mirrored into an EndpointSlice
  * @param unusedTokensKept how long an unused legacy service account token is kept
  * @param serving the secure port; 0 disables it
@@ -30,5 +31,6 @@ import io.myriad.controller.properties.ConcurrencyProperties;
 public record ControllerOptions(ClientConnection api, LeaderElection election, List<String> controllers,
         @Nullable Path serviceAccountKey, @Nullable Path rootAuthority, ConcurrencyProperties concurrency,
         NodeLifecycleOptions nodes, AutoscalerOptions autoscalers, int terminatedPodsMax,
-        boolean simulatedLoadBalancers, int mirroredEndpointsMax, NodeIpamOptions nodeAddresses, SigningOptions signing,
+        boolean simulatedLoadBalancers, boolean skipJobBackoff, int mirroredEndpointsMax, NodeIpamOptions nodeAddresses,
+        SigningOptions signing,
         Duration unusedTokensKept, Serving serving) {}

@@ -47,7 +47,7 @@ final class ControllerOptionsConfiguration {
                 properties.controllers(), properties.serviceAccountPrivateKeyFile(), properties.rootCaFile(),
                 concurrency,
                 nodes, autoscalers, properties.terminatedPodGcThreshold(), properties.simulatedLoadBalancers(),
-                properties.mirroringMaxEndpointsPerSubset(), nodeAddresses, signing,
+                properties.skipJobBackoff(), properties.mirroringMaxEndpointsPerSubset(), nodeAddresses, signing,
                 properties.legacyServiceAccountTokenCleanUpPeriod(),
                 new Serving(connection.bindAddress(), connection.securePort(), connection.tlsCertFile(),
                         connection.tlsPrivateKeyFile(), connection.clientCaFile(), flags::shown));

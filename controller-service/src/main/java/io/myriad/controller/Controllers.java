@@ -68,7 +68,8 @@ import io.myriad.flags.InvalidFlagException;
 final class Controllers {
     static final List<ControllerDescriptor> ALL = List.of(
             new ControllerDescriptor("job-controller", "job", "system:controller:job-controller",
-                    in -> new JobController(in.workers().concurrentJobSyncs(), in.context())),
+                    in -> new JobController(in.workers().concurrentJobSyncs(), in.options().skipJobBackoff(),
+                            in.context())),
             new ControllerDescriptor("deployment-controller", "deployment", "system:controller:deployment-controller",
                     in -> new DeploymentController(in.workers().concurrentDeploymentSyncs(), in.context())),
             new ControllerDescriptor("replicaset-controller", "replicaset", "system:controller:replicaset-controller",

@@ -39,6 +39,7 @@ public final class JobController implements Controller {
     private static final Backoff RETRY = new Backoff(5, 60_000);
 
     private final Informer<CachedObject> jobs;
+    private final boolean skipBackoff;
     private final JobMetrics metrics;
     private final ConsistencyStore<ObjectKey> writes = new ConsistencyStore<>();
     private final PodClaimer claimer;
@@ -49,8 +50,12 @@ public final class JobController implements Controller {
     private final Map<String, JobExpectations> memories = new ConcurrentHashMap<>();
     private final ControlLoop<ObjectKey> loop;
 
-    /** @param workers the number of Jobs synced concurrently */
-    public JobController(int workers, ControllerContext context) {
+    /**
+     * @param workers the number of Jobs synced concurrently
+     * @param skipBackoff whether failed pods are replaced without a delay
+     */
+    public JobController(int workers, boolean skipBackoff, ControllerContext context) {
+        this.skipBackoff = skipBackoff;
         this.jobs = context.informers().jobs();
         this.metrics = new JobMetrics(context.registry());
         this.pods = context.informers().pods();
@@ -146,7 +151,7 @@ public final class JobController implements Controller {
         }
         writer.confirm(job, owned, memory);
         try {
-            return new JobSync(job, tree, owned, memory, writer).run();
+            return new JobSync(job, tree, owned, memory, writer, skipBackoff).run();
         } finally {
             memory.lastRound = pods.writeWithoutVersion();
         }

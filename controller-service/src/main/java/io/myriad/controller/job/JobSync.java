@@ -23,13 +23,16 @@ final class JobSync {
     private final JobStatus status;
     private final JobPods pods;
     private final Instant now;
+    /** The time with which the ends of backoffs are compared. */
+    private final Instant backoffTime;
     private String action = "reconciling";
 
     /**
      * @param tree a mutable copy of the Job
      * @param owned the Job's pods
      */
-    JobSync(CachedObject job, ObjectNode tree, List<Pod> owned, JobExpectations memory, JobWriter writer) {
+    JobSync(CachedObject job, ObjectNode tree, List<Pod> owned, JobExpectations memory, JobWriter writer,
+            boolean skipBackoff) {
         this.job = job;
         this.tree = tree;
         this.memory = memory;
@@ -38,6 +41,7 @@ final class JobSync {
         this.status = new JobStatus(tree.path("status"));
         this.pods = new JobPods(spec, owned, memory.released);
         this.now = writer.now();
+        this.backoffTime = skipBackoff ? now.plusMillis(PodBackoff.MAX_MILLIS) : now;
     }
 
     Requeue run() {
@@ -70,7 +74,7 @@ final class JobSync {
         if (outcome != null) {
             delete(pods.active());
         } else {
-            PodPlan plan = job.meta().terminating() ? null : PodPlan.of(spec, pods, tally, backoff, now);
+            PodPlan plan = job.meta().terminating() ? null : PodPlan.of(spec, pods, tally, backoff, backoffTime);
             if (plan != null) {
                 again = again.orEarlier(Requeue.after(plan.waitMillis()));
                 try {

@@ -18,7 +18,8 @@ import io.myriad.controller.model.Pod;
  */
 record PodBackoff(int failures, @Nullable Instant last) {
     static final PodBackoff NONE = new PodBackoff(0, null);
-    private static final Backoff BACKOFF = new Backoff(10_000, 600_000);
+    static final long MAX_MILLIS = 600_000;
+    private static final Backoff BACKOFF = new Backoff(10_000, MAX_MILLIS);
 
     /** Returns the backoff updated with newly finished pods. */
     PodBackoff after(List<Pod> succeeded, List<Pod> failed) {

@@ -20,6 +20,7 @@ import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.CachedObject;
+import io.myriad.model.simulation.Imported;
 
 /** Reconciles each HorizontalPodAutoscaler once per sync period, and immediately when its spec changes. */
 public final class HorizontalPodAutoscalerController implements LoopController {
@@ -51,7 +52,7 @@ public final class HorizontalPodAutoscalerController implements LoopController {
 
             @Override
             public void updated(ObjectKey key, CachedObject before, CachedObject now) {
-                if (before.meta().generation() != now.meta().generation()) {
+                if (before.meta().generation() != now.meta().generation() || isPaused(before) != isPaused(now)) {
                     loop.enqueue(key);
                 }
             }
@@ -84,6 +85,10 @@ public final class HorizontalPodAutoscalerController implements LoopController {
             tools.pods().forget(key);
             return Requeue.NONE;
         }
+        if (isPaused(autoscaler)) {
+            histories.remove(key);
+            return Requeue.NONE;
+        }
         if (!writes.seen(key)) {
             return Requeue.RETRY;
         }
@@ -100,5 +105,9 @@ public final class HorizontalPodAutoscalerController implements LoopController {
             ApiErrors.ignoreNotFound(() -> writes.wrote(key, autoscalers, context.client().update(path, tree)));
         }
         return Requeue.after(options.syncPeriodMillis());
+    }
+
+    private static boolean isPaused(CachedObject autoscaler) {
+        return "true".equals(autoscaler.meta().labels().get(Imported.PAUSED_LABEL));
     }
 }

@@ -19,7 +19,8 @@ public record ControllerProperties(
         @Nullable Path serviceAccountPrivateKeyFile,
         Duration legacyServiceAccountTokenCleanUpPeriod,
         @Nullable Path rootCaFile,
-        boolean simulatedLoadBalancers) {
+        boolean simulatedLoadBalancers,
+        boolean skipJobBackoff) {
     public ControllerProperties {
         requireRange("--mirroring-max-endpoints-per-subset", mirroringMaxEndpointsPerSubset, 1, 1_000);
         requireAtLeast("--terminated-pod-gc-threshold", terminatedPodGcThreshold, 0);
