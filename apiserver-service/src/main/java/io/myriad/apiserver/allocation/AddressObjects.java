@@ -106,7 +106,8 @@ public final class AddressObjects implements AddressAllocator {
         return IpAddresses.format(IpAddresses.parse(address));
     }
 
-    private boolean create(String address, String namespace, String service) {
+    /** Returns the IPAddress that allocates an address to a Service. */
+    public static ObjectNode manifest(String address, String namespace, String service) {
         ObjectNode object = JsonNodeFactory.instance.objectNode().put("apiVersion", "networking.k8s.io/v1").put("kind",
                 "IPAddress");
         ObjectNode metadata = object.putObject("metadata").put("name", address);
@@ -115,8 +116,12 @@ public final class AddressObjects implements AddressAllocator {
                 .put("ipaddress.kubernetes.io/managed-by", "ipallocator.k8s.io");
         object.putObject("spec").putObject("parentRef").put("resource", "services").put("namespace", namespace)
                 .put("name", service);
+        return object;
+    }
+
+    private boolean create(String address, String namespace, String service) {
         try {
-            writer.create(ADDRESSES, "", object);
+            writer.create(ADDRESSES, "", manifest(address, namespace, service));
             return true;
         } catch (StatusException e) {
             if (e.status().reason() == StatusReason.ALREADY_EXISTS) {

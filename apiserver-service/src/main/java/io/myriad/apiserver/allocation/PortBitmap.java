@@ -26,13 +26,13 @@ import io.myriad.apiserver.storage.KeyValueStore;
 public final class PortBitmap {
     private static final int WRITE_TRIES = 64;
     private static final String KIND = "RangeAllocation";
+    private static final ObjectType TYPE = Schema.builtin().type("io.k8s.api.core.v1.RangeAllocation");
 
     private final KeyValueStore store;
     private final String key;
     private final int first;
     private final int size;
     private final RandomGenerator random;
-    private final ObjectType type = Schema.builtin().type("io.k8s.api.core.v1.RangeAllocation");
 
     private record State(long revision, BigInteger taken) {}
 
@@ -104,7 +104,7 @@ public final class PortBitmap {
             if (wanted == null) {
                 return;
             }
-            byte[] value = encode(wanted);
+            byte[] value = encode(first, size, wanted);
             long written = state.revision == 0
                     ? store.create(key, value, 0)
                     : store.replace(key, state.revision, value, 0);
@@ -121,12 +121,13 @@ public final class PortBitmap {
             return new State(0, BigInteger.ZERO);
         }
         Envelope envelope = Envelope.parse(found.value());
-        ObjectNode object = ProtobufReader.read(found.value(), envelope.offset(), envelope.length(), type);
+        ObjectNode object = ProtobufReader.read(found.value(), envelope.offset(), envelope.length(), TYPE);
         byte[] data = Base64.getDecoder().decode(object.path("data").stringValue(""));
         return new State(found.revision(), new BigInteger(1, data));
     }
 
-    private byte[] encode(BigInteger taken) {
+    /** Returns the stored value for a range, in which bit 0 of {@code taken} is the first port. */
+    public static byte[] encode(int first, int size, BigInteger taken) {
         byte[] number = taken.toByteArray();
         // Strip the sign byte of BigInteger.
         byte[] data = number.length > 1 && number[0] == 0
@@ -135,6 +136,6 @@ public final class PortBitmap {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         object.putObject("metadata");
         object.put("range", first + "-" + (first + size - 1)).put("data", Base64.getEncoder().encodeToString(data));
-        return Envelope.wrap("v1", KIND, ProtobufWriter.write(object, type));
+        return Envelope.wrap("v1", KIND, ProtobufWriter.write(object, TYPE));
     }
 }

@@ -114,7 +114,8 @@ public final class ServiceAllocation implements WriteHooks {
         return spec.path("clusterIP").stringValue("").equals(HEADLESS);
     }
 
-    private static List<String> clusterIps(JsonNode spec) {
+    /** Returns the cluster IPs that a Service with this spec holds. */
+    public static List<String> clusterIps(JsonNode spec) {
         return spec.path("clusterIPs").valueStream().map(address -> address.stringValue(""))
                 .filter(InetAddresses::isInetAddress).toList();
     }
@@ -230,7 +231,8 @@ public final class ServiceAllocation implements WriteHooks {
                 || spec.path("allocateLoadBalancerNodePorts").booleanValue(true);
     }
 
-    private static Set<Integer> nodePorts(JsonNode spec) {
+    /** Returns the node ports that a Service with this spec holds. */
+    public static Set<Integer> nodePorts(JsonNode spec) {
         Set<Integer> result = new HashSet<>();
         for (JsonNode port : spec.path("ports")) {
             int number = port.path("nodePort").intValue(0);

@@ -23,6 +23,7 @@ public final class ServiceAddresses {
     private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
     private static final GroupVersionResource SLICES = new GroupVersionResource("discovery.k8s.io", "v1",
             "endpointslices");
+    private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
     private static final String OWNER = "kubernetes.io/service-name";
 
     private record Ready(InetSocketAddress address, String pod, String node) {}
@@ -65,7 +66,7 @@ public final class ServiceAddresses {
         if (ready.isEmpty()) {
             throw new IOException("no endpoints available for service \"" + wanted.name() + "\"");
         }
-        List<Ready> real = ready.stream().filter(endpoint -> !simulated.isSimulated(endpoint.node)).toList();
+        List<Ready> real = ready.stream().filter(endpoint -> !isSimulated(wanted.namespace(), endpoint)).toList();
         if (real.isEmpty()) {
             throw new IOException(SimulatedPods.explanation(ready.getFirst().pod, ready.getFirst().node));
         }
@@ -86,6 +87,14 @@ public final class ServiceAddresses {
         } catch (IllegalArgumentException e) {
             return null;
         }
+    }
+
+    private boolean isSimulated(String namespace, Ready endpoint) {
+        if (simulated.isSimulated(endpoint.node)) {
+            return true;
+        }
+        ObjectNode pod = endpoint.pod.isEmpty() ? null : lookup.cached(PODS, namespace, endpoint.pod);
+        return pod != null && simulated.isSimulatedPod(pod);
     }
 
     private InetSocketAddress real(InetSocketAddress address) throws IOException {

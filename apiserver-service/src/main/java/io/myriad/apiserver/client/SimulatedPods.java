@@ -11,6 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.apiserver.storage.ObjectLookup;
+import io.myriad.model.simulation.Assumption;
 import io.myriad.model.simulation.NodeOutage;
 import io.myriad.model.simulation.SimulatedNodes;
 
@@ -75,6 +76,13 @@ public final class SimulatedPods {
         return node != null && isSimulated(node);
     }
 
+    /** Whether a pod is simulated. An imported pod, whose address is a real one, remains so if its Node is deleted. */
+    public boolean isSimulatedPod(JsonNode pod) {
+        String nodeName = pod.path("spec").path("nodeName").asString("");
+        ObjectNode node = nodeName.isEmpty() ? null : lookup.cached(NODES, "", nodeName);
+        return node == null ? pod.path("metadata").path("annotations").has(Assumption.ANNOTATION) : isSimulated(node);
+    }
+
     /** Returns an error message if the address belongs to a simulated pod, otherwise null. */
     @Nullable
     String explanation(InetAddress address) {
@@ -83,7 +91,7 @@ public final class SimulatedPods {
         }
         for (ObjectNode pod : lookup.select(PODS, "", "status.podIP", address.getHostAddress())) {
             String node = pod.path("spec").path("nodeName").asString("");
-            if (isSimulated(node)) {
+            if (isSimulatedPod(pod)) {
                 return explanation(pod.path("metadata").path("name").asString(""), node);
             }
         }

@@ -124,7 +124,7 @@ public final class PodRoutes {
 
     /** Returns the port of a pod, or null if the address is not the pod's own or is not allowed. */
     private @Nullable PodPort at(ObjectNode pod, String address, int port) {
-        if (simulated.isSimulated(pod.path("spec").path("nodeName").asString(""))) {
+        if (simulated.isSimulatedPod(pod)) {
             return new PodPort(pod, null, port);
         }
         if (pod.path("status").path("podIPs").valueStream()

@@ -17,6 +17,7 @@ import io.myriad.api.schema.Schema;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.registry.conversion.Conversion;
 import io.myriad.apiserver.registry.conversion.Conversions;
+import io.myriad.apiserver.storage.StoredKind;
 
 /** Creates the catalog of built-in resources: stable versions, adjusted by {@code --runtime-config}. */
 public final class BuiltinCatalog {
@@ -86,7 +87,7 @@ public final class BuiltinCatalog {
             virtual.put(resource.name(), resource);
             return;
         }
-        ObjectForm form = form(resource, stored);
+        ObjectForm form = form(schema, resource, stored.storedKind(), stored.encoding());
         Conversion conversion = form.conversion();
         served.put(resource.name(),
                 new ServedResource(resource, conversion == null ? strategy : conversion.strategy(strategy),
@@ -94,15 +95,15 @@ public final class BuiltinCatalog {
     }
 
     /** Returns the conversion between the stored and the served form of a resource. */
-    private ObjectForm form(Resource resource, StorageProvider.Stored stored) {
-        GroupVersionKind storedKind = stored.storedKind();
+    public static ObjectForm form(Schema schema, Resource resource, GroupVersionKind storedKind,
+            StoredKind.Encoding encoding) {
         ObjectType storedType = schema.kind(storedKind);
         Conversion conversion = Conversions.between(storedKind, resource.kind());
         boolean same = storedKind.equals(resource.kind()) || Conversions.sameShape(storedKind, resource.kind());
         if (conversion == null && !same) {
             throw new IllegalStateException("no conversion from " + storedKind + " to " + resource.kind());
         }
-        return new ObjectForm(stored.encoding(), storedKind, same && conversion == null ? resource.type() : storedType,
+        return new ObjectForm(encoding, storedKind, same && conversion == null ? resource.type() : storedType,
                 resource.kind(), conversion);
     }
 

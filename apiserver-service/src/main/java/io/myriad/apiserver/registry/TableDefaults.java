@@ -13,11 +13,11 @@ import io.myriad.api.schema.Shape;
  * Applies the default values from the schema tables. Zero values are not defaults: they only mark non-pointer fields of
  * upstream's Go types. Absent structs are not created just to default their fields.
  */
-final class TableDefaults {
+public final class TableDefaults {
     private TableDefaults() {}
 
     /** Applies the defaults of {@code type} to {@code object}, recursively. */
-    static void apply(ObjectNode object, ObjectType type) {
+    public static void apply(ObjectNode object, ObjectType type) {
         for (Field field : type.fields()) {
             JsonNode value = object.get(field.name());
             if (value == null) {
