@@ -37,6 +37,7 @@
     <module>libs/leader-starter</module>
     <module>all-in-one</module>
     <module>cli</module>
+    <module>importer</module>
     <module>dist</module>
     <module>tests/system-tests</module>
     <module>tests/benchmarks</module>
@@ -53,11 +54,12 @@
     <exclude.peers>peers</exclude.peers>
     <exclude.long>long</exclude.long>
     <exclude.faults>faults</exclude.faults>
+    <exclude.imports>imports</exclude.imports>
     <exclude.replicated>replicated</exclude.replicated>
     <exclude.packages>packages</exclude.packages>
     <exclude.containers>containers</exclude.containers>
     <exclude.examples>examples</exclude.examples>
-    <excludedGroups>${exclude.peers} | ${exclude.long} | ${exclude.faults} | ${exclude.replicated} | ${exclude.packages} | ${exclude.containers} | ${exclude.examples}</excludedGroups>
+    <excludedGroups>${exclude.peers} | ${exclude.long} | ${exclude.faults} | ${exclude.imports} | ${exclude.replicated} | ${exclude.packages} | ${exclude.containers} | ${exclude.examples}</excludedGroups>
     <!-- Formats the sources; with -Dformatting=check, as in CI, unformatted code fails the build instead. -->
     <formatting>apply</formatting>
     <!-- Services set this to false, so that `-pl SERVICE -am spring-boot:run` passes over their libraries. -->
@@ -203,6 +205,11 @@
       <dependency>
         <groupId>io.myriad</groupId>
         <artifactId>all-in-one</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.myriad</groupId>
+        <artifactId>importer</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -800,6 +807,7 @@
       <properties>
         <exclude.long>none</exclude.long>
         <exclude.faults>none</exclude.faults>
+        <exclude.imports>none</exclude.imports>
         <exclude.replicated>none</exclude.replicated>
         <exclude.packages>none</exclude.packages>
         <exclude.containers>none</exclude.containers>
@@ -809,6 +817,12 @@
       <id>faults</id>
       <properties>
         <exclude.faults>none</exclude.faults>
+      </properties>
+    </profile>
+    <profile>
+      <id>imports</id>
+      <properties>
+        <exclude.imports>none</exclude.imports>
       </properties>
     </profile>
     <profile>
@@ -845,6 +859,7 @@
       </activation>
       <properties>
         <exclude.faults>none</exclude.faults>
+        <exclude.imports>none</exclude.imports>
         <exclude.replicated>none</exclude.replicated>
         <exclude.packages>none</exclude.packages>
         <exclude.containers>none</exclude.containers>

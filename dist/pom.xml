@@ -25,6 +25,11 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>importer</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
@@ -52,6 +57,7 @@
                 <argument>${project.build.directory}/build</argument>
                 <argument>services=../all-in-one/${target.directory}/all-in-one-${project.version}.jar</argument>
                 <argument>cli=../cli/${target.directory}/cli-${project.version}.jar</argument>
+                <argument>importer=../importer/${target.directory}/importer-${project.version}.jar</argument>
               </arguments>
             </configuration>
           </execution>

@@ -15,7 +15,6 @@ import io.myriad.cli.bench.Load;
 import io.myriad.cli.bench.LoadOption;
 import io.myriad.cli.bench.Settings;
 import io.myriad.cli.error.UserError;
-import io.myriad.cli.kubeconfig.KubeconfigFile;
 
 /**
  * {@code bench fill} and the other load tests against one server. The load generator runs in a separate process, which
@@ -30,8 +29,7 @@ final class BenchCommand implements Action {
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        List<Path> kubeconfig = KubeconfigFile.sources(Commands.file(arguments, Commands.KUBECONFIG),
-                session.environment());
+        List<Path> kubeconfig = Commands.kubeconfigs(arguments, session);
         if (!Files.exists(kubeconfig.getFirst())) {
             throw new UserError(
                     kubeconfig.getFirst() + " does not exist. Choose a cluster with --kubeconfig FILE, or create one: "

@@ -1,5 +1,6 @@
 package io.myriad.cli;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,8 +17,11 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.bench.Load;
+import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.ServiceRange;
 import io.myriad.cli.error.UserError;
+import io.myriad.cli.imports.ImportSource;
+import io.myriad.cli.kubeconfig.KubeconfigFile;
 import io.myriad.cli.settings.Durations;
 import io.myriad.cli.settings.Setting;
 
@@ -37,6 +41,7 @@ final class Commands {
     static final String NAME = "--name";
     static final String KUBECONFIG = "--kubeconfig";
     static final String CONFIG = "--config";
+    static final String FROM = "--from";
     static final String FROM_SNAPSHOT = "--from-snapshot";
     static final String SERVICE_CIDR = "--service-cidr";
     static final String OUTPUT = "--output";
@@ -66,7 +71,14 @@ final class Commands {
                     "myriad create cluster --listen 192.0.2.10 --nodes 1000 --taint",
                     "myriad create cluster --apiserver-flag audit-policy-file=policy.yaml --apiserver-flag audit-log-path=audit.log",
                     "myriad create cluster --config cluster.yaml",
+                    "myriad create cluster --from prod-dump/ --name prod",
                     "myriad create cluster --from-snapshot backup.zip --name clone")),
+            Map.entry("what-if", List.of("myriad what-if --from prod-dump/ --lose topology.kubernetes.io/zone=eu-1a",
+                    "myriad what-if --drain pool=old --add-nodes new=40",
+                    "myriad what-if --apply big-job.yaml --scheduling binpack.yaml --output json")),
+            Map.entry("explain pending",
+                    List.of("myriad explain pending", "myriad explain pending --context prod --output json")),
+            Map.entry("resume", List.of("myriad resume --name prod")),
             Map.entry("snapshot save", List.of("myriad snapshot save backup.zip",
                     "myriad snapshot save backup.zip --compose",
                     "myriad snapshot save backup.zip --release myriad --namespace myriad")),
@@ -118,6 +130,11 @@ final class Commands {
                 "Run kubectl against a cluster, regardless of the current context. Further arguments are passed to kubectl.")));
         root.addSubcommand("scale", with(group("scale", "Change the number of nodes."), "nodes", scaleNodes()));
         root.addSubcommand("nodes", NodeCommands.spec());
+        root.addSubcommand("what-if", WhatIfCommand.spec());
+        root.addSubcommand("explain", ExplainPendingCommand.spec());
+        root.addSubcommand("resume",
+                named(command(new ResumeCommand(), "Resume the CronJobs and autoscalers of an imported cluster."))
+                        .addOption(outputOption()));
         root.addSubcommand("snapshot", SnapshotCommands.spec());
         root.addSubcommand("debug", DebugCollectCommand.spec());
         root.addSubcommand("token", token());
@@ -199,6 +216,8 @@ final class Commands {
         spec.addOption(OptionSpec.builder(FROM_SNAPSHOT).type(Path.class).paramLabel("FILE")
                 .description("start with the data, keys and settings of a snapshot; other settings override its own")
                 .build());
+        spec.addOption(text(FROM, "SOURCE",
+                "start as a copy of another cluster, without its secrets: a kubeconfig context, a YAML or JSON dump, or an etcd snapshot"));
         return spec.addOption(kubeconfig());
     }
 
@@ -361,6 +380,44 @@ final class Commands {
                 .description(
                         "the kubeconfig file to update (the first file of $KUBECONFIG that exists, or ~/.kube/config)")
                 .build();
+    }
+
+    static OptionSpec sourceKubeconfig() {
+        return OptionSpec.builder(KUBECONFIG).type(Path.class).paramLabel("FILE")
+                .description(
+                        "the kubeconfig file with the context (the files of $KUBECONFIG, merged, or ~/.kube/config)")
+                .build();
+    }
+
+    /** Returns the kubeconfig files in which contexts are looked up. */
+    static List<Path> kubeconfigs(ParseResult arguments, Session session) {
+        return KubeconfigFile.sources(file(arguments, KUBECONFIG), session.environment());
+    }
+
+    static ImportSource importSource(ParseResult arguments, Session session) throws IOException {
+        return ImportSource.of(arguments.matchedOptionValue(FROM, ""), kubeconfigs(arguments, session));
+    }
+
+    /** Returns the running cluster of {@code --name}; empty if the option names another cluster instead. */
+    static Optional<Cluster> localUnless(String option, ParseResult arguments, Session session) throws IOException {
+        refuseBoth(option, NAME, arguments);
+        if (arguments.hasMatchedOption(option)) {
+            return Optional.empty();
+        }
+        if (arguments.hasMatchedOption(KUBECONFIG)) {
+            throw new UserError(KUBECONFIG + " needs " + option + " with the name of a context");
+        }
+        try {
+            return Optional.of(session.clusters().loadRunning(clusterName(arguments, session)).cluster());
+        } catch (UserError e) {
+            throw new UserError(e.getMessage() + " (choose another one with " + NAME + " or " + option + ")", e);
+        }
+    }
+
+    static void refuseBoth(String option, String other, ParseResult arguments) {
+        if (arguments.hasMatchedOption(option) && arguments.hasMatchedOption(other)) {
+            throw new UserError(option + " and " + other + " cannot be combined");
+        }
     }
 
     /** Returns the cluster settings that were given as flags. */

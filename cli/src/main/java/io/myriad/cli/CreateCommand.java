@@ -4,17 +4,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.cluster.Cluster;
+import io.myriad.cli.cluster.ClusterDirectory;
 import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Clusters;
 import io.myriad.cli.cluster.LocalAddress;
 import io.myriad.cli.cluster.ServiceKind;
 import io.myriad.cli.error.UserError;
+import io.myriad.cli.imports.ImportProcess;
+import io.myriad.cli.imports.ImportSource;
 import io.myriad.cli.kubeconfig.KubeconfigFile;
 import io.myriad.cli.settings.ClusterSettings;
 import io.myriad.cli.settings.ConfigFile;
@@ -28,8 +32,13 @@ import io.myriad.files.FileErrors;
 /** {@code create cluster}. If it fails or is interrupted, everything it has created is removed. */
 final class CreateCommand implements Action {
 
+    /** A copy has the Nodes of its source, and those of pools only on request. */
+    private static final ConfigFile IMPORT_DEFAULTS = new ConfigFile(Map.of(Setting.NODES, "0", Setting.WAIT, "10m"),
+            ExtraFlags.NONE);
+
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
+        Commands.refuseBoth(Commands.FROM, Commands.FROM_SNAPSHOT, arguments);
         Optional<Path> file = Commands.file(arguments, Commands.FROM_SNAPSHOT);
         if (file.isEmpty()) {
             create(arguments, session, Optional.empty());
@@ -42,9 +51,13 @@ final class CreateCommand implements Action {
 
     private static void create(ParseResult arguments, Session session, Optional<Clone> clone)
             throws IOException, InterruptedException {
+        Optional<ImportSource> source = arguments.hasMatchedOption(Commands.FROM)
+                ? Optional.of(Commands.importSource(arguments, session))
+                : Optional.empty();
         ClusterSettings settings = ClusterSettings.resolve(Commands.settings(arguments), session.environment(),
                 Commands.file(arguments, Commands.CONFIG),
-                clone.map(present -> present.settings(session.clusters())).orElse(ConfigFile.NONE),
+                clone.map(present -> present.settings(session.clusters()))
+                        .orElse(source.isPresent() ? IMPORT_DEFAULTS : ConfigFile.NONE),
                 PoolOptions.read(arguments))
                 .with(ServiceFlagOptions.read(arguments));
         Path kubeconfig = session.kubeconfig(Commands.file(arguments, Commands.KUBECONFIG));
@@ -64,8 +77,14 @@ final class CreateCommand implements Action {
                 }
                 checkServices(settings, state.cluster(), session);
                 progress.line("Creating cluster \"" + settings.name() + "\" ...");
+                if (source.isPresent()) {
+                    ClusterDirectory directory = state.cluster().directory();
+                    progress.line(
+                            ImportProcess.run(source.get(), directory, session.java().get(), session.terminal()).text()
+                                    + "The full list is in " + directory.importReport() + "\n");
+                }
                 lifecycle.start(settings.waitLimit(), clone.isPresent());
-                if (clone.isPresent()) {
+                if (clone.isPresent() || source.isPresent()) {
                     lifecycle.releaseInitialSnapshot();
                 }
                 state.cluster().directory().finish();
@@ -79,7 +98,10 @@ final class CreateCommand implements Action {
                     + "\". You can now use your cluster with:\n");
             String context = " --context " + state.cluster().contextName();
             progress.line("    kubectl get nodes" + context);
-            if (settings.taint()) {
+            if (source.isPresent()) {
+                progress.line("    myriad explain pending --name " + settings.name());
+                progress.line("    myriad what-if --name " + settings.name() + " --lose NODE");
+            } else if (settings.taint()) {
                 progress.line("    myriad token create --print-join-command --name " + settings.name());
             } else {
                 progress.line("    kubectl create deployment web --image=nginx --replicas=3" + context);
@@ -108,7 +130,7 @@ final class CreateCommand implements Action {
      * Validates the services' configuration. They read the cluster's copies of the files, since the originals may be
      * pipes; error messages name the originals.
      */
-    private static void checkServices(ClusterSettings settings, Cluster cluster, Session session)
+    static void checkServices(ClusterSettings settings, Cluster cluster, Session session)
             throws IOException, InterruptedException {
         try {
             // Rules that can never match are rejected only on creation: an existing cluster that has them must still

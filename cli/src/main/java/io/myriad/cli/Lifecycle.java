@@ -214,7 +214,7 @@ final class Lifecycle {
     private void defineProcesses() throws IOException {
         JavaCommand java = session.java().get();
         for (ProcessSpec process : cluster.processes()) {
-            supervisor.define(process.name(), java.of(process, cluster.size()));
+            supervisor.define(process.name(), java.of(process, cluster));
         }
     }
 
@@ -398,7 +398,7 @@ final class Lifecycle {
             // debugger's, survive.
             if (newBuild || whole && supervisor.isDefinedBefore(process.name(), cluster.directory().state())) {
                 writeArguments();
-                supervisor.define(process.name(), java.of(process, cluster.size()));
+                supervisor.define(process.name(), java.of(process, cluster));
             }
             if (whole) {
                 AllInOneArguments.forgetApplied(cluster.directory());
@@ -450,7 +450,7 @@ final class Lifecycle {
             List<String> defined = supervisor.names();
             for (Component simulator : simulators) {
                 supervisor.define(simulator.name(),
-                        session.java().get().of(cluster.process(simulator), cluster.size()));
+                        session.java().get().of(cluster.process(simulator), cluster));
             }
             supervisor.start();
             for (Component simulator : simulators) {

@@ -18,7 +18,7 @@ import io.myriad.control.client.TransportException;
 import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;
 
-/** The {@code myriad} command. Its exit code is 0 on success and 1 on failure; {@code bench} has additional ones. */
+/** The {@code myriad} command. Its exit code is 0 on success and 1 on failure; some commands have additional ones. */
 public final class Myriad {
     /** The conventional exit code after Ctrl-C. */
     private static final int INTERRUPTED = 130;

@@ -1,6 +1,6 @@
 package io.myriad.cli;
 
-/** Thrown if a child process has failed and has already printed its error. The command exits with the same code. */
+/** Ends the command with an exit code, after it or a child process has printed the cause. */
 final class ProgramFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -23,10 +23,11 @@ final class ArchitectureTest {
                 .layer("commands").definedBy("io.myriad.cli")
                 .layer("bench").definedBy("io.myriad.cli.bench")
                 .layer("operations")
-                .definedBy("io.myriad.cli.snapshot", "io.myriad.cli.debug", "io.myriad.cli.installation")
-                .layer("clusters").definedBy("io.myriad.cli.cluster", "io.myriad.cli.api", "io.myriad.cli.kubeconfig")
+                .definedBy("io.myriad.cli.snapshot", "io.myriad.cli.debug", "io.myriad.cli.installation",
+                        "io.myriad.cli.imports", "io.myriad.cli.whatif")
+                .layer("clusters").definedBy("io.myriad.cli.cluster", "io.myriad.cli.api")
                 .layer("base").definedBy("io.myriad.cli.settings", "io.myriad.cli.process", "io.myriad.cli.terminal",
-                        "io.myriad.cli.error")
+                        "io.myriad.cli.error", "io.myriad.cli.kubeconfig", "io.myriad.cli.analysis")
                 .ensureAllClassesAreContainedInArchitecture()
                 .whereLayer("commands").mayNotBeAccessedByAnyLayer()
                 .whereLayer("bench").mayOnlyBeAccessedByLayers("commands")

@@ -2,16 +2,11 @@ package io.myriad.cli.api;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -19,24 +14,20 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
-import io.myriad.api.StatusReason;
-import io.myriad.api.selector.LabelSelector;
 import io.myriad.cli.error.UserError;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
-import io.myriad.control.client.ListPage;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
+import io.myriad.control.client.TransportException;
 import io.myriad.model.simulation.NodeOutage;
 import io.myriad.model.simulation.SimulatedNodes;
 
 /** Starts and ends outages of simulated nodes by annotating their Node objects. */
 public final class NodeOutages {
-    private static final int PAGE_OBJECTS = 5_000;
-    private static final int PATCHES_IN_FLIGHT_MAX = 64;
     private static final int NAMES_IN_MESSAGE_MAX = 3;
 
     /** The metadata of a Node. */
@@ -84,33 +75,13 @@ public final class NodeOutages {
      */
     static List<Node> select(List<String> selectors, List<Node> all) {
         Map<String, Node> byName = all.stream().collect(Collectors.toMap(Node::name, node -> node));
-        Map<String, Node> selected = new TreeMap<>();
-        for (String text : selectors) {
-            Node named = byName.get(text);
-            List<Node> matches = named != null ? List.of(named) : matches(text, all);
-            if (matches.isEmpty()) {
-                throw new UserError("no node has the name or the labels '" + text
-                        + "' (see 'kubectl get nodes --show-labels')");
-            }
-            matches.forEach(node -> selected.put(node.name, node));
-        }
-        refuse(selected.values().stream().filter(node -> !SimulatedNodes.isMarked(node.labels, node.annotations))
+        List<Node> selected = NodeSelectors.select(selectors, byName, Node::labels,
+                "see 'kubectl get nodes --show-labels'");
+        refuse(selected.stream().filter(node -> !SimulatedNodes.isMarked(node.labels, node.annotations))
                 .toList(),
                 "only simulated nodes have outages, not ",
                 "; add " + SimulatedNodes.LABEL + "=true to the label selector");
-        return List.copyOf(selected.values());
-    }
-
-    private static List<Node> matches(String text, List<Node> all) {
-        if (text.isBlank()) {
-            throw new UserError("the selector is empty; " + SimulatedNodes.LABEL + "=true selects all simulated nodes");
-        }
-        try {
-            LabelSelector selector = LabelSelector.parse(text);
-            return all.stream().filter(node -> selector.matches(node.labels)).toList();
-        } catch (IllegalArgumentException | StatusException e) {
-            throw new UserError("'" + text + "' is neither the name of a node nor a label selector: " + e.getMessage());
-        }
+        return selected;
     }
 
     private static void refuse(List<Node> nodes, String cause, String wayOut) {
@@ -123,14 +94,7 @@ public final class NodeOutages {
     }
 
     private List<ApiObject> list(ApiPath path) {
-        List<ApiObject> objects = new ArrayList<>();
-        String continueToken = "";
-        do {
-            ListPage page = client.list(path, Selection.METADATA, PAGE_OBJECTS, continueToken);
-            objects.addAll(page.items());
-            continueToken = page.continueToken();
-        } while (!continueToken.isEmpty());
-        return objects;
+        return Lists.all(client, path, Selection.METADATA, object -> object);
     }
 
     /** Sets the annotations, or removes those that are null. Returns the names of the nodes that still exist. */
@@ -141,32 +105,15 @@ public final class NodeOutages {
                 .put(NodeOutage.REBOOT_SECONDS, rebootSeconds);
         byte[] body = patch.toString().getBytes(StandardCharsets.UTF_8);
         Queue<String> patched = new ConcurrentLinkedQueue<>();
-        Queue<String> failures = new ConcurrentLinkedQueue<>();
-        Semaphore slots = new Semaphore(PATCHES_IN_FLIGHT_MAX);
-        for (Node node : nodes) {
-            slots.acquire();
-            if (!failures.isEmpty()) {
-                slots.release();
-                break;
-            }
-            CompletableFuture<?> _ = client
-                    .sendAsync(ApiRequest.of("PATCH", ApiPath.of(Resources.NODES).named(node.name).text())
-                            .withBody(PatchType.MERGE.mediaType(), body).withAccept(ApiRequest.PROTOBUF))
-                    .whenComplete((response, error) -> {
-                        Throwable cause = error instanceof CompletionException ? error.getCause() : error;
-                        if (cause == null) {
-                            patched.add(node.name);
-                        } else if (!(cause instanceof StatusException status
-                                && status.status().reason() == StatusReason.NOT_FOUND)) {
-                            failures.add(node.name + ": " + cause.getMessage());
-                        }
-                        slots.release();
-                    });
-        }
-        slots.acquire(PATCHES_IN_FLIGHT_MAX);
-        if (!failures.isEmpty()) {
-            throw new UserError("failed to annotate node " + failures.element() + "; " + patched.size() + " of "
-                    + nodes.size() + " nodes were changed, so run the command again");
+        try {
+            Concurrently.forEach(nodes, node -> {
+                client.send(ApiRequest.of("PATCH", ApiPath.of(Resources.NODES).named(node.name).text())
+                        .withBody(PatchType.MERGE.mediaType(), body).withAccept(ApiRequest.PROTOBUF));
+                patched.add(node.name);
+            });
+        } catch (StatusException | TransportException e) {
+            throw new UserError("failed to annotate a node: " + e.getMessage() + "; " + patched.size() + " of "
+                    + nodes.size() + " nodes were changed, so run the command again", e);
         }
         return patched.stream().sorted().toList();
     }

@@ -14,6 +14,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.cli.process.Supervisor;
+import io.myriad.files.TextFile;
 
 /**
  * The directory of one cluster, accessible only to its owner.
@@ -21,6 +22,7 @@ import io.myriad.cli.process.Supervisor;
  * @param root {@code ~/.myriad/clusters/NAME}
  */
 public record ClusterDirectory(Path root) {
+    private static final String IMPORTED_NODES = "imported-nodes";
     private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY = PosixFilePermissions
             .asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
@@ -62,6 +64,24 @@ public record ClusterDirectory(Path root) {
     /** Returns the etcd snapshot that the store members of a clone begin with. */
     public Path initialSnapshot() {
         return data().resolve("initial.db");
+    }
+
+    /** Returns the report of the import, if the cluster is a copy of another one. */
+    public Path importReport() {
+        return root.resolve("import.json");
+    }
+
+    /** Records the number of imported Nodes, for which the JVMs are sized in addition to those of the pools. */
+    public void recordImportedNodes(int nodes) throws IOException {
+        TextFile.replace(root.resolve(IMPORTED_NODES), nodes + "\n");
+    }
+
+    int importedNodes() {
+        try {
+            return Integer.parseInt(Files.readString(root.resolve(IMPORTED_NODES)).strip());
+        } catch (IOException | NumberFormatException e) {
+            return 0;
+        }
     }
 
     /** Returns the path of a file relative to this directory. */

@@ -276,8 +276,8 @@ public final class Clusters {
             throw new UserError(
                     root + " is a link to cluster '" + root.toRealPath().getFileName() + "'; use that name");
         }
-        Path locks = Files.createDirectories(directory.resolveSibling("locks"));
-        FileChannel channel = FileChannel.open(locks.resolve((name.isEmpty() ? "ports" : "cluster-" + name) + ".lock"),
+        Files.createDirectories(directory.resolveSibling("locks"));
+        FileChannel channel = FileChannel.open(lockFile(name),
                 StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = name.isEmpty() ? channel.lock() : channel.tryLock();
         if (lock == null) {
@@ -285,6 +285,15 @@ public final class Clusters {
             throw new UserError("another myriad command is working on cluster '" + name + "'");
         }
         return new Lock(channel);
+    }
+
+    /** Deletes the lock file of a cluster whose name is never used again. */
+    public void deleteLockFile(String name) throws IOException {
+        Files.deleteIfExists(lockFile(name));
+    }
+
+    private Path lockFile(String name) {
+        return directory.resolveSibling("locks").resolve((name.isEmpty() ? "ports" : "cluster-" + name) + ".lock");
     }
 
     /** A file lock, held until it is closed or the process exits. */

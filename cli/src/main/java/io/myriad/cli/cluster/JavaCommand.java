@@ -11,8 +11,6 @@ import java.util.stream.Stream;
 
 import com.sun.management.OperatingSystemMXBean;
 
-import io.myriad.cli.settings.ClusterSize;
-
 /**
  * The JVM command line of a service: the jars of one build, an ahead-of-time cache, and flags that suit the cluster's
  * size.
@@ -78,13 +76,13 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     }
 
     /** Returns the command line of a cluster's process. */
-    public List<String> of(Cluster.ProcessSpec process, ClusterSize size) {
-        return of(process, size, machineMebibytes());
+    public List<String> of(Cluster.ProcessSpec process, Cluster cluster) {
+        return of(process, cluster.size().nodes() + cluster.directory().importedNodes(), machineMebibytes());
     }
 
-    List<String> of(Cluster.ProcessSpec process, ClusterSize size, long machineMebibytes) {
-        boolean small = size.nodes() <= SMALL_CLUSTER_NODES;
-        boolean firstCompiler = size.nodes() <= FIRST_COMPILER_NODES && !process.name().equals(Cluster.ALL_IN_ONE);
+    List<String> of(Cluster.ProcessSpec process, int nodes, long machineMebibytes) {
+        boolean small = nodes <= SMALL_CLUSTER_NODES;
+        boolean firstCompiler = nodes <= FIRST_COMPILER_NODES && !process.name().equals(Cluster.ALL_IN_ONE);
         boolean pausesMatter = process.components().stream().anyMatch(component -> component.kind().hasClients());
         List<String> flags = new ArrayList<>(
                 small || firstCompiler && !pausesMatter ? smallCollector() : COLLECTOR);
@@ -139,6 +137,19 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
         flags.addAll(List.of("-cp", classPath, LOAD_HEAP, "-Dmyriad.terminal=" + interactive));
         List<String> command = new ArrayList<>(start(flags));
         command.add("io.myriad.cli.bench.Bench");
+        return command;
+    }
+
+    /**
+     * Returns the command line of the importer, without arguments.
+     *
+     * @param interactive whether its stderr is a terminal with cursor control
+     */
+    public List<String> ofImporter(boolean interactive) {
+        String classPath = build.resolve("services.jar") + File.pathSeparator + build.resolve("importer.jar");
+        List<String> command = new ArrayList<>(start(List.of("-XX:+UseSerialGC", "-XX:-UseCompressedOops",
+                "-XX:MaxRAMPercentage=50", "-cp", classPath, "-Dmyriad.terminal=" + interactive)));
+        command.add("io.myriad.importer.Importer");
         return command;
     }
 

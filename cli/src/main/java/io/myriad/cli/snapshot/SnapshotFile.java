@@ -103,8 +103,8 @@ public final class SnapshotFile implements AutoCloseable {
         }
         if (Arrays.equals(start, BOLT_MAGIC_OFFSET, start.length, BOLT_MAGIC, 0, BOLT_MAGIC.length)) {
             throw new UserError(file + " is a bare etcd snapshot, which has no keys and may be a live cluster's whose"
-                    + " nodes and webhooks Myriad would contact; if that is safe, load it with"
-                    + " 'myriad create cluster --store-flag initial-snapshot=" + file + "'");
+                    + " nodes and webhooks Myriad would contact; make a safe copy with"
+                    + " 'myriad create cluster --from " + file + "'");
         }
         if (!Arrays.equals(start, 0, ZIP_MAGIC.length, ZIP_MAGIC, 0, ZIP_MAGIC.length)) {
             throw notASnapshot(file);

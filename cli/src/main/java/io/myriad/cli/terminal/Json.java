@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
-/** Formats maps, lists, strings, numbers and booleans as indented JSON. */
+/** Formats records, maps, lists, strings, numbers and booleans as indented JSON. */
 public final class Json {
     private static final String INDENT = "  ";
 
@@ -25,6 +26,7 @@ public final class Json {
             case Boolean truth -> text.append(truth);
             case Map<?, ?> map -> append(text, map, lineStart);
             case List<?> list -> append(text, list, lineStart);
+            case Record fields -> append(text, JsonMapper.shared().convertValue(fields, Object.class), lineStart);
             default -> appendQuoted(text, value.toString());
         }
     }

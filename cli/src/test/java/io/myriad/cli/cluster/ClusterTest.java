@@ -297,14 +297,15 @@ final class ClusterTest {
         Cluster small = create("small", new ClusterSize(10, 1, 1, 1, 1, false)).cluster();
         Cluster large = create("large", new ClusterSize(1000, 1, 1, 1, 1, false)).cluster();
 
-        assertThat(java.of(small.processes().getFirst(), small.size(), 24 << 10)).containsExactly("/jdk/bin/java",
+        assertThat(java.of(small.processes().getFirst(), small.size().nodes(), 24 << 10)).containsExactly(
+                "/jdk/bin/java",
                 "-cp", "/build/services.jar", "@/build/services.jvmargs",
                 "-XX:+UseG1GC", "-XX:-UseCompressedOops", "-XX:G1PeriodicGCInterval=20000",
                 "-XX:TieredStopAtLevel=1", "-XX:C1MaxInlineSize=12", "-XX:InitialHeapSize=320m", "-XX:MinHeapSize=64m",
                 "-XX:+UnlockExperimentalVMOptions", "-XX:G1NewSizePercent=30", "-Xmx14745m",
                 "io.myriad.allinone.AllInOneApplication",
                 "--arguments=" + small.directory().arguments());
-        assertThat(java.of(large.processes().getFirst(), large.size()))
+        assertThat(java.of(large.processes().getFirst(), large))
                 .noneMatch(flag -> flag.contains("TieredStopAtLevel"));
     }
 
@@ -315,9 +316,9 @@ final class ClusterTest {
         Cluster huge = create("huge", new ClusterSize(2_001, 1, 1, 1, 1, true)).cluster();
 
         assertThat(large.processes()).allMatch(
-                process -> java.of(process, large.size()).contains("-XX:TieredStopAtLevel=1"));
+                process -> java.of(process, large).contains("-XX:TieredStopAtLevel=1"));
         assertThat(huge.processes()).noneMatch(
-                process -> java.of(process, huge.size()).contains("-XX:TieredStopAtLevel=1"));
+                process -> java.of(process, huge).contains("-XX:TieredStopAtLevel=1"));
     }
 
     @Test
@@ -325,7 +326,7 @@ final class ClusterTest {
         JavaCommand java = new JavaCommand(Path.of("java"), Path.of("build"));
         Cluster apart = create("apart", new ClusterSize(2_000, 1, 1, 1, 1, true)).cluster();
 
-        assertThat(apart.processes()).filteredOn(process -> java.of(process, apart.size()).contains("-XX:+UseZGC"))
+        assertThat(apart.processes()).filteredOn(process -> java.of(process, apart).contains("-XX:+UseZGC"))
                 .extracting(Cluster.ProcessSpec::name).containsExactly("store", "apiserver");
     }
 
@@ -343,7 +344,8 @@ final class ClusterTest {
     private List<Long> heaps(String name, ClusterSize size, long machineGibibytes) throws Exception {
         JavaCommand java = new JavaCommand(Path.of("java"), Path.of("build"));
         Cluster cluster = create(name, size).cluster();
-        return cluster.processes().stream().flatMap(process -> java.of(process, size, machineGibibytes << 10).stream())
+        return cluster.processes().stream()
+                .flatMap(process -> java.of(process, size.nodes(), machineGibibytes << 10).stream())
                 .filter(flag -> flag.startsWith("-Xmx"))
                 .map(flag -> Long.parseLong(flag.substring(4, flag.length() - 1))).toList();
     }

@@ -131,7 +131,8 @@ public final class TextFile {
         return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
     }
 
-    private static Charset charset(ByteBuffer bytes) {
+    /** Returns the encoding of a text that begins with these bytes. */
+    public static Charset charset(ByteBuffer bytes) {
         int mark = bytes.remaining() < 2 ? 0 : bytes.getShort(0) & 0xffff;
         return switch (mark) {
             case 0xfffe -> StandardCharsets.UTF_16LE;

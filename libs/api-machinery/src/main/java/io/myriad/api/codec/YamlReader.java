@@ -1,5 +1,6 @@
 package io.myriad.api.codec;
 
+import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -21,6 +23,7 @@ import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.events.SequenceStartEvent;
 import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.StreamReader;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -52,10 +55,14 @@ public final class YamlReader {
     private int mergedEntries;
     private long aliasedCharacters;
 
-    private YamlReader(byte[] yaml) {
+    /** Receives the elements of top-level lists, which are then not retained; null to retain them. */
+    private @Nullable DocumentVisitor visitor;
+    private int documentLine;
+
+    private YamlReader(StreamReader input) {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
-        parser = new ParserImpl(new YamlInput(yaml), options);
+        parser = new ParserImpl(input, options);
     }
 
     /**
@@ -109,13 +116,53 @@ public final class YamlReader {
         });
     }
 
+    /**
+     * Reads all non-empty documents of a stream of any length.
+     *
+     * @throws StatusException 400 if the text is invalid YAML or has a duplicate key
+     */
+    public static void stream(Reader yaml, DocumentVisitor visitor) {
+        guarded(() -> new StreamReader(yaml), reader -> {
+            reader.visitor = visitor;
+            for (JsonNode next = reader.nextDocument(); next != null; next = reader.nextDocument()) {
+                reader.endStreamedValue();
+                if (!next.isNull()) {
+                    visitor.document(next, reader.documentLine);
+                }
+            }
+            return reader;
+        });
+    }
+
+    /** In a stream, the limits on aliases apply to each object. */
+    private void endStreamedValue() {
+        refuseProblems();
+        aliasedValues = 0;
+        mergedEntries = 0;
+        aliasedCharacters = 0;
+    }
+
+    private ArrayNode streamItems(DocumentVisitor items) {
+        for (Event event = parser.getEvent(); !event.is(Event.ID.SequenceEnd); event = parser.getEvent()) {
+            JsonNode item = node(event, 2);
+            endStreamedValue();
+            // The visitor may modify the item, and later items may refer to its anchors.
+            items.item(anchors.isEmpty() ? item : item.deepCopy(), event.getStartMark().getLine() + 1);
+        }
+        return NODES.arrayNode();
+    }
+
     private interface Reading<T> {
         T from(YamlReader reader);
     }
 
     private static <T> T guarded(byte[] yaml, Reading<T> reading) {
+        return guarded(() -> new YamlInput(yaml), reading);
+    }
+
+    private static <T> T guarded(Supplier<StreamReader> input, Reading<T> reading) {
         try {
-            return reading.from(new YamlReader(yaml));
+            return reading.from(new YamlReader(input.get()));
         } catch (MarkedYAMLException e) {
             throw failure(e.getProblemMark(), String.valueOf(e.getProblem()));
         } catch (YAMLException e) {
@@ -156,6 +203,7 @@ public final class YamlReader {
             }
             if (event.is(Event.ID.DocumentStart)) {
                 anchors.clear();
+                documentLine = parser.peekEvent().getStartMark().getLine() + 1;
                 return node(parser.getEvent(), 0);
             }
         }
@@ -196,7 +244,10 @@ public final class YamlReader {
                 continue;
             }
             String key = key(event, node(event, depth + 1));
-            JsonNode value = node(parser.getEvent(), depth + 1);
+            Event start = parser.getEvent();
+            JsonNode value = visitor != null && depth == 0 && key.equals("items") && start.is(Event.ID.SequenceStart)
+                    ? streamItems(visitor)
+                    : node(start, depth + 1);
             if (object.has(key) && problems.size() < CodecLimits.MAX_STRICT_PROBLEMS) {
                 problems.add("line " + (event.getStartMark().getLine() + 1) + ": key \"" + key
                         + "\" already set in map");

@@ -1,4 +1,4 @@
-package io.myriad.cli.bench;
+package io.myriad.cli.kubeconfig;
 
 import java.io.BufferedReader;
 import java.io.IOException;

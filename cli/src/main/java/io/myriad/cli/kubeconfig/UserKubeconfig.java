@@ -1,4 +1,4 @@
-package io.myriad.cli.bench;
+package io.myriad.cli.kubeconfig;
 
 import java.io.File;
 import java.io.IOException;
@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.fabric8.kubernetes.api.model.Config;
 import io.fabric8.kubernetes.api.model.Context;
@@ -33,7 +34,7 @@ import io.myriad.files.TextFile;
  * <p>The API client obtains the credentials that this context names. fabric8 ignores {@code tokenFile}, and runs
  * credential plugins without {@code KUBERNETES_EXEC_INFO} and without regard to the expiration of their tokens.
  */
-final class UserKubeconfig {
+public final class UserKubeconfig {
     private final KubernetesSerialization serialization = new KubernetesSerialization();
     private final List<Path> files;
     private final Map<File, Config> documents = new LinkedHashMap<>();
@@ -47,16 +48,33 @@ final class UserKubeconfig {
      *
      * @throws UserError if they are not a usable kubeconfig
      */
-    static ClientOptions read(List<Path> files, String userAgent) throws IOException {
+    public static ClientOptions read(List<Path> files, String userAgent) throws IOException {
+        return read(files, "", userAgent);
+    }
+
+    /** Returns the client options for the named context, or for the current one if the name is empty. */
+    public static ClientOptions read(List<Path> files, String context, String userAgent) throws IOException {
+        UserKubeconfig kubeconfig = of(files);
+        try {
+            return kubeconfig.options(context, userAgent);
+        } catch (IllegalArgumentException | KubernetesClientException e) {
+            throw new UserError(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Returns the sorted names of the contexts in these files. */
+    public static List<String> contexts(List<Path> files) throws IOException {
+        return of(files).documents.values().stream().map(Config::getContexts).filter(Objects::nonNull)
+                .flatMap(List::stream).map(NamedContext::getName)
+                .filter(Objects::nonNull).distinct().sorted().toList();
+    }
+
+    private static UserKubeconfig of(List<Path> files) throws IOException {
         UserKubeconfig kubeconfig = new UserKubeconfig(files);
         for (Path file : files) {
             kubeconfig.parse(file);
         }
-        try {
-            return kubeconfig.options(userAgent);
-        } catch (IllegalArgumentException | KubernetesClientException e) {
-            throw new UserError(String.valueOf(e.getMessage()), e);
-        }
+        return kubeconfig;
     }
 
     private void parse(Path file) throws IOException {
@@ -70,8 +88,8 @@ final class UserKubeconfig {
         }
     }
 
-    private ClientOptions options(String userAgent) throws IOException {
-        String name = documents.values().stream().map(Config::getCurrentContext)
+    private ClientOptions options(String wanted, String userAgent) throws IOException {
+        String name = Stream.concat(Stream.of(wanted), documents.values().stream().map(Config::getCurrentContext))
                 .filter(current -> current != null && !current.isEmpty()).findFirst()
                 .orElseThrow(() -> invalid("no current-context"));
         var merged = io.fabric8.kubernetes.client.Config.empty();

@@ -1,0 +1,79 @@
+package io.myriad.cli;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+import io.myriad.cli.analysis.ClusterSnapshot;
+import io.myriad.cli.analysis.ControllerInfo;
+import io.myriad.cli.analysis.NodeInfo;
+import io.myriad.cli.analysis.PendingGroup;
+import io.myriad.cli.analysis.PodInfo;
+import io.myriad.cli.api.Lists;
+import io.myriad.cli.cluster.AdminClients;
+import io.myriad.cli.cluster.Cluster;
+import io.myriad.cli.kubeconfig.UserKubeconfig;
+import io.myriad.cli.terminal.Json;
+import io.myriad.cli.whatif.FindingsText;
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.Resources;
+import io.myriad.control.client.Selection;
+
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.group;
+import static io.myriad.cli.CommandSpecs.named;
+import static io.myriad.cli.CommandSpecs.outputOption;
+import static io.myriad.cli.CommandSpecs.text;
+
+/** {@code explain pending}: groups the pending pods of a running cluster by workload and cause. */
+final class ExplainPendingCommand implements Action {
+    private static final String CONTEXT = "--context";
+
+    static CommandSpec spec() {
+        return group("explain", "Explain the state of a cluster.").addSubcommand("pending",
+                named(command(new ExplainPendingCommand(), "Group the pending pods by workload and cause."))
+                        .addOption(text(CONTEXT, "NAME",
+                                "a kubeconfig context of any Kubernetes cluster (the cluster of --name)"))
+                        .addOption(Commands.sourceKubeconfig()).addOption(outputOption()));
+    }
+
+    @Override
+    public void run(ParseResult arguments, Session session) throws IOException {
+        try (ApiClient client = client(arguments, session)) {
+            List<PendingGroup> groups = PendingGroup.of(read(client));
+            session.terminal().out().print(switch (Commands.output(arguments)) {
+                case json -> Json.of(Map.of("pending", groups)) + "\n";
+                case text -> groups.isEmpty() ? "No pod is pending.\n" : FindingsText.pending(groups);
+            });
+        }
+    }
+
+    private static ApiClient client(ParseResult arguments, Session session) throws IOException {
+        Optional<Cluster> local = Commands.localUnless(CONTEXT, arguments, session);
+        return local.isPresent()
+                ? AdminClients.of(local.get())
+                : ApiClient.create(UserKubeconfig.read(Commands.kubeconfigs(arguments, session),
+                        arguments.matchedOptionValue(CONTEXT, ""), "myriad"), new CompositeMeterRegistry());
+    }
+
+    /** Of the running pods, only those of StatefulSets matter: on a lost node, they hold up their replacements. */
+    private static ClusterSnapshot read(ApiClient client) {
+        List<PodInfo> pods = Stream.of(Selection.fields("status.phase=Pending"),
+                new Selection("statefulset.kubernetes.io/pod-name", "status.phase=Running", false))
+                .flatMap(selection -> Lists.all(client, ApiPath.of(Resources.PODS), selection, PodInfo::of).stream())
+                .toList();
+        return ClusterSnapshot.of(pods,
+                Lists.all(client, ApiPath.of(Resources.NODES), Selection.ALL, node -> NodeInfo.of(node, List.of())),
+                ControllerInfo.RESOURCES.stream()
+                        .flatMap(resource -> Lists.all(client, ApiPath.of(resource), Selection.ALL, ControllerInfo::of)
+                                .stream())
+                        .toList());
+    }
+}

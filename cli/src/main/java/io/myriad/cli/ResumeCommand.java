@@ -1,0 +1,48 @@
+package io.myriad.cli;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import picocli.CommandLine.ParseResult;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.cli.api.Concurrently;
+import io.myriad.cli.api.Lists;
+import io.myriad.cli.cluster.AdminClients;
+import io.myriad.cli.terminal.Json;
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.PatchType;
+import io.myriad.control.client.Resources;
+import io.myriad.control.client.Selection;
+import io.myriad.model.simulation.Imported;
+
+/** {@code resume}: resumes the CronJobs and autoscalers that an import has paused. */
+final class ResumeCommand implements Action {
+    @Override
+    public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
+        ObjectNode unlabel = JsonNodeFactory.instance.objectNode();
+        unlabel.putObject("metadata").putObject("labels").putNull(Imported.PAUSED_LABEL);
+        ObjectNode unsuspend = unlabel.deepCopy();
+        unsuspend.putObject("spec").put("suspend", false);
+        try (ApiClient client = AdminClients
+                .of(session.clusters().loadRunning(Commands.clusterName(arguments, session)).cluster())) {
+            int cronJobs = resume(client, ApiPath.of(Resources.CRON_JOBS), unsuspend);
+            int autoscalers = resume(client, ApiPath.of(Resources.HORIZONTAL_POD_AUTOSCALERS), unlabel);
+            session.terminal().out().println(switch (Commands.output(arguments)) {
+                case json -> Json.of(new TreeMap<>(Map.of("cronJobs", cronJobs, "autoscalers", autoscalers)));
+                case text -> "Resumed CronJobs: " + cronJobs + ", autoscalers: " + autoscalers + ".";
+            });
+        }
+    }
+
+    private static int resume(ApiClient client, ApiPath resource, ObjectNode patch) throws InterruptedException {
+        List<ApiPath> paused = Lists.all(client, resource, Selection.labels(Imported.PAUSED_LABEL),
+                object -> resource.in(object.namespace()).named(object.name()));
+        Concurrently.forEach(paused, path -> client.patch(path, PatchType.MERGE, patch));
+        return paused.size();
+    }
+}

@@ -1,0 +1,53 @@
+package io.myriad.cli.imports;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.myriad.cli.cluster.ClusterDirectory;
+import io.myriad.cli.cluster.JavaCommand;
+import io.myriad.cli.error.UserError;
+import io.myriad.cli.terminal.Terminal;
+
+/** The importer runs in a separate process, since it needs the services' code and much more memory than the command. */
+public final class ImportProcess {
+    /** The exit code of a JVM with {@code -XX:+ExitOnOutOfMemoryError}. */
+    private static final int OUT_OF_MEMORY = 3;
+
+    private ImportProcess() {}
+
+    /** Writes the initial data of a new cluster. */
+    public static ImportReport run(ImportSource source, ClusterDirectory cluster, JavaCommand java, Terminal terminal)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(java.ofImporter(terminal.interactive()));
+        command.add(cluster.root().toString());
+        command.addAll(source.arguments());
+        // Progress goes to standard error, and an error message to standard output. Credential plugins may prompt.
+        Path output = cluster.log("importer");
+        Process process = new ProcessBuilder(command).inheritIO().redirectOutput(output.toFile()).start();
+        try {
+            int exitCode = process.waitFor();
+            if (exitCode != 0) {
+                throw failure(exitCode, Files.readAllLines(output), cluster);
+            }
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly().onExit().join();
+        }
+        ImportReport report = ImportReport.read(cluster.importReport());
+        cluster.recordImportedNodes(report.taken().getOrDefault("Node", 0));
+        return report;
+    }
+
+    private static UserError failure(int exitCode, List<String> output, ClusterDirectory cluster) {
+        if (exitCode == OUT_OF_MEMORY) {
+            return new UserError("the objects do not fit into half of this machine's memory; import a smaller dump");
+        }
+        return new UserError(output.isEmpty()
+                ? "the importer exited with code " + exitCode + "; check that " + cluster.root().getParent()
+                        + " has free disk space"
+                : output.getLast());
+    }
+}

@@ -1,0 +1,40 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.myriad</groupId>
+    <artifactId>myriad</artifactId>
+    <version>${revision}</version>
+  </parent>
+  <artifactId>importer</artifactId>
+  <description>Converts another cluster's objects into the initial data of a store</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>store-service</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>apiserver-service</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,58 @@
+package io.myriad.importer.copy;
+
+import tools.jackson.databind.JsonNode;
+
+import io.myriad.api.GroupVersionKind;
+import io.myriad.api.value.Names;
+
+/**
+ * Identifies an object.
+ *
+ * @param kind its kind and group, such as {@code Pod} or {@code Deployment.apps}
+ */
+record Key(String kind, String namespace, String name) {
+    static final String POD = "Pod";
+    static final String NODE = "Node";
+    static final String CLAIM = "PersistentVolumeClaim";
+    static final String VOLUME = "PersistentVolume";
+    static final String STORAGE_CLASS = "StorageClass.storage.k8s.io";
+    static final String DEPLOYMENT = "Deployment.apps";
+    static final String REPLICA_SET = "ReplicaSet.apps";
+    static final String STATEFUL_SET = "StatefulSet.apps";
+    static final String DAEMON_SET = "DaemonSet.apps";
+    static final String JOB = "Job.batch";
+    static final String CRON_JOB = "CronJob.batch";
+    static final String DEFINITION = "CustomResourceDefinition.apiextensions.k8s.io";
+
+    static Key of(JsonNode object) {
+        JsonNode metadata = object.path("metadata");
+        return new Key(kindName(kindOf(object)), metadata.path("namespace").stringValue(""),
+                metadata.path("name").stringValue(""));
+    }
+
+    /** Returns the kind of an object or of an owner reference. */
+    static GroupVersionKind kindOf(JsonNode object) {
+        return GroupVersionKind.of(object.path("apiVersion").stringValue(""), object.path("kind").stringValue(""));
+    }
+
+    static String kindName(GroupVersionKind kind) {
+        return kind.group().isEmpty() ? kind.kind() : kind.kind() + "." + kind.group();
+    }
+
+    /** Whether the namespace and the name can be parts of a key in the store. */
+    boolean isValid() {
+        return !kind.isEmpty() && !name.isEmpty() && Names.pathSegment(name).isEmpty()
+                && (namespace.isEmpty() || Names.dns1123Label(namespace).isEmpty());
+    }
+
+    /** Returns the kind without its group. */
+    String shortKind() {
+        int dot = kind.indexOf('.');
+        return dot < 0 ? kind : kind.substring(0, dot);
+    }
+
+    @Override
+    public String toString() {
+        return shortKind() + " " + (namespace.isEmpty() ? "" : namespace + "/") + name;
+    }
+}

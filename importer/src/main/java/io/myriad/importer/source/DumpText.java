@@ -1,0 +1,126 @@
+package io.myriad.importer.source;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.util.Arrays;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+
+import io.myriad.cli.error.UserError;
+import io.myriad.files.FileErrors;
+import io.myriad.files.TextFile;
+
+/**
+ * The text of a dump, decompressed and decoded. The container logs that {@code kubectl cluster-info dump} writes
+ * between its lists are replaced by empty lines, so line numbers are those of the file. Failures are {@link UserError}s.
+ */
+final class DumpText extends Reader {
+    private static final int BUFFER_SIZE = 1 << 16;
+    private static final byte[] GZIP = {0x1f, (byte) 0x8b};
+    private static final String ZIP = "PK\3\4";
+    private static final String LOG_START = "==== START logs for container ";
+    private static final String LOG_END = "==== END logs for container ";
+    /** Unlike a flow mapping of YAML, a JSON object begins with a quoted name. */
+    private static final Pattern JSON = Pattern.compile("[\\s\\[]*+\\{\\s*+\"");
+
+    private final String file;
+    private final BufferedReader lines;
+    private final boolean json;
+    private String current = "";
+    /** The position in the current line; its length stands for the line break. */
+    private int position = 1;
+    private int line;
+    private boolean inLog;
+
+    /** The caller closes the stream. */
+    DumpText(String file, InputStream bytes) {
+        this.file = file;
+        try {
+            InputStream in = new BufferedInputStream(bytes, BUFFER_SIZE);
+            if (Arrays.equals(peek(in, GZIP.length), GZIP)) {
+                in = new BufferedInputStream(new GZIPInputStream(in, BUFFER_SIZE), BUFFER_SIZE);
+            }
+            byte[] head = peek(in, BUFFER_SIZE);
+            Charset charset = TextFile.charset(ByteBuffer.wrap(head));
+            String start = new String(head, charset);
+            if (start.startsWith(ZIP)) {
+                throw new UserError(
+                        file + " is a ZIP archive; unpack it, or use --from-snapshot for a snapshot of Myriad");
+            }
+            int mark = start.startsWith("\uFEFF") ? 1 : 0;
+            this.json = JSON.matcher(start.substring(mark)).lookingAt();
+            this.lines = new BufferedReader(new InputStreamReader(in, charset), BUFFER_SIZE);
+            lines.skip(mark);
+        } catch (IOException e) {
+            throw unreadable(file + ":1", e);
+        }
+    }
+
+    private static byte[] peek(InputStream in, int length) throws IOException {
+        in.mark(length);
+        byte[] head = in.readNBytes(length);
+        in.reset();
+        return head;
+    }
+
+    private static UserError unreadable(String place, IOException cause) {
+        return new UserError(place + ": cannot be read (" + FileErrors.describe(cause) + "); create the dump again",
+                cause);
+    }
+
+    boolean isJson() { return json; }
+
+    /** Returns the number of the last line that was read. */
+    int line() {
+        return line;
+    }
+
+    @Override
+    public int read(char[] buffer, int offset, int length) {
+        int count = 0;
+        while (count < length && (position <= current.length() || nextLine())) {
+            int part = Math.min(length - count, current.length() - position);
+            if (part == 0) {
+                buffer[offset + count] = '\n';
+                part = 1;
+            } else {
+                current.getChars(position, position + part, buffer, offset + count);
+            }
+            position += part;
+            count += part;
+        }
+        return count == 0 && length > 0 ? -1 : count;
+    }
+
+    private boolean nextLine() {
+        String next;
+        try {
+            next = lines.readLine();
+        } catch (IOException e) {
+            throw unreadable(file + ":" + (line + 1), e);
+        }
+        if (next == null && inLog) {
+            throw new UserError(file + ":" + line + ": truncated within a container's log; create the dump again");
+        }
+        if (next == null) {
+            return false;
+        }
+        line++;
+        inLog |= next.startsWith(LOG_START);
+        current = inLog ? "" : next;
+        position = 0;
+        inLog = inLog && !next.contains(LOG_END);
+        return true;
+    }
+
+    @Override
+    public void close() throws IOException {
+        lines.close();
+    }
+}

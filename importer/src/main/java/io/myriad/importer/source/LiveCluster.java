@@ -1,0 +1,124 @@
+package io.myriad.importer.source;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+
+import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
+import io.myriad.api.schema.Schema;
+import io.myriad.cli.error.UserError;
+import io.myriad.cli.imports.ImportSource;
+import io.myriad.cli.kubeconfig.UserKubeconfig;
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiObject;
+import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.ApiRequest;
+import io.myriad.control.client.ClientOptions;
+import io.myriad.control.client.Discovery;
+import io.myriad.control.client.ListPage;
+import io.myriad.control.client.Resources;
+import io.myriad.control.client.Selection;
+import io.myriad.control.client.TransportException;
+import io.myriad.importer.copy.Exclusions;
+import io.myriad.importer.copy.Notes;
+
+/** Lists the objects of a running cluster. It sends only GET requests, and none for Secrets. */
+public final class LiveCluster {
+    private static final int PAGE_OBJECTS = 500;
+    private static final int OLDEST_MINOR_VERSION = 30;
+    private static final Pattern VERSION = Pattern.compile("v1\\.(\\d{1,3})\\.");
+    /**
+     * These are listed first. Dependents precede their owners, so that objects created during the import have their
+     * owners, and definitions precede custom resources.
+     */
+    private static final List<String> FIRST = List.of("pods", "replicasets.apps", "jobs.batch",
+            "persistentvolumeclaims", Resources.CUSTOM_RESOURCE_DEFINITIONS.groupResource());
+
+    private final ApiClient client;
+    private final ObjectSink sink;
+    private final Notes notes;
+    private final Set<String> definitions = new HashSet<>();
+
+    private LiveCluster(ApiClient client, ObjectSink sink, Notes notes) {
+        this.client = client;
+        this.sink = sink;
+        this.notes = notes;
+    }
+
+    public static void read(ImportSource.Live source, ObjectSink sink, Notes notes) throws IOException {
+        ClientOptions options = UserKubeconfig.read(source.kubeconfigs(), source.context(), "myriad-import");
+        try (ApiClient client = ApiClient.create(options.withConnections(1), new CompositeMeterRegistry())) {
+            new LiveCluster(client, sink, notes).readAll();
+        } catch (StatusException | TransportException e) {
+            throw new UserError("cannot read context '" + source.context() + "': " + e.getMessage()
+                    + "; check it with: kubectl --context " + source.context() + " get nodes", e);
+        }
+    }
+
+    private void readAll() {
+        String version = client.send(ApiRequest.of("GET", "/version")).tree().path("gitVersion").asString("");
+        Matcher minor = VERSION.matcher(version);
+        if (minor.lookingAt() && Integer.parseInt(minor.group(1)) < OLDEST_MINOR_VERSION) {
+            throw new UserError("the cluster runs Kubernetes " + version + ", but the import needs 1."
+                    + OLDEST_MINOR_VERSION + " or later");
+        }
+        Discovery.Snapshot discovery = new Discovery(client, System::nanoTime).known();
+        discovery.missing().forEach(api -> notes.leftOut("APIs that are unavailable in the source", api));
+        discovery.preferred().stream().filter(resource -> resource.verbs().contains("list"))
+                .sorted(Comparator.comparingInt(LiveCluster::rank)).forEachOrdered(this::readResource);
+    }
+
+    private static int rank(Discovery.ApiResource resource) {
+        int index = FIRST.indexOf(resource.name().groupResource());
+        return index < 0 ? FIRST.size() : index;
+    }
+
+    private void readResource(Discovery.ApiResource resource) {
+        String name = resource.name().groupResource();
+        boolean builtin = Schema.builtin().resource(resource.name()) != null;
+        // Even the metadata of a Secret can repeat its values, in annotations.
+        if (resource.name().equals(Resources.SECRETS) || Exclusions.isRegenerated(resource.kind())) {
+            notes.leftOut("resources that were not requested: Secrets, and those that the copy has its own of", name);
+        } else if (!builtin && !definitions.contains(name)) {
+            notes.leftOut("resources of extension servers, of unknown versions, or without a readable definition",
+                    name);
+        } else {
+            try {
+                list(resource);
+            } catch (StatusException e) {
+                if (e.status().reason() == StatusReason.FORBIDDEN) {
+                    notes.forbidden("resources that cannot be listed in all namespaces", name);
+                } else if (builtin) {
+                    throw e;
+                } else {
+                    notes.leftOut("resources that the source fails to list", name + ": " + e.getMessage());
+                }
+            }
+        }
+    }
+
+    private void list(Discovery.ApiResource resource) {
+        ApiPath path = ApiPath.of(resource.name());
+        CompletableFuture<ListPage> next = client.listAsync(path, Selection.ALL, PAGE_OBJECTS, "");
+        while (next != null) {
+            ListPage page = ApiClient.await(next);
+            next = page.continueToken().isEmpty()
+                    ? null
+                    : client.listAsync(path, Selection.ALL, PAGE_OBJECTS, page.continueToken());
+            for (ApiObject object : page.items()) {
+                if (resource.name().equals(Resources.CUSTOM_RESOURCE_DEFINITIONS)) {
+                    definitions.add(object.name());
+                }
+                sink.accept(object.tree(), object.toString());
+            }
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.myriad.importer.source;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.Random;
+import java.util.SortedMap;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.myriad.importer.copy.ClusterCopy;
+import io.myriad.importer.copy.Notes;
+import io.myriad.store.state.EtcdKeyValues;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class EtcdSnapshotTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void readsTheObjectsAndRefusesATruncatedFile() throws IOException {
+        ClusterCopy copy = new ClusterCopy(new Notes(), InstantSource.system(), new Random(1));
+        Dump.read("dump", new ByteArrayInputStream(DumpTest.YAML.getBytes(UTF_8)), copy::add, new Notes());
+        SortedMap<String, byte[]> values = copy.finish().values();
+        values.put("/registry/secrets/c/key", "k8s:enc:aescbc:v1:key:".getBytes(UTF_8));
+        values.put("compact_rev_key", "12".getBytes(UTF_8));
+        values.put("empty", new byte[0]);
+        Path file = directory.resolve("snapshot.db");
+        EtcdKeyValues.write(file, values);
+
+        Notes notes = new Notes();
+        ClusterCopy second = new ClusterCopy(notes, InstantSource.system(), new Random(2));
+        EtcdSnapshot.read(file, second::add, notes);
+        ClusterCopy.Result result = second.finish();
+
+        assertThat(EtcdSnapshot.isOne(file)).isTrue();
+        assertThat(result.values().get("/registry/minions/a")).isEqualTo(values.get("/registry/minions/a"));
+        assertThat(result.report().text()).contains("encrypted at rest (/registry/secrets/c/key)",
+                "(compact_rev_key, empty)");
+        Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 9_000));
+        assertThatThrownBy(() -> EtcdSnapshot.read(file, second::add, notes)).hasMessageContaining("truncated");
+    }
+}
