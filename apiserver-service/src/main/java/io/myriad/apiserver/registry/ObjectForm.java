@@ -77,6 +77,11 @@ public final class ObjectForm {
         return conversion == null && (encoding == Encoding.PROTOBUF || storedKind.equals(servedKind));
     }
 
+    /** Whether the stored bytes are the served protobuf message. Some built-in kinds are stored as JSON. */
+    public boolean servesStoredProtobuf() {
+        return encoding == Encoding.PROTOBUF && conversion == null;
+    }
+
     /** Decodes the object to a new tree in the served version, with {@code apiVersion} and {@code kind}. */
     public ObjectNode decode(CachedObject object) {
         byte[] bytes = object.bytes();

@@ -79,7 +79,7 @@ final class ListWriter {
         if (gzip) {
             call.responseHeaders().set("Content-Encoding", "gzip").set("Vary", "Accept-Encoding");
         } else if (format.encoding() == OutputFormat.Encoding.PROTOBUF
-                && format.view() == OutputFormat.View.PLAIN && resource.form().servesStoredBytes()) {
+                && format.view() == OutputFormat.View.PLAIN && resource.form().servesStoredProtobuf()) {
             stored = new Layout(resource, list);
         }
         ChunkedBody body = new ChunkedBody(call.stream(200, stored == null ? -1 : stored.totalLength()));
@@ -128,7 +128,7 @@ final class ListWriter {
             out.write('\n');
         } else if (format.encoding() != OutputFormat.Encoding.PROTOBUF) {
             writeJson(resource, list, format, out);
-        } else if (format.view() == OutputFormat.View.PLAIN && resource.form().servesStoredBytes()) {
+        } else if (format.view() == OutputFormat.View.PLAIN && resource.form().servesStoredProtobuf()) {
             Layout layout = new Layout(resource, list);
             layout.begin(out);
             StoredItems.write(list.items(), out);

@@ -111,7 +111,7 @@ public final class ObjectEncoder {
 
     /** Returns the protobuf message of an object in the served version, without envelope. */
     public byte[] message(ServedResource resource, CachedObject object) {
-        return resource.form().servesStoredBytes() && resource.form().encoding() == Encoding.PROTOBUF
+        return resource.form().servesStoredProtobuf()
                 ? object.bytes()
                 : ProtobufWriter.write(resource.form().decode(object), resource.type());
     }
