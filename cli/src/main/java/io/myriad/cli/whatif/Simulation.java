@@ -50,16 +50,18 @@ public final class Simulation implements AutoCloseable {
             rules:
             - behavior: {assume: healthy}
             """;
-    /** The flags of the copy: no delays, no timed evictions, and no controllers that cannot affect placement. */
+    /** The copy's flags: no delays or timed evictions, few heartbeats, and only controllers that affect placement. */
     public static final ExtraFlags FLAGS = new ExtraFlags(Map.of(
             ServiceKind.CONTROLLER.key(), List.of(new ExtraFlags.Flag("skip-job-backoff", "true"),
+                    new ExtraFlags.Flag("node-monitor-grace-period", "2h"),
                     new ExtraFlags.Flag("node-eviction-rate", "0"),
                     new ExtraFlags.Flag("secondary-node-eviction-rate", "0"),
                     new ExtraFlags.Flag("controllers",
                             "*,-endpoints-controller,-endpointslice-controller,-ttl-controller,"
                                     + "-cronjob-controller,-horizontal-pod-autoscaler-controller")),
             ServiceKind.HOLLOW_NODES.key(),
-            List.of(new ExtraFlags.Flag("pod-start-delay", "0s"), new ExtraFlags.Flag("pod-stop-delay", "0s"))));
+            List.of(new ExtraFlags.Flag("pod-start-delay", "0s"), new ExtraFlags.Flag("pod-stop-delay", "0s"),
+                    new ExtraFlags.Flag("node-lease-duration-seconds", "3600"))));
     private static final int NAMES_IN_MESSAGE_MAX = 10;
 
     private final Scenario scenario;

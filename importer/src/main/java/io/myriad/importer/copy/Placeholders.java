@@ -113,7 +113,7 @@ final class Placeholders {
                 VALUE + "-" + UUID.nameUUIDFromBytes(Key.of(claim).toString().getBytes(UTF_8)));
         spec.putArray("accessModes").add("ReadWriteMany");
         spec.putObject("resources").putObject("requests").put("storage", "1Gi");
-        claim.putObject("status").put("phase", "Bound");
+        claim.putObject("status").put("phase", "Bound").putObject("capacity").put("storage", "1Gi");
     }
 
     private void forClaim(ObjectNode claim) {
