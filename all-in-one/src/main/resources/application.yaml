@@ -9,7 +9,7 @@ spring:
 
 myriad:
   actuator:
-    endpoints: raft, watchcaches, workqueues, schedulingqueue, nodes
+    endpoints: raft, watchcaches, clients, workqueues, schedulingqueue, nodes
 
 management:
   # On the management port of a service, /actuator/health/readiness is its group.

@@ -8,7 +8,7 @@ spring:
 myriad:
   actuator:
     # Exposed by default, in addition to the endpoints that all services have.
-    endpoints: watchcaches
+    endpoints: watchcaches, clients
 
 logging:
   level:

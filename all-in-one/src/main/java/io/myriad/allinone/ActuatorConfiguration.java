@@ -36,8 +36,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.server.reactive.HttpHandler;
 
+import io.myriad.apiserver.ClientsEndpoint;
 import io.myriad.apiserver.WatchCachesEndpoint;
 import io.myriad.apiserver.cache.Storages;
+import io.myriad.apiserver.http.ApiServer;
 import io.myriad.controller.WorkQueuesEndpoint;
 import io.myriad.hollow.HollowNodeService;
 import io.myriad.hollow.NodesEndpoint;
@@ -115,6 +117,11 @@ final class ActuatorConfiguration {
     @Bean
     WatchCachesEndpoint watchCachesEndpoint() {
         return new WatchCachesEndpoint(host.beans(Storages.class));
+    }
+
+    @Bean
+    ClientsEndpoint clientsEndpoint() {
+        return new ClientsEndpoint(host.beans(ApiServer.class));
     }
 
     @Bean

@@ -88,7 +88,7 @@ final class Indexes {
      * @param scanSize the number of objects that a scan would examine
      */
     @Nullable
-    List<CachedObject> select(CacheCore core, CacheState target, SelectionFilter filter, int scanSize) {
+    Selected select(CacheCore core, CacheState target, SelectionFilter filter, int scanSize) {
         if (scanSize < SMALL_SCAN) {
             return null;
         }
@@ -126,7 +126,7 @@ final class Indexes {
             }
             select(find(target, event.object()), filter, selected);
         }
-        return selected;
+        return new Selected(selected, set.getCardinality());
     }
 
     private static @Nullable CachedObject find(CacheState target, CachedObject name) {

@@ -29,7 +29,7 @@ final class ListReader {
 
     /** Returns all objects of a snapshot that match a filter, in key order. */
     List<CachedObject> select(CacheState state, SelectionFilter filter) {
-        return select(state, filter, namespaceStart(filter), namespaceEnd(state, filter), 0);
+        return select(state, filter, namespaceStart(filter), namespaceEnd(state, filter), 0).objects();
     }
 
     private static String namespaceStart(SelectionFilter filter) {
@@ -53,48 +53,50 @@ final class ListReader {
         CacheState state = view.state();
         String from = start.isEmpty() ? namespaceStart(filter) : prefix + start;
         int end = namespaceEnd(state, filter);
-        List<CachedObject> found = select(state, filter, from, end, limit == 0 ? 0 : limit + 1);
+        Selected selected = select(state, filter, from, end, limit == 0 ? 0 : limit + 1);
+        List<CachedObject> found = selected.objects();
         if (limit == 0 || found.size() < limit || filter.isSingle(core.kind())) {
-            return new ListResult(view.revision(), found, "", null);
+            return new ListResult(view.revision(), found, "", null, selected.scanned());
         }
         List<CachedObject> items = found.subList(0, (int) limit);
         String last = KeyOrder.key(items.getLast().namespace(), items.getLast().name());
         // As upstream, a full page gets a continue token if any object follows, even one that does not match.
         if (state.tree().rank(last) + 1 >= end) {
-            return new ListResult(view.revision(), items, "", null);
+            return new ListResult(view.revision(), items, "", null, selected.scanned());
         }
         Long remaining = filter.isWholeNamespace() && namespaceStart(filter).equals(prefix)
                 ? (Long) (end - state.tree().rank(from) - limit)
                 : null;
         return new ListResult(view.revision(), items,
-                ContinueToken.after(view.revision(), last.substring(prefix.length())).encode(), remaining);
+                ContinueToken.after(view.revision(), last.substring(prefix.length())).encode(), remaining,
+                selected.scanned());
     }
 
     /**
      * Returns the matching objects from key {@code from} up to position {@code end}; a {@code limit} of 0 means all.
      */
-    private List<CachedObject> select(CacheState state, SelectionFilter filter, String from, int end, long limit) {
+    private Selected select(CacheState state, SelectionFilter filter, String from, int end, long limit) {
         if (filter.isNothing()) {
-            return List.of();
+            return new Selected(List.of(), 0);
         }
         String name = filter.name();
         if (name != null && filter.isSingle(core.kind())) {
             CachedObject only = state.tree().get(filter.namespace(), name);
             boolean selected = only != null && filter.matches(only) && isFrom(only, from);
-            return selected ? List.of(only) : List.of();
+            return new Selected(selected ? List.of(only) : List.of(), only == null ? 0 : 1);
         }
         // Clamp the start, so that a continue token cannot escape the namespace.
         int start = Math.clamp(state.tree().rank(from), Math.min(state.tree().rank(namespaceStart(filter)), end), end);
         if (filter.isWholeNamespace()) {
             int to = limit == 0 ? end : (int) Math.min(end, start + limit);
             store.metrics().list("", to - start);
-            return state.tree().list(start, to);
+            return new Selected(state.tree().list(start, to), to - start);
         }
-        List<CachedObject> indexed = core.indexes().select(core, state, filter, end - start);
-        List<CachedObject> selected = indexed != null
-                ? inOrder(indexed, from, limit)
+        Selected indexed = core.indexes().select(core, state, filter, end - start);
+        Selected selected = indexed != null
+                ? new Selected(inOrder(indexed.objects(), from, limit), indexed.scanned())
                 : scan(state.tree().list(start, end), filter, limit);
-        store.metrics().list(indexed == null ? "" : "selector", selected.size());
+        store.metrics().list(indexed == null ? "" : "selector", selected.objects().size());
         return selected;
     }
 
@@ -102,9 +104,11 @@ final class ListReader {
         return KeyOrder.compareToText(object.namespace(), object.name(), from) >= 0;
     }
 
-    private static List<CachedObject> scan(List<CachedObject> objects, SelectionFilter filter, long limit) {
+    private static Selected scan(List<CachedObject> objects, SelectionFilter filter, long limit) {
         List<CachedObject> selected = new ArrayList<>();
+        int scanned = 0;
         for (CachedObject object : objects) {
+            scanned++;
             if (filter.matches(object)) {
                 selected.add(object);
                 if (selected.size() == limit) {
@@ -112,7 +116,7 @@ final class ListReader {
                 }
             }
         }
-        return selected;
+        return new Selected(selected, scanned);
     }
 
     /** Sorts and deduplicates the result of an index lookup. */
@@ -148,6 +152,7 @@ final class ListReader {
         List<CachedObject> items = new ArrayList<>();
         long resourceVersion = revision;
         long count = -1;
+        long scanned = 0;
         CachedObject next = null;
         while (next == null && !from.isEmpty() && !filter.isNothing()) {
             long wanted = limit == 0 ? MAX_STORE_PAGE : limit + 1 - items.size();
@@ -157,17 +162,18 @@ final class ListReader {
             resourceVersion = revision == 0 ? page.revision() : revision;
             count = count < 0 ? page.count() : count;
             next = take(page.objects(), filter, limit, items);
+            scanned += page.objects().size();
             from = page.next();
         }
         if (next == null) {
-            return new ListResult(resourceVersion, items, "", null);
+            return new ListResult(resourceVersion, items, "", null, scanned);
         }
         String last = KeyOrder.key(items.getLast().namespace(), items.getLast().name());
         Long remaining = filter.isWholeNamespace() && namespaceStart(filter).equals(prefix)
                 ? (Long) (count - limit)
                 : null;
         return new ListResult(resourceVersion, items,
-                ContinueToken.after(resourceVersion, last.substring(prefix.length())).encode(), remaining);
+                ContinueToken.after(resourceVersion, last.substring(prefix.length())).encode(), remaining, scanned);
     }
 
     /** Adds matching objects to {@code items} up to the limit. Returns the first object beyond the limit, or null. */

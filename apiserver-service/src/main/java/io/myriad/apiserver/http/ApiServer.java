@@ -65,6 +65,7 @@ import io.myriad.apiserver.http.filter.CredentialHeaders;
 import io.myriad.apiserver.http.filter.FrontProxy;
 import io.myriad.apiserver.http.filter.RequestHeaderConfig;
 import io.myriad.apiserver.http.metrics.MeterRequestMetrics;
+import io.myriad.apiserver.http.metrics.TopClients;
 import io.myriad.apiserver.http.metrics.WatchMetrics;
 import io.myriad.apiserver.http.overload.BodyBudget;
 import io.myriad.apiserver.http.overload.HeapAfterCollection;
@@ -182,6 +183,7 @@ public final class ApiServer implements AutoCloseable {
     private final RequestDeadlines deadlines;
     private final WatchRegistry watches = new WatchRegistry();
     private final OverloadGuard overload = new OverloadGuard();
+    private final TopClients clients = new TopClients(System.nanoTime());
     private final CallHandler handler;
     private final InstantSource clock;
     private final Runnable markNotReady;
@@ -244,13 +246,18 @@ public final class ApiServer implements AutoCloseable {
         RequestLimits limits = new RequestLimits(settings.flows(), info -> objects(content.catalog(), info),
                 new BodyBudget(waitingBytes),
                 timeout.compareTo(MAX_QUEUE_WAIT) < 0 ? timeout : MAX_QUEUE_WAIT, overload);
-        MeterRequestMetrics metrics = new MeterRequestMetrics(content.metrics(), content.catalog(), clock);
+        MeterRequestMetrics metrics = new MeterRequestMetrics(content.metrics(), content.catalog(), clients, clock);
         this.deadlines = new RequestDeadlines(settings.requestTimeout());
         this.handler = new ApiFrontend(guards, limits,
                 new LargeRequests(HeapShare.API_REQUESTS.bytes() - waitingBytes, LARGE_REQUEST_WAIT), router, results,
                 metrics,
                 settings.goAwayChance(), verbosity, deadlines,
                 access.audit() == null ? null : new RequestAuditor(access.audit(), content.schema()), random);
+    }
+
+    /** Returns the costs of the largest clients. */
+    public TopClients.Report topClients() {
+        return clients.report(System.nanoTime());
     }
 
     private static long objects(ResourceCatalog catalog, RequestInfo info) {

@@ -46,7 +46,7 @@ final class CollectionDeleter {
             listed.addAll(result.items());
             if (result.continueToken().isEmpty()) {
                 return new Result.Listing(resource,
-                        new ListResult(result.resourceVersion(), List.copyOf(listed), "", null));
+                        new ListResult(result.resourceVersion(), List.copyOf(listed), "", null, listed.size()));
             }
             page = new ListQuery(query.selection(), "", VersionMatch.UNSET, PAGE_SIZE, result.continueToken());
         }

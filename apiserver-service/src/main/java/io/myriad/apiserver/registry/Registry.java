@@ -91,7 +91,7 @@ public final class Registry {
         return new Result.Stored(200, resource, object);
     }
 
-    public Result list(ServedResource resource, ListQuery query) {
+    public Result.Listing list(ServedResource resource, ListQuery query) {
         return new Result.Listing(resource, resource.storage().list(query));
     }
 

@@ -45,9 +45,10 @@ public interface ObjectStorage {
      * @param items the objects in key order; a view on an immutable snapshot
      * @param continueToken the token for the next page, or empty after the last one
      * @param remainingItemCount the number of remaining objects, or null if unknown (with selectors)
+     * @param scanned the number of objects that were examined to find the items
      */
     record ListResult(long resourceVersion, List<CachedObject> items, String continueToken,
-            @Nullable Long remainingItemCount) {}
+            @Nullable Long remainingItemCount, long scanned) {}
 
     /**
      * A validated watch request.

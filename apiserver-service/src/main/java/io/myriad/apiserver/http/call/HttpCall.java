@@ -4,6 +4,7 @@ import java.io.OutputStream;
 import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Objects;
 
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -38,6 +39,7 @@ public final class HttpCall {
     private Flow.@Nullable Seats seats;
     private RequestDeadlines.@Nullable Deadline deadline;
     private @Nullable ClientInput upload;
+    private volatile @Nullable ClientAccount account;
 
     public HttpCall(String method, String target, String path, QueryParameters query, HttpHeaders headers, byte[] body,
             List<X509Certificate> peerCertificates, ResponseWriter responseWriter) {
@@ -158,6 +160,16 @@ public final class HttpCall {
         if (taken != null) {
             taken.close();
         }
+    }
+
+    /** Sets the account that the request's costs are charged to. */
+    public void account(ClientAccount charged) {
+        account = charged;
+    }
+
+    /** Returns the account of the request's client, which the filter chain has set. */
+    public ClientAccount account() {
+        return Objects.requireNonNull(account);
     }
 
     /** Sets the deadline that the call runs under. */

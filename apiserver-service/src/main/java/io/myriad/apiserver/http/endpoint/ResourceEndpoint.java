@@ -15,6 +15,7 @@ import io.myriad.api.StatusReason;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.http.call.ClientAccount;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.http.call.StatusTree;
@@ -113,7 +114,9 @@ public final class ResourceEndpoint {
     private void list(HttpCall call, RequestInfo info, ServedResource resource) {
         OutputFormat format = format(call, resource);
         ListParameters parameters = ListParameters.parse(call.query(), resource, info.namespace(), "", false);
-        results.write(call, registry.list(resource, parameters.list()), format);
+        Result.Listing listing = registry.list(resource, parameters.list());
+        call.account().add(ClientAccount.Cost.SCANNED, listing.list().scanned());
+        results.write(call, listing, format);
     }
 
     private void watch(HttpCall call, RequestInfo info, ServedResource resource) {
@@ -143,7 +146,7 @@ public final class ResourceEndpoint {
             }
             WatchMetrics.Meters counted = metrics.of(resource.name(), info.scope());
             WatchFrames frames = new WatchFrames(resource, format, results, call, !webSocket, counted);
-            WatchResponse response = watches.add(counted.running(),
+            WatchResponse response = watches.add(counted.running(), call.account(),
                     done -> new WatchResponse(cursor, frames::append, stream, loops,
                             parameters.bookmarks(), resource.form().convertingBlocks(), random, call.takeSeats(),
                             done));

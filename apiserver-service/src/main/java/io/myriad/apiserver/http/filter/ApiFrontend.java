@@ -169,6 +169,7 @@ public final class ApiFrontend implements CallHandler {
 
     private void serve(HttpCall call, RequestInfo info) {
         User user = effectiveUser(call, info, audited(call, info));
+        metrics.authenticated(call, user.name());
         guards.credentials().remove(call.headers());
         Authorizer.Attributes attributes = info.attributes(user);
         if (!limits.admit(call, info, attributes)) {

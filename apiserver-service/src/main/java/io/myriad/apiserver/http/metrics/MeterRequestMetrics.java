@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.schema.Resource;
+import io.myriad.apiserver.http.call.ClientAccount;
 import io.myriad.apiserver.http.call.Deprecations;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.RequestInfo;
@@ -64,6 +65,7 @@ public final class MeterRequestMetrics implements RequestMetrics {
     private final AtomicInteger writing = new AtomicInteger();
     private final ResourceCatalog catalog;
     private final InstantSource clock;
+    private final TopClients clients;
     private final DistributionSummary certificateSeconds;
     private final Map<Key, Meters> meters = new ConcurrentHashMap<>();
     private final Map<Key, AtomicInteger> connections = new ConcurrentHashMap<>();
@@ -72,7 +74,9 @@ public final class MeterRequestMetrics implements RequestMetrics {
     /** The deprecated APIs that have been requested, each with its group resource. */
     private final Map<Tags, String> deprecated = new ConcurrentHashMap<>();
 
-    public MeterRequestMetrics(MeterRegistry registry, ResourceCatalog catalog, InstantSource clock) {
+    public MeterRequestMetrics(MeterRegistry registry, ResourceCatalog catalog, TopClients clients,
+            InstantSource clock) {
+        this.clients = clients;
         this.registry = registry;
         this.catalog = catalog;
         this.clock = clock;
@@ -130,8 +134,11 @@ public final class MeterRequestMetrics implements RequestMetrics {
     public Runnable started(HttpCall call, RequestInfo info) {
         AtomicInteger inFlight = inFlight(call, info);
         inFlight.incrementAndGet();
+        call.account(clients.unattributed());
         return () -> {
             inFlight.decrementAndGet();
+            call.account().add(ClientAccount.Cost.REQUESTS, 1);
+            call.account().add(ClientAccount.Cost.BYTES, call.body().length + call.sentBytes());
             Meters counted = meters.computeIfAbsent(key(call, info, call.status()), this::register);
             counted.total().increment();
             if (info.verb().equals("watch")) {
@@ -250,6 +257,11 @@ public final class MeterRequestMetrics implements RequestMetrics {
     }
 
     @Override
+    public void authenticated(HttpCall call, String user) {
+        call.account(clients.account(user, call.header("User-Agent"), call.startNanos()));
+    }
+
+    @Override
     public void clientCertificateUsed(X509Certificate certificate) {
         certificateSeconds.record(Math.max(0, (certificate.getNotAfter().getTime() - clock.millis()) / 1e3));
     }
@@ -258,6 +270,7 @@ public final class MeterRequestMetrics implements RequestMetrics {
     public void terminated(HttpCall call, RequestInfo info, int code) {
         termination(key(call, info, code)).increment();
         if (code == 429) {
+            call.account().add(ClientAccount.Cost.REJECTED, 1);
             dropped(isReading(info) ? "readOnly" : "mutating").increment();
         }
     }

@@ -10,6 +10,9 @@ public interface RequestMetrics {
     /** Records the start of a request. Run the result when its handler has returned. */
     Runnable started(HttpCall call, RequestInfo info);
 
+    /** Attributes the costs of a request to its authenticated user. */
+    void authenticated(HttpCall call, String user);
+
     /** Records the remaining lifetime of a client certificate that authenticated a request. */
     void clientCertificateUsed(X509Certificate certificate);
 

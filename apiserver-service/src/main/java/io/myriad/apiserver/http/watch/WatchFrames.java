@@ -14,6 +14,7 @@ import io.myriad.api.codec.ByteArraySink;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.codec.Varints;
 import io.myriad.api.schema.ObjectType;
+import io.myriad.apiserver.http.call.ClientAccount;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.StatusTree;
 import io.myriad.apiserver.http.encoding.ObjectEncoder;
@@ -46,6 +47,7 @@ public final class WatchFrames {
     private final GroupVersionKind kind;
     private final StreamingEnvelope envelope;
     private final WatchMetrics.Meters counted;
+    private final ClientAccount account;
     private final long startNanos;
     private boolean columnsSent;
 
@@ -64,6 +66,7 @@ public final class WatchFrames {
                 : resource.kind();
         this.envelope = new StreamingEnvelope(kind);
         this.counted = counted;
+        this.account = call.account();
         this.startNanos = call.startNanos();
     }
 
@@ -78,6 +81,7 @@ public final class WatchFrames {
             FrameCache.ofLoop().append(object, event.type(), form, out, sink -> encode(event, sink));
         }
         counted.eventBytes().record(out.size() - before);
+        account.add(ClientAccount.Cost.BYTES, out.size() - before);
         if (event.initialEventsEnd()) {
             counted.initial().record(System.nanoTime() - startNanos, TimeUnit.NANOSECONDS);
         }

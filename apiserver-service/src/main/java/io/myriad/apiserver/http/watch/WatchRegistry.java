@@ -7,22 +7,26 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
+import io.myriad.apiserver.http.call.ClientAccount;
+
 /** The watches being served, so that they can be counted and closed on shutdown. */
 public final class WatchRegistry {
     private final Set<WatchResponse> watches = ConcurrentHashMap.newKeySet();
 
-    /** Creates a watch that is registered, and counted in {@code running}, until it ends. */
-    public WatchResponse add(AtomicInteger running, Function<Runnable, WatchResponse> make) {
+    /** Creates a watch that is registered, and counted in {@code running} and for its client, until it ends. */
+    public WatchResponse add(AtomicInteger running, ClientAccount account, Function<Runnable, WatchResponse> make) {
         AtomicReference<WatchResponse> self = new AtomicReference<>();
         WatchResponse response = make.apply(() -> {
             WatchResponse ended = self.get();
             if (ended != null && watches.remove(ended)) {
                 running.decrementAndGet();
+                account.add(ClientAccount.Cost.WATCHES, -1);
             }
         });
         self.set(response);
         watches.add(response);
         running.incrementAndGet();
+        account.add(ClientAccount.Cost.WATCHES, 1);
         return response;
     }
 

@@ -24,6 +24,7 @@ import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.Selection;
 import io.myriad.apiserver.storage.StorageStatus;
 import io.myriad.apiserver.storage.WatchCursor;
+import io.myriad.control.events.Event;
 
 /**
  * An {@link ObjectStorage} that keeps every change since the beginning and answers by replaying them: too plain to be
@@ -103,13 +104,13 @@ public final class InMemoryObjectStorage implements ObjectStorage {
             }
         }
         if (remaining == 0) {
-            return new ListResult(version, items, "", null);
+            return new ListResult(version, items, "", null, items.size());
         }
         CachedObject last = items.getLast();
         String lastKey = KeyOrder.key(last.namespace(), last.name()).substring(prefix.length());
         boolean counted = selection.labels().isEverything() && selection.fields().isEverything();
         return new ListResult(version, items, ContinueToken.after(version, lastKey).encode(),
-                counted ? remaining : null);
+                counted ? remaining : null, items.size());
     }
 
     private TreeMap<String, CachedObject> stateAt(long version) {

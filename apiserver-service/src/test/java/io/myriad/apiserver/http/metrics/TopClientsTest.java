@@ -1,0 +1,50 @@
+package io.myriad.apiserver.http.metrics;
+
+import org.junit.jupiter.api.Test;
+
+import io.myriad.apiserver.http.call.ClientAccount.Cost;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class TopClientsTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    private final TopClients clients = new TopClients(0);
+
+    @Test
+    void largeClientsStayAmongAnyNumberOfSmallOnes() {
+        clients.account("lister", "a", 0).add(Cost.SCANNED, 200_000);
+        for (int i = 0; i < 10_000; i++) {
+            clients.account("user", "agent-" + i, 0).add(Cost.REQUESTS, 1);
+            if (i >= 5_000 && i % 10 == 0) {
+                clients.account("latecomer", "b", 0).add(Cost.REQUESTS, 1);
+            }
+        }
+
+        TopClients.Report report = clients.report(SECOND);
+
+        assertThat(report.clients()).hasSize(TopClients.CLIENTS_MAX)
+                .contains(new TopClients.Usage("lister", "a", 0, 0, 200_000, 0, 0));
+        assertThat(report.clients()).filteredOn(usage -> usage.requestsPerSecond() > 490).map(TopClients.Usage::user)
+                .containsExactly("latecomer");
+        assertThat(report.others().requestsPerSecond()
+                + report.clients().stream().mapToDouble(TopClients.Usage::requestsPerSecond).sum()).isEqualTo(10_500);
+    }
+
+    @Test
+    void ratesCoverTheLastMinuteWhileWatchesStayCounted() {
+        clients.account("user", "agent", 0).add(Cost.WATCHES, 2);
+        for (int second = 0; second < 120; second++) {
+            clients.account("user", "agent", second * SECOND).add(Cost.REQUESTS, second < 60 ? 100 : 3);
+        }
+
+        assertThat(clients.report(120 * SECOND).clients())
+                .containsExactly(new TopClients.Usage("user", "agent", 3, 0, 0, 0, 2));
+    }
+
+    @Test
+    void allKubeletsAreOneClient() {
+        assertThat(clients.account("system:node:a", "kubelet", 0))
+                .isSameAs(clients.account("system:node:b", "kubelet", 0));
+    }
+}
