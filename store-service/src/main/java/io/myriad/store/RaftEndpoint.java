@@ -8,6 +8,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.stereotype.Component;
 
+import io.myriad.store.raft.ProposalBatcher;
 import io.myriad.store.raft.ReplicatedLog;
 import io.myriad.store.server.member.StoreMember;
 
@@ -22,7 +23,8 @@ public final class RaftEndpoint {
      * @param leader the name of the leader; empty if there is none
      */
     public record RaftStatus(String clusterId, String memberId, String role, String leader, long term,
-            long committedIndex, long appliedIndex, int pendingProposals, List<MemberStatus> members) {}
+            long committedIndex, long appliedIndex, int pendingProposals, ProposalBatcher.Commits commits,
+            List<MemberStatus> members) {}
 
     /** A member of the group; the name is empty until it has started. */
     public record MemberStatus(String id, String name, List<String> peerUrls, boolean learner, boolean leader) {}
@@ -52,7 +54,7 @@ public final class RaftEndpoint {
                 leadership.local() ? "leader" : member.isVoter() ? "follower" : "learner",
                 members.stream().filter(MemberStatus::leader).map(MemberStatus::name).findFirst().orElse(""),
                 leadership.term(), member.log().committedIndex(), member.log().appliedIndex(),
-                member.pendingProposals(),
+                member.pendingProposals(), member.commits(),
                 members);
     }
 }

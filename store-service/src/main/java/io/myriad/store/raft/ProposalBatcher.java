@@ -72,6 +72,8 @@ public final class ProposalBatcher implements AutoCloseable {
     private final Semaphore slots = new Semaphore(MAX_ENTRIES_IN_FLIGHT);
     private final Map<Long, Batch> pending = new ConcurrentHashMap<>();
     private final LongAdder heldNanos = new LongAdder();
+    private final LongAdder commits = new LongAdder();
+    private final LongAdder commitNanos = new LongAdder();
     private final Thread batcher;
     /** Whether proposing is paused. Used by the batcher thread only. */
     private BooleanSupplier held = () -> false;
@@ -181,6 +183,13 @@ public final class ProposalBatcher implements AutoCloseable {
      */
     public void onFailure(Consumer<Throwable> listener) {
         batcher.setUncaughtExceptionHandler((thread, failure) -> listener.accept(failure));
+    }
+
+    /** The number of this member's entries that were committed, and their total time since they were proposed. */
+    public record Commits(long count, double totalSeconds) {}
+
+    public Commits commits() {
+        return new Commits(commits.sum(), commitNanos.sum() / 1e9);
     }
 
     /** Returns the total time for which proposing was paused. */
@@ -427,6 +436,10 @@ public final class ProposalBatcher implements AutoCloseable {
             long batchId = entry.getLong();
             int count = entry.getInt();
             Batch batch = proposer == memberId ? pending.remove(batchId) : null;
+            if (batch != null) {
+                commits.increment();
+                commitNanos.add(nanoTime.getAsLong() - (batch.deadlineNanos - timeoutNanos));
+            }
             for (int i = 0; i < count; i++) {
                 Command command = Command.of(entry.get());
                 int length = entry.getInt();

@@ -290,6 +290,10 @@ public final class StoreMember implements AutoCloseable {
         return proposals.heldNanos();
     }
 
+    public ProposalBatcher.Commits commits() {
+        return proposals.commits();
+    }
+
     /** Why this member cannot write; null if it can. */
     public @Nullable String failure() {
         return failure != null ? failure : disk.low() ? "no disk space left in " + bootstrap.raftDirectory() : null;
