@@ -1,4 +1,4 @@
-# A highly available control plane with ten simulated nodes, Prometheus and Grafana:
+# A highly available control plane with ten simulated nodes, a dashboard, Prometheus and Grafana:
 #
 #   docker compose up
 #   kubectl --kubeconfig myriad.kubeconfig get nodes
@@ -197,6 +197,8 @@ services:
       target: cli
       tags: ["${IMAGE_REGISTRY:-myriad}/cli:latest"]
     entrypoint: [compose-certificates]
+    environment:
+      DASHBOARD_ACTIONS: ${DASHBOARD_ACTIONS:-false}
     command:
       - --server=https://apiserver-1:6443
       - --host=store-1
@@ -217,6 +219,7 @@ services:
       - keys-controller:/keys/controller
       - keys-scheduler:/keys/scheduler
       - keys-hollow-nodes:/keys/hollow-nodes
+      - keys-dashboard:/keys/dashboard
       - keys-prometheus:/keys/prometheus
       - keys-grafana:/keys/grafana
       # Gives the new volume to the user that Prometheus runs as.
@@ -329,6 +332,34 @@ services:
       <<: *health
       test: [CMD, myriad-health, "8085", readiness]
 
+  dashboard:
+    <<: *client
+    # Its management port stays on the container's loopback address.
+    environment: {}
+    volumes: ["keys-dashboard:/pki:ro"]
+    image: ${IMAGE_REGISTRY:-myriad}/dashboard:${IMAGE_TAG:-0.3.0}
+    build:
+      <<: *build
+      target: dashboard
+      tags: ["${IMAGE_REGISTRY:-myriad}/dashboard:latest"]
+    command:
+      - --kubeconfig=/pki/kubeconfig
+      - --servers=https://apiserver-2:6443,https://apiserver-1:6443
+      - --cluster-name=${COMPOSE_PROJECT_NAME:-myriad}
+      - --actuators=store-1=https://store-1:8081,store-2=https://store-2:8081,store-3=https://store-3:8081
+      - --actuators=apiserver-1=https://apiserver-1:8082,apiserver-2=https://apiserver-2:8082
+      - --actuators=controller-1=https://controller-1:8083,controller-2=https://controller-2:8083
+      - --actuators=scheduler-1=https://scheduler-1:8084,scheduler-2=https://scheduler-2:8084
+      - --actuators=hollow-nodes=https://hollow-nodes:8085
+      - --actions=${DASHBOARD_ACTIONS:-false}
+      - --bind-address=0.0.0.0
+      - --external-url=http://127.0.0.1:${DASHBOARD_PORT:-8480}
+      - --state-dir=/tmp
+    ports: ["127.0.0.1:${DASHBOARD_PORT:-8480}:8480"]
+    healthcheck:
+      <<: *health
+      test: [CMD, myriad-health, "8086", readiness]
+
   prometheus:
     image: ${PROMETHEUS_IMAGE:-prom/prometheus:v3.5.0}
     restart: unless-stopped
@@ -373,6 +404,7 @@ services:
       scheduler-1: {condition: service_healthy}
       scheduler-2: {condition: service_healthy}
       hollow-nodes: {condition: service_healthy}
+      dashboard: {condition: service_healthy}
 
 secrets:
   maven-settings:
@@ -386,6 +418,7 @@ volumes:
   keys-controller:
   keys-scheduler:
   keys-hollow-nodes:
+  keys-dashboard:
   keys-prometheus:
   keys-grafana:
   prometheus:

@@ -36,6 +36,8 @@
     <module>hollow-node-service</module>
     <module>libs/leader-starter</module>
     <module>all-in-one</module>
+    <module>libs/analysis</module>
+    <module>dashboard-service</module>
     <module>cli</module>
     <module>importer</module>
     <module>dist</module>
@@ -55,11 +57,12 @@
     <exclude.long>long</exclude.long>
     <exclude.faults>faults</exclude.faults>
     <exclude.imports>imports</exclude.imports>
+    <exclude.browser>browser</exclude.browser>
     <exclude.replicated>replicated</exclude.replicated>
     <exclude.packages>packages</exclude.packages>
     <exclude.containers>containers</exclude.containers>
     <exclude.examples>examples</exclude.examples>
-    <excludedGroups>${exclude.peers} | ${exclude.long} | ${exclude.faults} | ${exclude.imports} | ${exclude.replicated} | ${exclude.packages} | ${exclude.containers} | ${exclude.examples}</excludedGroups>
+    <excludedGroups>${exclude.peers} | ${exclude.long} | ${exclude.faults} | ${exclude.imports} | ${exclude.browser} | ${exclude.replicated} | ${exclude.packages} | ${exclude.containers} | ${exclude.examples}</excludedGroups>
     <!-- Formats the sources; with -Dformatting=check, as in CI, unformatted code fails the build instead. -->
     <formatting>apply</formatting>
     <!-- Services set this to false, so that `-pl SERVICE -am spring-boot:run` passes over their libraries. -->
@@ -81,6 +84,10 @@
     <cel.version>0.13.1</cel.version>
     <guava.version>33.6.0-jre</guava.version>
     <re2j.version>1.8</re2j.version>
+    <!-- tools/checks/package.json has the same versions, for their type declarations. -->
+    <preact.version>10.28.0</preact.version>
+    <uplot.version>1.6.30</uplot.version>
+    <playwright.version>1.62.0</playwright.version>
     <helm-java.version>0.0.21</helm-java.version>
     <archunit.version>1.5.0</archunit.version>
     <jetcd.version>0.8.6</jetcd.version>
@@ -205,6 +212,16 @@
       <dependency>
         <groupId>io.myriad</groupId>
         <artifactId>all-in-one</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.myriad</groupId>
+        <artifactId>analysis</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.myriad</groupId>
+        <artifactId>dashboard-service</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -817,6 +834,12 @@
       <id>faults</id>
       <properties>
         <exclude.faults>none</exclude.faults>
+      </properties>
+    </profile>
+    <profile>
+      <id>browser</id>
+      <properties>
+        <exclude.browser>none</exclude.browser>
       </properties>
     </profile>
     <profile>

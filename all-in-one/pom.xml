@@ -35,6 +35,12 @@
       <artifactId>fixtures</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the flags reference. -->
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>dashboard-service</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

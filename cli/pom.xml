@@ -52,6 +52,16 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>analysis</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>com.github.ben-manes.caffeine</groupId>
+          <artifactId>caffeine</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- For users' kubeconfig files and for host clusters; not loaded by the commands that manage a local cluster. -->
     <dependency>
       <groupId>io.fabric8</groupId>

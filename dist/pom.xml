@@ -26,6 +26,11 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
+      <artifactId>dashboard-service</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
       <artifactId>importer</artifactId>
       <scope>runtime</scope>
     </dependency>
@@ -57,6 +62,7 @@
                 <argument>${project.build.directory}/build</argument>
                 <argument>services=../all-in-one/${target.directory}/all-in-one-${project.version}.jar</argument>
                 <argument>cli=../cli/${target.directory}/cli-${project.version}.jar</argument>
+                <argument>dashboard=../dashboard-service/${target.directory}/dashboard-service-${project.version}.jar</argument>
                 <argument>importer=../importer/${target.directory}/importer-${project.version}.jar</argument>
               </arguments>
             </configuration>

@@ -2,7 +2,7 @@
 #
 #   docker build --file docker/Dockerfile --target store --tag myriad/store .
 #
-# The targets are store, apiserver, controller, scheduler, hollow-nodes and cli. docs/compose.md describes the arguments.
+# The targets are store, apiserver, controller, scheduler, hollow-nodes, dashboard and cli. docs/compose.md describes the arguments.
 
 # Needs a JDK 25 and tar.
 ARG BUILD_IMAGE=eclipse-temurin:25-jdk
@@ -25,7 +25,7 @@ FROM base AS cli
 COPY --chmod=755 docker/cli/ /usr/local/bin/
 COPY --from=build /out/cli/ /opt/myriad/
 # A new volume takes the owner of the directory that it is mounted over.
-RUN for directory in /pki /prometheus /keys/store /keys/apiserver /keys/controller /keys/scheduler /keys/hollow-nodes /keys/prometheus /keys/grafana; do \
+RUN for directory in /pki /prometheus /keys/store /keys/apiserver /keys/controller /keys/scheduler /keys/hollow-nodes /keys/dashboard /keys/prometheus /keys/grafana; do \
       install -d -o 10001 -g 10001 "$directory"; \
     done
 USER 10001:10001
@@ -74,3 +74,11 @@ RUN myriad-record io.myriad.hollow.HollowNodeApplication
 USER 10001:10001
 EXPOSE 10250 8085
 ENTRYPOINT ["myriad-service", "io.myriad.hollow.HollowNodeApplication"]
+
+FROM service AS dashboard
+COPY --from=build /out/dashboard/dependencies/ /opt/myriad/
+COPY --from=build /out/dashboard/application/ /opt/myriad/
+RUN myriad-record io.myriad.dashboard.DashboardApplication
+USER 10001:10001
+EXPOSE 8480
+ENTRYPOINT ["myriad-service", "io.myriad.dashboard.DashboardApplication"]

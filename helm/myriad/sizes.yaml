@@ -6,6 +6,7 @@ small:
   controller: {requests: {cpu: 10m, memory: 160Mi}, limits: {memory: 1Gi}}
   scheduler: {requests: {cpu: 10m, memory: 160Mi}, limits: {memory: 1Gi}}
   hollowNodes: {requests: {cpu: 20m, memory: 160Mi}, limits: {memory: 2Gi}}
+  dashboard: {requests: {cpu: 10m, memory: 160Mi}, limits: {memory: 1Gi}}
 # medium: hundreds of nodes.
 medium:
   store: {requests: {cpu: 250m, memory: 512Mi}, limits: {memory: 2Gi}}
@@ -13,6 +14,7 @@ medium:
   controller: {requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 1Gi}}
   scheduler: {requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 1Gi}}
   hollowNodes: {requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 2Gi}}
+  dashboard: {requests: {cpu: 20m, memory: 256Mi}, limits: {memory: 1Gi}}
 # large: thousands of nodes.
 large:
   store: {requests: {cpu: "1", memory: 2Gi}, limits: {memory: 8Gi}}
@@ -20,3 +22,4 @@ large:
   controller: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 4Gi}}
   scheduler: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 4Gi}}
   hollowNodes: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 4Gi}}
+  dashboard: {requests: {cpu: 100m, memory: 600Mi}, limits: {memory: 2Gi}}

@@ -114,6 +114,17 @@ hollowNodes:
   extraVolumes: []
   extraVolumeMounts: []
 
+# The live dashboard, which browsers reach through `kubectl port-forward`. Grafana's dashboards are the value `dashboards`.
+dashboard:
+  enabled: false
+  # Lets the page fail and recover simulated nodes.
+  actions: false
+  resources: {}
+  javaOptions: ""
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}
+
 # The network of the services of the control plane that is installed, not of the cluster that it runs in.
 serviceClusterIPRange: 10.96.0.0/16
 

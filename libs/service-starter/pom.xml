@@ -12,10 +12,6 @@
   <dependencies>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>metrics</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.myriad</groupId>
       <artifactId>process</artifactId>
     </dependency>
     <dependency>

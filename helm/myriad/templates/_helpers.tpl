@@ -183,6 +183,8 @@ exec: {command: [myriad-health, "8082", {{ index . 3 }}]}
 {{- else -}}
 httpGet: {path: "{{ $path }}{{ if eq $path "/livez" }}?exclude=etcd{{ end }}", port: {{ index . 2 }}, scheme: HTTPS}
 {{- end -}}
+{{- else if eq (index . 1) "dashboard" -}}
+exec: {command: [myriad-health, "{{ index . 2 }}", {{ index . 3 }}]}
 {{- else -}}
 httpGet: {path: {{ $path }}, port: {{ index . 2 }}, scheme: HTTPS}
 {{- end -}}

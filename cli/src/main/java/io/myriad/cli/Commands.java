@@ -74,10 +74,14 @@ final class Commands {
                     "myriad create cluster --from prod-dump/ --name prod",
                     "myriad create cluster --from-snapshot backup.zip --name clone")),
             Map.entry("what-if", List.of("myriad what-if --from prod-dump/ --lose topology.kubernetes.io/zone=eu-1a",
-                    "myriad what-if --drain pool=old --add-nodes new=40",
+                    "myriad what-if --drain pool=old --add-nodes new=40 --report drain.html",
                     "myriad what-if --apply big-job.yaml --scheduling binpack.yaml --output json")),
             Map.entry("explain pending",
                     List.of("myriad explain pending", "myriad explain pending --context prod --output json")),
+            Map.entry("dashboard",
+                    List.of("myriad dashboard", "myriad dashboard --actions",
+                            "myriad dashboard --context prod --no-browser")),
+            Map.entry("top clients", List.of("myriad top clients", "myriad top clients --sort-by scanned --compose")),
             Map.entry("resume", List.of("myriad resume --name prod")),
             Map.entry("snapshot save", List.of("myriad snapshot save backup.zip",
                     "myriad snapshot save backup.zip --compose",
@@ -125,6 +129,8 @@ final class Commands {
         root.addSubcommand("status",
                 named(command(new StatusCommand(), "Show processes, health, leaders, ports and memory."))
                         .addOption(outputOption()));
+        root.addSubcommand("dashboard", DashboardCommand.spec());
+        root.addSubcommand("top", TopClientsCommand.spec());
         root.addSubcommand("logs", logs());
         root.addSubcommand("kubectl", named(group("kubectl",
                 "Run kubectl against a cluster, regardless of the current context. Further arguments are passed to kubectl.")));

@@ -10,11 +10,11 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.analysis.ClusterSnapshot;
-import io.myriad.cli.analysis.ControllerInfo;
-import io.myriad.cli.analysis.NodeInfo;
-import io.myriad.cli.analysis.PendingGroup;
-import io.myriad.cli.analysis.PodInfo;
+import io.myriad.analysis.ClusterSnapshot;
+import io.myriad.analysis.ControllerInfo;
+import io.myriad.analysis.NodeInfo;
+import io.myriad.analysis.PendingGroup;
+import io.myriad.analysis.PodInfo;
 import io.myriad.cli.api.Lists;
 import io.myriad.cli.cluster.AdminClients;
 import io.myriad.cli.cluster.Cluster;

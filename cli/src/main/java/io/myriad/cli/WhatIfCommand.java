@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.analysis.NodeInfo;
+import io.myriad.analysis.NodeInfo;
 import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Clusters;
@@ -31,7 +31,9 @@ import io.myriad.cli.settings.Setting;
 import io.myriad.cli.terminal.Json;
 import io.myriad.cli.whatif.Findings;
 import io.myriad.cli.whatif.FindingsText;
+import io.myriad.cli.whatif.HtmlReport;
 import io.myriad.cli.whatif.Manifests;
+import io.myriad.cli.whatif.Outcome;
 import io.myriad.cli.whatif.Scenario;
 import io.myriad.cli.whatif.Simulation;
 import io.myriad.files.TextFile;
@@ -52,6 +54,7 @@ final class WhatIfCommand implements Action {
     private static final String APPLY = "--apply";
     private static final String POOL_LABEL = "--pool-label";
     private static final String FIT_POOL = "--fit-pool";
+    private static final String REPORT = "--report";
     private static final String DEFAULT_WAIT = "10m";
     private static final String COPY_PREFIX = "what-if-";
     private static final Pattern POOL_AND_COUNT = Pattern.compile("([^=]+)=([1-9]\\d{0,4})");
@@ -76,6 +79,9 @@ final class WhatIfCommand implements Action {
                         "a pool to grow when counting the nodes that pending pods need (all)"))
                 .addOption(text(Setting.WAIT.flag(), Setting.WAIT.placeholder(),
                         "the time limit of each step (" + DEFAULT_WAIT + ")"))
+                .addOption(OptionSpec.builder(REPORT).type(Path.class).paramLabel("FILE")
+                        .description("also write an HTML file with the findings, and the node map before and after")
+                        .build())
                 .addOption(Commands.sourceKubeconfig()).addOption(outputOption());
     }
 
@@ -91,11 +97,22 @@ final class WhatIfCommand implements Action {
                 ? Commands.importSource(arguments, session)
                 : new ImportSource.Live(local.get().contextName(),
                         List.of(local.get().directory().pki().kubeconfig(Pki.Identity.ADMIN)));
-        Findings findings = simulate(source, scenario(arguments, local), settings(arguments, local, session), session);
+        Optional<Path> report = Commands.file(arguments, REPORT).map(Path::toAbsolutePath);
+        if (report.isPresent()
+                && (Files.isDirectory(report.get()) || !Files.isWritable(report.get().resolveSibling(".")))) {
+            throw new UserError(REPORT + ": " + report.get() + " must be a file in a writable directory");
+        }
+        Outcome outcome = simulate(source, scenario(arguments, local), settings(arguments, local, session), session);
+        Findings findings = outcome.findings();
         session.terminal().out().print(switch (Commands.output(arguments)) {
             case json -> Json.of(findings) + "\n";
             case text -> FindingsText.of(findings);
         });
+        if (report.isPresent()) {
+            TextFile.replace(report.get(),
+                    HtmlReport.of(outcome, "myriad " + String.join(" ", arguments.originalArgs())), "rw-r--r--");
+            session.progress().line("Wrote the report to " + report.get() + ".");
+        }
         if (findings.hasPendingOrBlocked()) {
             throw new ProgramFailure(PENDING_OR_BLOCKED);
         }
@@ -138,7 +155,7 @@ final class WhatIfCommand implements Action {
                 .with(Simulation.FLAGS);
     }
 
-    private static Findings simulate(ImportSource source, Scenario scenario, ClusterSettings settings, Session session)
+    private static Outcome simulate(ImportSource source, Scenario scenario, ClusterSettings settings, Session session)
             throws IOException, InterruptedException {
         Clusters clusters = session.clusters();
         discardAbandonedCopies(clusters);
@@ -160,9 +177,9 @@ final class WhatIfCommand implements Action {
             session.progress().line(imported.text());
             lifecycle.start(settings.waitLimit(), false);
             try (Simulation simulation = new Simulation(copy, scenario, settings.waitLimit(), session.clock())) {
-                Findings findings = simulation.run(imported, session.progress());
+                Outcome outcome = simulation.run(imported, session.progress());
                 session.progress().line("");
-                return findings;
+                return outcome;
             }
         }
     }

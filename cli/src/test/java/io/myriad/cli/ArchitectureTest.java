@@ -24,10 +24,10 @@ final class ArchitectureTest {
                 .layer("bench").definedBy("io.myriad.cli.bench")
                 .layer("operations")
                 .definedBy("io.myriad.cli.snapshot", "io.myriad.cli.debug", "io.myriad.cli.installation",
-                        "io.myriad.cli.imports", "io.myriad.cli.whatif")
+                        "io.myriad.cli.imports", "io.myriad.cli.whatif", "io.myriad.cli.dashboard")
                 .layer("clusters").definedBy("io.myriad.cli.cluster", "io.myriad.cli.api")
                 .layer("base").definedBy("io.myriad.cli.settings", "io.myriad.cli.process", "io.myriad.cli.terminal",
-                        "io.myriad.cli.error", "io.myriad.cli.kubeconfig", "io.myriad.cli.analysis")
+                        "io.myriad.cli.error", "io.myriad.cli.kubeconfig")
                 .ensureAllClassesAreContainedInArchitecture()
                 .whereLayer("commands").mayNotBeAccessedByAnyLayer()
                 .whereLayer("bench").mayOnlyBeAccessedByLayers("commands")

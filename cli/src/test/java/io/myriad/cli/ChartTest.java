@@ -61,6 +61,15 @@ final class ChartTest {
     }
 
     @Test
+    void theDashboardGetsTheIdentityForActionsOnlyIfTheyAreOn() {
+        assertThat(dashboard(false).toString())
+                .contains("key=dashboard.conf", "--actions=false",
+                        "--actuators=store=https://test-myriad-store-pods:8081")
+                .doesNotContain("dashboard-actions", "--bind-address");
+        assertThat(dashboard(true).toString()).contains("key=dashboard-actions.conf", "--actions=true");
+    }
+
+    @Test
     void rendersEveryService() {
         List<Map<String, Object>> objects = render();
 
@@ -141,11 +150,12 @@ final class ChartTest {
         Matcher version = Pattern.compile("<revision>(.*?)</revision>")
                 .matcher(Files.readString(root.resolve("pom.xml")));
         assertThat(version.find()).isTrue();
-        Set<String> built = Stream.of("store", "apiserver", "controller", "scheduler", "hollow-nodes", "cli")
+        Set<String> built = Stream
+                .of("store", "apiserver", "controller", "scheduler", "hollow-nodes", "dashboard", "cli")
                 .map(name -> "myriad/" + name + ":" + version.group(1)).collect(Collectors.toSet());
 
         Set<String> wanted = new TreeSet<>();
-        for (Map<String, Object> pod : podSpecs(render())) {
+        for (Map<String, Object> pod : podSpecs(render("dashboard.enabled=true"))) {
             maps(pod, "containers").forEach(container -> wanted.add(String.valueOf(container.get("image"))));
         }
         assertThat(wanted).isEqualTo(built);
@@ -383,5 +393,10 @@ final class ChartTest {
         return object.get(key) instanceof List<?> list
                 ? list.stream().map(item -> map((Map<?, ?>) item)).toList()
                 : List.of();
+    }
+
+    private static Map<String, Object> dashboard(boolean actions) {
+        return render("dashboard.enabled=true", "dashboard.actions=" + actions).stream()
+                .filter(object -> name(object).equals("Deployment test-myriad-dashboard")).findFirst().orElseThrow();
     }
 }

@@ -10,8 +10,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.cli.error.UserError;
@@ -52,7 +50,7 @@ public final class NodeOutages {
                 .collect(Collectors.toSet());
         refuse(nodes.stream().filter(node -> leasedByOthers.contains(node.name)).toList(),
                 "another program, such as a real kubelet, holds the Lease of ", "; select only simulated nodes");
-        return annotate(nodes, outage.text(),
+        return annotate(nodes, outage,
                 rebootDuration == null ? null : Long.toString(Math.ceilDiv(rebootDuration.toMillis(), 1_000)));
     }
 
@@ -98,12 +96,9 @@ public final class NodeOutages {
     }
 
     /** Sets the annotations, or removes those that are null. Returns the names of the nodes that still exist. */
-    private List<String> annotate(List<Node> nodes, @Nullable String outage, @Nullable String rebootSeconds)
+    private List<String> annotate(List<Node> nodes, @Nullable NodeOutage outage, @Nullable String rebootSeconds)
             throws InterruptedException {
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("metadata").putObject("annotations").put(NodeOutage.ANNOTATION, outage)
-                .put(NodeOutage.REBOOT_SECONDS, rebootSeconds);
-        byte[] body = patch.toString().getBytes(StandardCharsets.UTF_8);
+        byte[] body = NodeOutage.patch(outage, rebootSeconds).toString().getBytes(StandardCharsets.UTF_8);
         Queue<String> patched = new ConcurrentLinkedQueue<>();
         try {
             Concurrently.forEach(nodes, node -> {

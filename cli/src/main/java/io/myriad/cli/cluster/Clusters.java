@@ -43,6 +43,11 @@ public final class Clusters {
         return new Clusters(root.resolve("clusters"));
     }
 
+    /** Returns the directory for the dashboards of other clusters. */
+    public Path dashboards() {
+        return directory.resolveSibling("dashboards");
+    }
+
     /** Returns the sorted names of all clusters. */
     public List<String> names() throws IOException {
         if (!Files.isDirectory(directory)) {

@@ -153,6 +153,14 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
         return command;
     }
 
+    /** Returns the command line of the dashboard, without arguments. Its heap stays close to the cached objects. */
+    public List<String> ofDashboard() {
+        return List.of(java.toString(), "-cp", build.resolve("dashboard.jar").toString(), flagsFile(),
+                FIRST_COMPILER.getFirst(),
+                "-XX:+UseSerialGC", "-Xms96m", "-Xmn64m", "-Xmx2g", "-XX:MinHeapFreeRatio=20",
+                "-XX:MaxHeapFreeRatio=40", "io.myriad.dashboard.DashboardApplication");
+    }
+
     /** Returns the JVM flags of a small process, such as a standalone service, without a heap limit. */
     public List<String> smallProcessFlags() {
         return Stream.concat(smallCollector().stream(), FIRST_COMPILER.stream()).toList();

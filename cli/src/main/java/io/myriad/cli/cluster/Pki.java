@@ -87,6 +87,11 @@ public record Pki(Path directory) {
         SCHEDULER("scheduler", Authority.CLUSTER, Usage.API_CLIENT, "system:kube-scheduler"),
         /** Prometheus, whose group may read metrics. */
         MONITORING("monitoring", Authority.CLUSTER, Usage.API_CLIENT, "myriad:monitoring", "system:monitoring"),
+        /** The dashboard, which may read workloads and the Actuators. */
+        DASHBOARD("dashboard", Authority.CLUSTER, Usage.API_CLIENT, "myriad:dashboard", "system:monitoring"),
+        /** The dashboard with actions, which may also patch Nodes. */
+        DASHBOARD_ACTIONS("dashboard-actions", Authority.CLUSTER, Usage.API_CLIENT, "myriad:dashboard-actions",
+                "system:monitoring"),
         /** The process that simulates all nodes; see {@code docs/design/identities.md}. */
         HOLLOW_NODES("hollow-nodes", Authority.CLUSTER, Usage.API_CLIENT, "myriad:hollow-nodes", "myriad:hollow-nodes");
 

@@ -85,7 +85,7 @@ public record Ports(Map<String, Integer> numbers) {
         return canListen(Cluster.ADDRESS, port) && (listen.equals(Cluster.ADDRESS) || canListen(listen, port));
     }
 
-    private static boolean canListen(String address, int port) {
+    public static boolean canListen(String address, int port) {
         try (ServerSocket socket = new ServerSocket()) {
             // Connections of an earlier listener in TIME_WAIT must not count as occupying the port.
             socket.setReuseAddress(true);

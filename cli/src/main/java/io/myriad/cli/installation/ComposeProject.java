@@ -151,7 +151,9 @@ public final class ComposeProject extends ContainerInstallation {
         });
         progress.step("Restarting all services", step -> {
             List<String> ids = containers.keySet().stream()
-                    .filter(service -> kind(service).isPresent() || service.equals(PROMETHEUS)).map(this::id).toList();
+                    .filter(service -> kind(service).isPresent() || service.equals(PROMETHEUS)
+                            || service.equals(DASHBOARD))
+                    .map(this::id).toList();
             for (String command : List.of("stop", "start")) {
                 patient.run("", false, Stream.concat(Stream.of(command), ids.stream()).toList());
             }

@@ -22,6 +22,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /** What Compose and the chart have in common: services run in Myriad's images, and commands can be run beside them. */
 abstract sealed class ContainerInstallation implements Installation permits ComposeProject, HelmRelease {
+    /** The dashboard is not part of the control plane, but has to restart when the keys change. */
+    static final String DASHBOARD = "dashboard";
+
     static final int STORE_PORT = 2379;
     /** The time limit for one request to Docker or to the host cluster. */
     static final Duration REQUEST_LIMIT = Duration.ofMinutes(1);

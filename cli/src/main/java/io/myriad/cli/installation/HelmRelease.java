@@ -206,8 +206,11 @@ public final class HelmRelease extends ContainerInstallation {
         });
         progress.step("Restarting all services", step -> {
             List<Instance> before = instances();
-            for (Instance instance : before) {
-                host.call("delete pod " + instance.name(), client -> client.pods().withName(instance.name()).delete());
+            for (String pod : Stream
+                    .concat(before.stream().map(Instance::name),
+                            pods.stream().filter(one -> component(one).equals(DASHBOARD)).map(HelmRelease::name))
+                    .toList()) {
+                host.call("delete pod " + pod, client -> client.pods().withName(pod).delete());
             }
             Set<String> deleted = pods.stream().filter(pod -> kind(component(pod)).isPresent())
                     .map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());

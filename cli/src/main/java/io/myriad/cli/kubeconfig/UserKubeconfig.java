@@ -62,6 +62,11 @@ public final class UserKubeconfig {
         }
     }
 
+    /** Returns the given name, or that of the current context if it is empty. */
+    public static String contextName(List<Path> files, String context) throws IOException {
+        return of(files).contextName(context);
+    }
+
     /** Returns the sorted names of the contexts in these files. */
     public static List<String> contexts(List<Path> files) throws IOException {
         return of(files).documents.values().stream().map(Config::getContexts).filter(Objects::nonNull)
@@ -88,10 +93,14 @@ public final class UserKubeconfig {
         }
     }
 
-    private ClientOptions options(String wanted, String userAgent) throws IOException {
-        String name = Stream.concat(Stream.of(wanted), documents.values().stream().map(Config::getCurrentContext))
+    private String contextName(String wanted) {
+        return Stream.concat(Stream.of(wanted), documents.values().stream().map(Config::getCurrentContext))
                 .filter(current -> current != null && !current.isEmpty()).findFirst()
                 .orElseThrow(() -> invalid("no current-context"));
+    }
+
+    private ClientOptions options(String wanted, String userAgent) throws IOException {
+        String name = contextName(wanted);
         var merged = io.fabric8.kubernetes.client.Config.empty();
         merged.setOauthTokenProvider(() -> ""); // With a provider, fabric8 does not run the credential plugin.
         KubeConfigUtils.merge(merged, name, documents.values().toArray(Config[]::new));

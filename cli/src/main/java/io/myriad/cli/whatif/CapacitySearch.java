@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-import io.myriad.cli.analysis.ClusterSnapshot;
-import io.myriad.cli.analysis.NodeEstimate;
-import io.myriad.cli.analysis.NodeInfo;
-import io.myriad.cli.analysis.PendingGroup;
-import io.myriad.cli.analysis.PodInfo;
-import io.myriad.cli.analysis.Workload;
+import io.myriad.analysis.ClusterSnapshot;
+import io.myriad.analysis.NodeEstimate;
+import io.myriad.analysis.NodeInfo;
+import io.myriad.analysis.PendingGroup;
+import io.myriad.analysis.PodInfo;
+import io.myriad.analysis.Workload;
 import io.myriad.cli.terminal.Progress;
 
 /**

@@ -13,13 +13,13 @@ import java.util.function.ToLongFunction;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.analysis.BudgetInfo;
+import io.myriad.analysis.ClusterSnapshot;
+import io.myriad.analysis.PodInfo;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.cli.analysis.BudgetInfo;
-import io.myriad.cli.analysis.ClusterSnapshot;
-import io.myriad.cli.analysis.PodInfo;
 import io.myriad.cli.api.Concurrently;
 import io.myriad.cli.error.UserError;
 import io.myriad.control.client.ApiClient;

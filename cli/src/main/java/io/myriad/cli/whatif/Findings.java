@@ -3,9 +3,9 @@ package io.myriad.cli.whatif;
 import java.util.List;
 import java.util.Map;
 
-import io.myriad.cli.analysis.Allocation;
-import io.myriad.cli.analysis.Impact;
-import io.myriad.cli.analysis.PendingGroup;
+import io.myriad.analysis.Allocation;
+import io.myriad.analysis.Impact;
+import io.myriad.analysis.PendingGroup;
 import io.myriad.cli.imports.ImportReport;
 
 /**

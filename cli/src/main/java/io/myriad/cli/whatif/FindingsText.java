@@ -1,5 +1,6 @@
 package io.myriad.cli.whatif;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,10 +8,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.myriad.cli.analysis.Allocation;
-import io.myriad.cli.analysis.Impact;
-import io.myriad.cli.analysis.PendingGroup;
-import io.myriad.cli.analysis.Workload;
+import io.myriad.analysis.Allocation;
+import io.myriad.analysis.Impact;
+import io.myriad.analysis.PendingGroup;
+import io.myriad.analysis.Workload;
 import io.myriad.cli.terminal.TextTable;
 import io.myriad.files.ControlCharacters;
 
@@ -20,8 +21,29 @@ public final class FindingsText {
 
     private FindingsText() {}
 
+    /** One kind of findings. */
+    record Table(String title, List<String> headings, List<List<Object>> rows) {
+        /** Returns a line about the rows beyond a limit, or nothing. */
+        String omitted(int limit) {
+            return rows.size() > limit ? "  ... and " + (rows.size() - limit) + " more; --output json has all\n" : "";
+        }
+    }
+
     public static String of(Findings findings) {
-        String text = Stream.of(summary(findings),
+        List<String> parts = new ArrayList<>(List.of(summary(findings)));
+        tables(findings).forEach(one -> parts.add(one.title + ":\n"
+                + table(one.rows.stream().limit(ROWS_MAX), one.headings.toArray(String[]::new)).indent(2)
+                + one.omitted(ROWS_MAX)));
+        parts.add(capacity(findings));
+        parts.add(findings.warnings().stream().map(warning -> "Warning: " + warning + "\n")
+                .collect(Collectors.joining()));
+        parts.removeIf(String::isEmpty);
+        return ControlCharacters.escapeWithinLines(String.join("\n", parts));
+    }
+
+    /** Returns the tables that have rows. */
+    static List<Table> tables(Findings findings) {
+        return Stream.of(
                 section("Workloads that lost replicas", findings.workloads(),
                         loss -> row(loss.workload(), change(loss.readyBefore(), loss.readyAfter()),
                                 loss.down() ? "down" : "degraded"),
@@ -33,10 +55,8 @@ public final class FindingsText {
                         budget -> List.of(budget.namespace(), budget.name(), budget.pods(), budget.nodes().size(),
                                 budget.cause()),
                         "NAMESPACE", "BUDGET", "PODS", "NODES", "CAUSE"),
-                pods("Preempted pods", findings.preempted()), allocation(findings.allocation()), capacity(findings),
-                findings.warnings().stream().map(warning -> "Warning: " + warning + "\n").collect(Collectors.joining()))
-                .filter(part -> !part.isEmpty()).collect(Collectors.joining("\n"));
-        return ControlCharacters.escapeWithinLines(text);
+                pods("Preempted pods", findings.preempted()), allocation(findings.allocation()))
+                .filter(one -> !one.rows.isEmpty()).toList();
     }
 
     /** Formats all groups of pending pods. */
@@ -44,7 +64,7 @@ public final class FindingsText {
         return table(groups.stream().map(FindingsText::row), "NAMESPACE", "WORKLOAD", "PODS", "CAUSE");
     }
 
-    private static String summary(Findings findings) {
+    static String summary(Findings findings) {
         Findings.Nodes nodes = findings.nodes();
         return "Nodes: " + nodes.before() + unlessZero(nodes.lost(), " lost") + unlessZero(nodes.removed(), " removed")
                 + unlessZero(nodes.drained(), " to drain") + unlessZero(nodes.added(), " added") + ". Pods: "
@@ -56,12 +76,12 @@ public final class FindingsText {
         return count == 0 ? "" : ", " + count + what;
     }
 
-    private static String pods(String title, List<Impact.Pods> groups) {
+    private static Table pods(String title, List<Impact.Pods> groups) {
         return section(title, groups, group -> row(group.workload(), group.pods(), group.cause()),
                 "NAMESPACE", "WORKLOAD", "PODS", "CAUSE");
     }
 
-    private static String allocation(List<Allocation> groups) {
+    private static Table allocation(List<Allocation> groups) {
         boolean gpus = groups.stream()
                 .anyMatch(one -> one.before().gpus().allocatable() + one.after().gpus().allocatable() > 0);
         Map<String, Function<Allocation.Totals, Object>> columns = new LinkedHashMap<>();
@@ -84,7 +104,7 @@ public final class FindingsText {
                 Stream.concat(Stream.of("POOL", "ZONE"), columns.keySet().stream()).toArray(String[]::new));
     }
 
-    private static String capacity(Findings findings) {
+    static String capacity(Findings findings) {
         if (!findings.hasPendingOrBlocked()) {
             return "Nothing stays pending or blocked.\n";
         }
@@ -121,14 +141,8 @@ public final class FindingsText {
         return List.of(workload.namespace(), workload.reference(), amount, remark);
     }
 
-    private static <T> String section(String title, List<T> items, Function<T, List<Object>> row, String... headings) {
-        if (items.isEmpty()) {
-            return "";
-        }
-        return title + ":\n" + table(items.stream().limit(ROWS_MAX).map(row), headings).indent(2)
-                + (items.size() > ROWS_MAX
-                        ? "  ... and " + (items.size() - ROWS_MAX) + " more; --output json has all\n"
-                        : "");
+    private static <T> Table section(String title, List<T> items, Function<T, List<Object>> row, String... headings) {
+        return new Table(title, List.of(headings), items.stream().map(row).toList());
     }
 
     private static String table(Stream<List<Object>> rows, String... headings) {

@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.analysis.ClusterSnapshot;
+import io.myriad.analysis.NodeInfo;
+import io.myriad.analysis.PodInfo;
 import io.myriad.api.value.Timestamps;
-import io.myriad.cli.analysis.ClusterSnapshot;
-import io.myriad.cli.analysis.NodeInfo;
-import io.myriad.cli.analysis.PodInfo;
 import io.myriad.cli.api.Concurrently;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;

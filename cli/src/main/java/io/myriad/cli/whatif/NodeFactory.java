@@ -14,8 +14,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.analysis.NodeInfo;
 import io.myriad.api.GroupVersionResource;
-import io.myriad.cli.analysis.NodeInfo;
 import io.myriad.cli.api.Concurrently;
 import io.myriad.cli.api.Lists;
 import io.myriad.cli.settings.ClusterSize;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import io.myriad.cli.analysis.NodeInfo;
+import io.myriad.analysis.NodeInfo;
 
 /** Chooses the nodes that new nodes are copies of. */
 final class NodeModels {

@@ -6,9 +6,9 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import io.myriad.cli.analysis.ClusterSnapshot;
-import io.myriad.cli.analysis.PodInfo;
-import io.myriad.cli.analysis.Workload;
+import io.myriad.analysis.ClusterSnapshot;
+import io.myriad.analysis.PodInfo;
+import io.myriad.analysis.Workload;
 import io.myriad.cli.error.UserError;
 
 /**

@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.cli.analysis.Allocation;
-import io.myriad.cli.analysis.Amounts;
-import io.myriad.cli.analysis.ClusterSnapshot;
-import io.myriad.cli.analysis.Impact;
-import io.myriad.cli.analysis.NodeEstimate;
-import io.myriad.cli.analysis.NodeInfo;
-import io.myriad.cli.analysis.PendingGroup;
-import io.myriad.cli.analysis.PodInfo;
+import io.myriad.analysis.Allocation;
+import io.myriad.analysis.Amounts;
+import io.myriad.analysis.ClusterSnapshot;
+import io.myriad.analysis.Impact;
+import io.myriad.analysis.NodeEstimate;
+import io.myriad.analysis.NodeInfo;
+import io.myriad.analysis.PendingGroup;
+import io.myriad.analysis.PodInfo;
 import io.myriad.cli.api.Concurrently;
 import io.myriad.cli.api.NodeSelectors;
 import io.myriad.cli.cluster.AdminClients;
@@ -97,7 +97,7 @@ public final class Simulation implements AutoCloseable {
         this.factory = new NodeFactory(client);
     }
 
-    public Findings run(ImportReport imported, Progress progress) throws IOException, InterruptedException {
+    public Outcome run(ImportReport imported, Progress progress) throws IOException, InterruptedException {
         ClusterSnapshot before = progress.step("Waiting for the copy to settle", step -> {
             settling.await();
             return skipMinReadySeconds() ? settling.await() : watched.snapshot();
@@ -113,7 +113,7 @@ public final class Simulation implements AutoCloseable {
         List<PodInfo> preempted = watched.takePreempted();
         CapacitySearch search = new CapacitySearch(factory, changes, settling, drain, shapes(models, before, after));
         Findings.Capacity capacity = progress.step("Checking whether more nodes help", step -> search.run(after, step));
-        return new Findings(
+        Findings findings = new Findings(
                 new Findings.Nodes(before.nodes().size(), targets.lost.size(), targets.removed.size(),
                         targets.drained.size(),
                         scenario.addNodes().values().stream().mapToInt(Integer::intValue).sum()),
@@ -122,6 +122,7 @@ public final class Simulation implements AutoCloseable {
                 impact.notRecreated(), blocking,
                 impact.groups(preempted.stream(), "pods of higher priority needed the room"),
                 Allocation.compare(before, after), capacity, warnings, imported);
+        return new Outcome(findings, before, after);
     }
 
     private Targets targets(ClusterSnapshot cluster) {

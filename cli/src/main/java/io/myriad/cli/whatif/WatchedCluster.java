@@ -7,12 +7,12 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
+import io.myriad.analysis.BudgetInfo;
+import io.myriad.analysis.ClusterSnapshot;
+import io.myriad.analysis.ControllerInfo;
+import io.myriad.analysis.NodeInfo;
+import io.myriad.analysis.PodInfo;
 import io.myriad.api.GroupVersionResource;
-import io.myriad.cli.analysis.BudgetInfo;
-import io.myriad.cli.analysis.ClusterSnapshot;
-import io.myriad.cli.analysis.ControllerInfo;
-import io.myriad.cli.analysis.NodeInfo;
-import io.myriad.cli.analysis.PodInfo;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.Resources;

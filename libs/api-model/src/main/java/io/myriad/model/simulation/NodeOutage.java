@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Locale;
 
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.ObjectView;
 
@@ -56,5 +58,13 @@ public enum NodeOutage {
     /** Whether the node is cut off from the control plane. */
     public boolean isDown() {
         return this == UNREACHABLE || this == REBOOT;
+    }
+
+    /** Returns the merge patch that sets a Node's annotations, or removes those that are null. */
+    public static ObjectNode patch(@Nullable NodeOutage outage, @Nullable String rebootSeconds) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("metadata").putObject("annotations").put(ANNOTATION, outage == null ? null : outage.text)
+                .put(REBOOT_SECONDS, rebootSeconds);
+        return patch;
     }
 }

@@ -99,8 +99,18 @@ public record KubeConfig(URI server, Credentials credentials, String authorities
 
     static KubeConfig read(Path file, LongSupplier nanoTime, InstantSource clock, Consumer<String> unsupported)
             throws IOException {
+        return read(file, "", nanoTime, clock, unsupported);
+    }
+
+    /** Reads the named context instead of the current one. Throws like {@link #read(Path)}. */
+    public static KubeConfig read(Path file, String context) throws IOException {
+        return read(file, context, System::nanoTime, InstantSource.system(), KubeConfig::reject);
+    }
+
+    private static KubeConfig read(Path file, String name, LongSupplier nanoTime, InstantSource clock,
+            Consumer<String> unsupported) throws IOException {
         KubeConfigEntry document = KubeConfigEntry.read(file);
-        KubeConfigEntry context = document.named("context", document.text("current-context"));
+        KubeConfigEntry context = document.named("context", name.isEmpty() ? document.text("current-context") : name);
         String user = context.text("user");
         return of(document.named("cluster", context.text("cluster")),
                 user == null ? new KubeConfigEntry(file, Map.of()) : document.named("user", user), nanoTime, clock,

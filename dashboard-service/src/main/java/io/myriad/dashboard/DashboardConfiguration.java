@@ -1,0 +1,106 @@
+package io.myriad.dashboard;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Optional;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ClientConnection;
+import io.myriad.control.client.ClientOptions;
+import io.myriad.control.client.KubeConfig;
+import io.myriad.dashboard.action.Actions;
+import io.myriad.dashboard.cluster.ClusterWatch;
+import io.myriad.dashboard.controlplane.ActuatorProbe;
+import io.myriad.dashboard.controlplane.ControlPlaneMonitor;
+import io.myriad.dashboard.controlplane.LeaseProbe;
+import io.myriad.dashboard.feed.Details;
+import io.myriad.dashboard.feed.Feed;
+import io.myriad.dashboard.properties.ClusterProperties;
+import io.myriad.dashboard.properties.PageProperties;
+import io.myriad.dashboard.web.ApiRoutes;
+import io.myriad.dashboard.web.Logins;
+import io.myriad.dashboard.web.PageServer;
+import io.myriad.starter.ServiceConfiguration;
+import io.myriad.starter.actuator.Readiness;
+import io.myriad.starter.flags.PropertyConversion;
+
+/** Wires the dashboard. */
+@Configuration(proxyBeanMethods = false)
+@Import({ServiceConfiguration.class, PropertyConversion.class})
+@EnableConfigurationProperties({ClusterProperties.class, PageProperties.class})
+final class DashboardConfiguration {
+    private final ClusterProperties properties;
+    private final PageProperties page;
+    private final InstantSource clock = InstantSource.system();
+
+    DashboardConfiguration(ClusterProperties properties, PageProperties page) {
+        this.properties = properties;
+        this.page = page;
+    }
+
+    @Bean
+    KubeConfig kubeConfig() throws IOException {
+        Path file = properties.kubeconfig();
+        return file == null || properties.context().isEmpty()
+                ? new ClientConnection(file, properties.servers()).config()
+                : KubeConfig.read(file, properties.context());
+    }
+
+    /** Tries each server once, since pages and polls repeat their requests anyway. */
+    @Bean
+    ApiClient apiClient(KubeConfig config, MeterRegistry registry) {
+        ClientOptions options = ClientOptions.of(config, properties.servers(), "myriad-dashboard");
+        return ApiClient.create(options.withRetriesMax(options.servers().size() - 1), registry);
+    }
+
+    @Bean
+    ClusterWatch clusterWatch(ApiClient client, MeterRegistry registry) {
+        return new ClusterWatch(client, registry, clock);
+    }
+
+    @Bean
+    ControlPlaneMonitor controlPlaneMonitor(KubeConfig config, ApiClient client) {
+        return new ControlPlaneMonitor(properties.actuators().isEmpty()
+                ? new LeaseProbe(client, clock)
+                : new ActuatorProbe(properties.actuators(), properties.actuatorServerName(), config.credentials()),
+                clock);
+    }
+
+    @Bean
+    PageServer pageServer(ApiClient client, ClusterWatch cluster, ControlPlaneMonitor controlPlane) throws IOException {
+        Feed.Settings settings = new Feed.Settings(
+                properties.clusterName().isEmpty()
+                        ? client.servers().getFirst().getAuthority()
+                        : properties.clusterName(),
+                !properties.actuators().isEmpty(), properties.actions(), properties.scaleScript() != null);
+        ApiRoutes routes = new ApiRoutes(query -> new Feed(settings, cluster, controlPlane, query),
+                new Details(client, cluster),
+                properties.actions() ? new Actions(client, cluster, properties.scaleScript()) : null);
+        return new PageServer(page, new Logins(page.stateDir(), clock), routes);
+    }
+
+    @Bean(destroyMethod = "")
+    DashboardService dashboardService(ClusterWatch cluster, ControlPlaneMonitor controlPlane, PageServer server,
+            ConfigurableApplicationContext context) {
+        Optional<ProcessHandle> parent = ProcessHandle.of(page.parentPid());
+        return new DashboardService(cluster, controlPlane, server, () -> {
+            if (page.parentPid() != 0 && parent.filter(ProcessHandle::isAlive).isEmpty()) {
+                Thread.ofPlatform().name("parent-exit").start(context::close);
+            }
+        });
+    }
+
+    @Bean
+    Readiness informersHealthIndicator(ClusterWatch cluster) {
+        return new Readiness(() -> (cluster.isSynced() ? Health.up() : Health.outOfService()).build());
+    }
+}

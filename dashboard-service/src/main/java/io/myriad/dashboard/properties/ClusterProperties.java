@@ -1,0 +1,28 @@
+package io.myriad.dashboard.properties;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+
+import io.myriad.flags.InvalidFlagException;
+
+/** The cluster that is shown, and what the page may change in it. */
+@ConfigurationProperties("myriad.dashboard")
+public record ClusterProperties(
+        @Nullable Path kubeconfig,
+        String context,
+        List<URI> servers,
+        String clusterName,
+        List<String> actuators,
+        String actuatorServerName,
+        boolean actions,
+        @Nullable Path scaleScript) {
+    public ClusterProperties {
+        if (!context.isEmpty() && kubeconfig == null) {
+            throw new InvalidFlagException("--context needs --kubeconfig");
+        }
+    }
+}

@@ -1,0 +1,94 @@
+// Arranges groups of nodes as blocks of square cells, as large as the available area allows.
+
+/** @typedef {{ name: string, cells: Cell[] }} Group */
+/** @typedef {Group & { x: number, y: number, columns: number }} Block */
+/** @typedef {{ pitch: number, height: number, blocks: Block[] }} Layout */
+
+export const HEADING = 38;
+const GAP = 16;
+const BLOCK_WIDTH_MIN = 124;
+const PITCH_MAX = 136;
+const PITCH_MIN = 3;
+const SHELVES_MAX = 10;
+/** The smallest groups beyond this number are merged, since a label may have a value for each node. */
+const GROUPS_MAX = 40;
+
+const collator = new Intl.Collator("en", { numeric: true });
+/** @type {(one: { name: string }, other: { name: string }) => number} */
+const byName = (one, other) => collator.compare(one.name, other.name);
+
+/**
+ * @param {Iterable<Cell>} all
+ * @param {string} label
+ * @returns {Group[]}
+ */
+export function groupCells(all, label) {
+  const byValue = Map.groupBy([...all].sort(byName), (cell) => cell.group);
+  const unlabeled = byValue.size === 1 ? "All nodes" : `No ${label}`;
+  const groups = [...byValue]
+    .map(([name, cells]) => ({ name: name || unlabeled, cells }))
+    .sort((one, other) => other.cells.length - one.cells.length);
+  const rest = groups.splice(GROUPS_MAX).flatMap(({ cells }) => cells);
+  groups.sort(byName);
+  return rest.length ? [...groups, { name: "Other values", cells: rest }] : groups;
+}
+
+/**
+ * Places blocks of a given number of rows from left to right, and starts a new shelf when one is full.
+ * @type {(groups: Group[], width: number, pitch: number, rows: number) => Layout}
+ */
+function pack(groups, width, pitch, rows) {
+  let [x, y, height] = [0, HEADING, 0];
+  const blocks = groups.map((group) => {
+    const wanted = Math.ceil(Math.max(group.cells.length / rows, BLOCK_WIDTH_MIN / pitch));
+    const columns = Math.max(1, Math.min(wanted, Math.floor(width / pitch)));
+    if (x > 0 && x + columns * pitch > width) [x, y] = [0, height + GAP / 2 + HEADING];
+    const block = { ...group, x, y, columns };
+    x += columns * pitch + GAP;
+    height = Math.max(height, y + Math.ceil(group.cells.length / columns) * pitch);
+    return block;
+  });
+  return { pitch, height, blocks };
+}
+
+/**
+ * The result is higher than the area only if even the smallest cells do not fit.
+ * @type {(groups: Group[], width: number, height: number) => Layout}
+ */
+export function arrange(groups, width, height) {
+  for (let pitch = PITCH_MAX; pitch >= PITCH_MIN; pitch--) {
+    for (let shelves = 1; shelves <= SHELVES_MAX; shelves++) {
+      let rows = Math.floor(((height + GAP / 2) / shelves - HEADING - GAP / 2) / pitch);
+      if (rows < 1 || pack(groups, width, pitch, rows).height > height) continue;
+      // Flatter blocks fill the width.
+      while (rows > 1 && pack(groups, width, pitch, rows - 1).height <= pack(groups, width, pitch, rows).height) rows--;
+      return pack(groups, width, pitch, rows);
+    }
+  }
+  return pack(groups, width, PITCH_MIN + 1, BLOCK_WIDTH_MIN / PITCH_MIN);
+}
+
+/** @type {(block: Block, index: number, pitch: number) => { x: number, y: number }} */
+export const position = ({ x, y, columns }, index, pitch) => ({
+  x: x + (index % columns) * pitch,
+  y: y + Math.floor(index / columns) * pitch,
+});
+
+/** @type {(layout: Layout, x: number, y: number) => Cell | undefined} */
+export function cellAt({ blocks, pitch }, x, y) {
+  const block = blocks.findLast((one) => x >= one.x && x < one.x + one.columns * pitch && y >= one.y);
+  return block?.cells[Math.floor((y - block.y) / pitch) * block.columns + Math.floor((x - block.x) / pitch)];
+}
+
+/**
+ * @param {Layout} layout
+ * @param {string} name
+ */
+export function locate({ blocks, pitch }, name) {
+  for (const block of name ? blocks : []) {
+    const index = block.cells.findIndex((cell) => cell.name === name);
+    const cell = block.cells[index];
+    if (cell) return { block, cell, ...position(block, index, pitch) };
+  }
+  return undefined;
+}

@@ -1,0 +1,80 @@
+import { h } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import uPlot from "uplot";
+import { div, span } from "./elements.js";
+import { clock } from "./format.js";
+import { useSurface } from "./surface.js";
+
+/** @typedef {{ label: string, field: keyof FlowPoint, color: string, dash?: number[] }} Series */
+
+const SPAN_MILLIS_MIN = 60000;
+
+/**
+ * A line chart over time. Its legend has the latest values, or those under the pointer.
+ * @param {{ points: FlowPoint[], series: Series[], format: (value?: number | null) => string, dots?: boolean }} props
+ */
+export function Chart({ points, series, format, dots = false }) {
+  const { ref, width, height, css } = useSurface();
+  const plot = useRef(/** @type {uPlot | null} */ (null));
+  const [hovered, setHovered] = useState(-1);
+  useEffect(() => {
+    if (!ref.current || !width) return;
+    const axis = {
+      stroke: css("muted"),
+      font: `11px ${css("font")}`,
+      ticks: { show: false },
+      grid: { stroke: css("line"), width: 1 },
+    };
+    /** @type {uPlot.Options} */
+    const options = {
+      width,
+      height,
+      ms: 1,
+      padding: [8, 24, 0, 0],
+      legend: { show: false },
+      cursor: { y: false, drag: { x: false } },
+      hooks: { setCursor: [({ cursor }) => setHovered(cursor.idx ?? -1)] },
+      scales: {
+        x: { range: (_, min, max) => [Math.min(min, max - SPAN_MILLIS_MIN), max] },
+        y: { range: (_, __, max) => [0, Math.max(1, max * 1.1)] },
+      },
+      axes: [
+        { ...axis, size: 22, space: 80, grid: { show: false }, values: (_, ticks) => ticks.map(clock) },
+        { ...axis, size: dots ? 52 : 40, space: 26, values: (_, ticks) => ticks.map(format) },
+      ],
+      series: [
+        {},
+        ...series.map(({ color, dash }) => ({
+          stroke: css(color),
+          dash,
+          width: 1.75,
+          points: { show: dots, size: 3, fill: css(color) },
+        })),
+      ],
+    };
+    plot.current = new uPlot(options, [[], ...series.map(() => [])], ref.current);
+    return () => plot.current?.destroy();
+  }, [ref, width, height, css, series, format, dots]);
+  useEffect(() => {
+    plot.current?.setData([
+      points.map(({ time }) => time),
+      ...series.map(({ field }) => points.map((point) => point[field])),
+    ]);
+  }, [points, series, width, height, css]);
+  const keys = series.map(({ label, field, color, dash }) => {
+    const point = points[hovered] ?? points.findLast((one) => one[field] !== null);
+    const line = h("path", {
+      d: "M0 2h16",
+      stroke: `var(--${color})`,
+      "stroke-width": 2,
+      "stroke-dasharray": dash?.join(" "),
+    });
+    return span(
+      "key",
+      h("svg", { width: 16, height: 4, "aria-hidden": true }, line),
+      label,
+      h("b", null, format(point?.[field])),
+    );
+  });
+  return div("chart", div("legend", keys), h("div", { class: "plot", ref }));
+}

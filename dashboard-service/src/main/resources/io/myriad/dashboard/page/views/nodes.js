@@ -1,0 +1,85 @@
+import { h } from "preact";
+import { useMemo } from "preact/hooks";
+import { navigate } from "../data/route.js";
+import { NodeMap, RESOURCES } from "../map/node-map.js";
+import { HEALTH_COLORS, HEAT_STEPS } from "../map/paint.js";
+import { badge, card, div, empty, link, objectLink, select, span } from "../ui/elements.js";
+import { number, plural, words } from "../ui/format.js";
+import { ratesCard } from "./flow.js";
+import { TryIt } from "./try-it.js";
+
+/** @param {string} color */
+const swatch = (color) => h("i", { class: "swatch", style: { background: `var(--${color})` } });
+
+/** @type {(counts: Counts<string>, coloring: import("../map/paint.js").Coloring) => Child} */
+function legend(counts, { resource, top }) {
+  const states = Object.entries(HEALTH_COLORS).filter(
+    ([state]) => counts[state] && (!resource || state === "NOT_READY"),
+  );
+  const ramp = Array.from({ length: HEAT_STEPS + 1 }, (_, step) => swatch(`heat-${step}`));
+  return [
+    resource && span("key", "0", span("ramp", ramp), `${top}% of allocatable`),
+    states.map(([state, color]) => span("key", swatch(color), words(state), h("b", null, number(counts[state])))),
+  ];
+}
+
+/** @param {Rows<WorkloadRow>} workloads */
+function attention({ rows }) {
+  const urgent = rows.filter(({ health }) => !["HEALTHY", "COMPLETE", "IDLE"].includes(health)).slice(0, 20);
+  const items = urgent.map(({ workload, health, ready, desired }) =>
+    h(
+      "li",
+      { key: JSON.stringify(workload) },
+      objectLink(workload),
+      span("note", `${number(ready)}/${number(desired)}`),
+      badge(health),
+    ),
+  );
+  return card(
+    "Needs attention",
+    link({ view: "workloads" }, "All workloads"),
+    items.length
+      ? h("ul", { class: "attention" }, items)
+      : empty(rows.length ? "All workloads are healthy" : "No workloads"),
+  );
+}
+
+/** @param {ViewProps} props */
+export function Nodes({ cluster, route }) {
+  const { cells, choices, matches } = cluster;
+  const coloring = useMemo(() => {
+    const resource = RESOURCES.find(([key]) => key === route.color)?.[0];
+    // The scale ends near the fullest node, so that differences show in a lightly loaded cluster.
+    const most = resource ? [...cells.values()].reduce((max, cell) => Math.max(max, cell[resource]), 0) : 0;
+    return { resource, top: [10, 25, 50].find((top) => most <= top) ?? 100 };
+  }, [cells, route.color]);
+  const groupings = [...new Set(["zone", "pool", ...choices.labels, route.group])].map((key) => [key]);
+  const colors = [["state", "State"], ...RESOURCES].map(([color, name]) =>
+    link({ color }, name, color === (coloring.resource ?? "state")),
+  );
+  const controls = div(
+    "controls",
+    span("note", "Group by"),
+    select("Group by", route.group, groupings, (group) => navigate({ group })),
+    h("nav", { class: "segments", "aria-label": "Color by" }, colors),
+  );
+  const found =
+    route.search && h("output", null, `Matches: ${plural(matches.pods, "pod")}, ${plural(matches.nodes, "node")}`);
+  return div(
+    "overview",
+    card(
+      "Node map",
+      controls,
+      cells.size
+        ? h(NodeMap, { cells, route, coloring })
+        : empty("This cluster has no nodes", "They appear here as soon as they register."),
+      div("legend", legend(cluster.summary.nodes, coloring), found),
+    ),
+    div(
+      "rail",
+      ratesCard(cluster.flow),
+      attention(cluster.workloads),
+      cluster.settings.actions && h(TryIt, { cluster }),
+    ),
+  );
+}

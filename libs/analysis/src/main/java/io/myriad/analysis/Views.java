@@ -1,0 +1,29 @@
+package io.myriad.analysis;
+
+import java.util.Objects;
+
+import io.myriad.api.GroupVersionKind;
+import io.myriad.api.codec.ObjectView;
+import io.myriad.api.schema.Schema;
+import io.myriad.control.client.ApiObject;
+
+/** Reads parts that objects of several kinds have. */
+public final class Views {
+    private Views() {}
+
+    public static ObjectView of(ApiObject object) {
+        return object.bytes()
+                .view(Objects.requireNonNull(
+                        Schema.builtin().kind(GroupVersionKind.of(object.apiVersion(), object.kind()))));
+    }
+
+    /** Returns the condition of a type if it has the given status, otherwise an absent view. */
+    public static ObjectView condition(ObjectView status, String type, String value) {
+        for (ObjectView condition : status.at("conditions")) {
+            if (condition.at("type").text().equals(type) && condition.at("status").text().equals(value)) {
+                return condition;
+            }
+        }
+        return ObjectView.absent();
+    }
+}
