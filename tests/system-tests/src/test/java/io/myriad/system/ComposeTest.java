@@ -79,6 +79,8 @@ class ComposeTest {
                         "status", "--porcelain")).isEmpty();
                 assertThat(container(compose, "ready").getLogs()).contains("http://localhost:3000");
                 Await.until("Prometheus scrapes every Actuator", PATIENCE, () -> scrapedTargets() == 10);
+                assertThat(container(compose, "dashboard").execInContainer("cat", "/tmp/link").getStdout())
+                        .startsWith("http://127.0.0.1:8480/#token=");
                 restoreSnapshot(apiServer, client);
                 apiServer.getDockerClient().killContainerCmd(apiServer.getContainerId()).exec();
             }

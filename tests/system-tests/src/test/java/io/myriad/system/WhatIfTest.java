@@ -65,7 +65,12 @@ class WhatIfTest {
 
     @Test
     void aLostNodeKeepsThePodsOfStatefulSets() {
-        JsonNode findings = findings(2, PRODUCTION, "--lose", "a");
+        JsonNode findings = findings(2, PRODUCTION, "--lose", "a", "--report", "<b>.html");
+
+        assertThat(home.resolve("<b>.html")).content()
+                .containsSubsequence("--report &lt;b&gt;.html", "Before", "title=\"a in pool old", "After",
+                        "title=\"a: not ready", "Pods that stay pending", "<td>statefulset/db</td>")
+                .doesNotContain("<b>", "<script", "href=", "src=");
 
         assertThat(findings.path("workloads").findValuesAsString("name")).containsExactly("db", "orders");
         assertThat(findings.path("pending").findValuesAsString("cause")).singleElement().asString()
