@@ -146,15 +146,19 @@ public final class CoreStrategies {
         }
     }
 
+    private static void labelWithName(ObjectNode namespace) {
+        String name = namespace.path("metadata").path("name").stringValue("");
+        if (!name.isEmpty()) {
+            Defaults.object(Defaults.object(namespace, "metadata"), "labels").put("kubernetes.io/metadata.name", name);
+        }
+    }
+
     public static Strategy namespace() {
         return DeclaredStrategy.withStatus().named(NameRule.LABEL).defaults(namespace -> {
-            String name = namespace.path("metadata").path("name").stringValue("");
-            if (!name.isEmpty()) {
-                Defaults.object(Defaults.object(namespace, "metadata"), "labels").put("kubernetes.io/metadata.name",
-                        name);
-            }
+            labelWithName(namespace);
             Defaults.text(Defaults.object(namespace, "status"), "phase", "Active");
         }).onCreate(namespace -> {
+            labelWithName(namespace); // A generated name is not yet known when defaults are set.
             namespace.putObject("status").put("phase", "Active");
             ArrayNode finalizers = Defaults.object(namespace, "spec").withArrayProperty("finalizers");
             boolean present = finalizers.valueStream().anyMatch(one -> one.stringValue("").equals("kubernetes"));
