@@ -4,8 +4,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -64,13 +67,16 @@ public final class LocalInformer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LocalInformer.class);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
     private static final Backoff HANDLER_BACKOFF = new Backoff(RETRY_PAUSE.toMillis(), 60_000);
-    private static final Selection EVERYTHING = new Selection("", LabelSelector.parse(""), FieldSelector.parse(""));
+    static final Selection EVERYTHING = new Selection("", LabelSelector.parse(""), FieldSelector.parse(""));
+    private static final Set<LocalInformer> RUNNING = ConcurrentHashMap.newKeySet();
 
     private final String resource;
     private final ObjectStorage storage;
     private final Handler handler;
     private final Semaphore ready = new Semaphore(0);
     private final CompletableFuture<Void> synced = new CompletableFuture<>();
+    /** Each completes when a later poll finds no event. */
+    private final Queue<CompletableFuture<Void>> barriers = new ConcurrentLinkedQueue<>();
     private final Thread thread;
     private final Set<Key> known = new HashSet<>();
     /** The latest notification of each object for which the handler has failed. */
@@ -93,6 +99,7 @@ public final class LocalInformer implements AutoCloseable {
 
     /** Starts the informer in the background. */
     public LocalInformer start() {
+        RUNNING.add(this);
         thread.start();
         return this;
     }
@@ -100,6 +107,21 @@ public final class LocalInformer implements AutoCloseable {
     /** Completes when the handler has seen every object that existed at the start. */
     public CompletableFuture<Void> synced() {
         return synced;
+    }
+
+    /**
+     * Completes when all informers of this JVM have handled the events that their watch caches have now. The server of
+     * the test library waits for this, so that new roles and webhooks apply to the next request.
+     */
+    public static CompletableFuture<Void> allDrained() {
+        return CompletableFuture.allOf(RUNNING.stream().map(LocalInformer::drained).toArray(CompletableFuture[]::new));
+    }
+
+    CompletableFuture<Void> drained() {
+        CompletableFuture<Void> barrier = new CompletableFuture<>();
+        barriers.add(barrier);
+        ready.release();
+        return closed ? CompletableFuture.completedFuture(null) : barrier;
     }
 
     private void run() {
@@ -132,8 +154,11 @@ public final class LocalInformer implements AutoCloseable {
         try (WatchCursor cursor = storage.watch(query, ready::release)) {
             while (!closed) {
                 retryIfDue();
+                boolean awaited = !barriers.isEmpty();
                 WatchCursor.Event event = cursor.poll();
-                if (event == null) {
+                if (event == null && awaited) {
+                    barriers.remove().complete(null);
+                } else if (event == null) {
                     ready.tryAcquire(failed.isEmpty() ? Long.MAX_VALUE : retryAtNanos - System.nanoTime(),
                             TimeUnit.NANOSECONDS);
                     ready.drainPermits();
@@ -200,6 +225,8 @@ public final class LocalInformer implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        RUNNING.remove(this);
+        barriers.forEach(barrier -> barrier.complete(null));
         thread.interrupt();
     }
 }

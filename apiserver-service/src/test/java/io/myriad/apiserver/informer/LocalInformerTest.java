@@ -8,6 +8,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,6 +32,21 @@ class LocalInformerTest {
 
     private void create(String name) {
         storage.create("ns", name, ("{\"metadata\":{\"name\":\"" + name + "\"}}").getBytes(StandardCharsets.UTF_8), 0);
+    }
+
+    @Test
+    void isDrainedOnlyWhenItsHandlerHasSeenTheCachedEvents() throws Exception {
+        try (LocalInformer informer = new LocalInformer("configmaps", storage,
+                LocalInformer.Handler.ofAny(() -> handled.add("change")))) {
+            informer.start().synced().get();
+            for (int count = 1; count <= 100; count++) {
+                create("map-" + count);
+                storage.list(new ObjectStorage.ListQuery(LocalInformer.EVERYTHING, "", ObjectStorage.VersionMatch.UNSET,
+                        0, ""));
+                informer.drained().get();
+                assertThat(handled).hasSize(count);
+            }
+        }
     }
 
     static Stream<Runnable> failures() {

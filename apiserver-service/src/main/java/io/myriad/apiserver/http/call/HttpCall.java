@@ -5,6 +5,7 @@ import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntConsumer;
 
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -40,6 +41,7 @@ public final class HttpCall {
     private RequestDeadlines.@Nullable Deadline deadline;
     private @Nullable ClientInput upload;
     private volatile @Nullable ClientAccount account;
+    private @Nullable IntConsumer statusListener;
 
     public HttpCall(String method, String target, String path, QueryParameters query, HttpHeaders headers, byte[] body,
             List<X509Certificate> peerCertificates, ResponseWriter responseWriter) {
@@ -105,6 +107,14 @@ public final class HttpCall {
     /** Returns the client's certificate chain as presented, leaf first; not verified yet. */
     public List<X509Certificate> peerCertificates() {
         return peerCertificates;
+    }
+
+    /** Whether the client runs in this JVM. */
+    public boolean isInProcess() { return responseWriter.isInProcess(); }
+
+    /** Sets a listener that receives the status code before the client does. */
+    public void onStatus(IntConsumer listener) {
+        statusListener = listener;
     }
 
     public SocketAddress remoteAddress() {
@@ -278,6 +288,9 @@ public final class HttpCall {
         }
         responseStarted = true;
         status = code;
+        if (statusListener != null) {
+            statusListener.accept(code);
+        }
         warnings.writeTo(responseHeaders);
     }
 }

@@ -18,6 +18,7 @@ import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.http.call.ClientAccount;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.apiserver.http.call.StatusTree;
 import io.myriad.apiserver.http.call.Warnings;
 import io.myriad.apiserver.http.call.WebSocketHandshake;
@@ -133,7 +134,8 @@ public final class ResourceEndpoint {
                 ? parameters.timeoutSeconds() * 1000
                 : minWatchMillis + random.nextLong(minWatchMillis);
         WatchSlot slot = new WatchSlot(loops);
-        WatchCursor cursor = resource.storage().watch(parameters.watch(), slot::ready);
+        WatchCursor cursor = RequestInterceptor.INSTALLED.watching(call, info,
+                resource.storage().watch(parameters.watch(), slot::ready), slot::ready);
         boolean started = false;
         try {
             boolean protobuf = format.encoding() == OutputFormat.Encoding.PROTOBUF;

@@ -24,6 +24,7 @@ import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.RequestAuditor;
 import io.myriad.apiserver.http.call.RequestDeadlines;
 import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.apiserver.http.call.WebSocketHandshake;
 import io.myriad.apiserver.http.encoding.ResultWriter;
 import io.myriad.apiserver.http.endpoint.ResourceEndpoint;
@@ -171,6 +172,7 @@ public final class ApiFrontend implements CallHandler {
         User user = effectiveUser(call, info, audited(call, info));
         metrics.authenticated(call, user.name());
         guards.credentials().remove(call.headers());
+        RequestInterceptor.INSTALLED.authenticated(call, info, user);
         Authorizer.Attributes attributes = info.attributes(user);
         if (!limits.admit(call, info, attributes)) {
             metrics.terminated(call, info, 429);
@@ -183,6 +185,7 @@ public final class ApiFrontend implements CallHandler {
                 throw ResourceEndpoint.methodNotAllowed();
             }
             authorize(call, attributes);
+            RequestInterceptor.INSTALLED.authorized(call, info);
             int memory = bodies.reserve(call.body().length);
             if (memory < 0) {
                 throw tooMany(call, info);

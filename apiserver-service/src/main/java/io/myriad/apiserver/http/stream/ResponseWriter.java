@@ -9,6 +9,9 @@ import io.netty.handler.codec.http.HttpHeaders;
 public interface ResponseWriter {
     SocketAddress remoteAddress();
 
+    /** Whether the client runs in this JVM. */
+    default boolean isInProcess() { return false; }
+
     /** Runs the request's handler. A complete response that it sends may be delivered after it returns. */
     default void runHandler(Runnable handler) {
         handler.run();

@@ -54,6 +54,7 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.apiserver.http.call.CallHandler;
 import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.apiserver.http.overload.BodyBudget;
 import io.myriad.apiserver.http.overload.QueueDelayProbe;
 import io.myriad.process.HeapShare;
@@ -206,6 +207,10 @@ public final class HttpListener implements AutoCloseable {
     }
 
     private void accept(SocketChannel channel) {
+        if (!RequestInterceptor.INSTALLED.accepts(channel)) {
+            channel.close();
+            return;
+        }
         int others = open.getAndIncrement();
         channel.closeFuture().addListener(closed -> open.decrementAndGet());
         if (others >= limits.maxConnections()) {

@@ -61,6 +61,9 @@ final class InProcessResponse implements ResponseWriter, ResponseStream, InProce
     // ---- called by the server ----
 
     @Override
+    public boolean isInProcess() { return true; }
+
+    @Override
     public SocketAddress remoteAddress() {
         return address;
     }

@@ -1,0 +1,38 @@
+package io.myriad.apiserver.http.call;
+
+import java.util.ServiceLoader;
+
+import io.netty.channel.Channel;
+
+import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.storage.WatchCursor;
+
+/**
+ * The points at which the server of the test library records requests and injects faults. No other installation has an
+ * implementation on its class path, so no flag or request can enable this there.
+ */
+public interface RequestInterceptor {
+    /** The implementation on the class path, or else one that does nothing. */
+    RequestInterceptor INSTALLED = ServiceLoader.load(RequestInterceptor.class).findFirst()
+            .orElseGet(() -> new RequestInterceptor() {});
+
+    /** Whether to serve a new connection. Called on its event loop. */
+    default boolean accepts(Channel connection) {
+        return true;
+    }
+
+    /** Called when the effective user of a request is known. */
+    default void authenticated(HttpCall call, RequestInfo info, User user) {}
+
+    /** Called before an authorized request is served. May block, or throw a StatusException to reject it. */
+    default void authorized(HttpCall call, RequestInfo info) {}
+
+    /**
+     * Returns the cursor from which a new watch is served.
+     *
+     * @param onReady makes the watch poll its cursor
+     */
+    default WatchCursor watching(HttpCall call, RequestInfo info, WatchCursor cursor, Runnable onReady) {
+        return cursor;
+    }
+}
