@@ -1,0 +1,4 @@
+# Sorts before its definition.
+apiVersion: example.com/v1
+kind: Shop
+metadata: {name: books}

@@ -1,0 +1,35 @@
+package io.myriad.testserver;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.myriad.api.GroupVersionResource;
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.apiserver.registry.Updater;
+
+/** The pending conflicts. Each rejects one update or patch. */
+final class Conflicts {
+    private final Map<Object, ResourceMatcher> pending = new ConcurrentHashMap<>();
+
+    Undo add(ResourceMatcher matcher) {
+        Object key = new Object();
+        pending.put(key, matcher);
+        return () -> pending.remove(key);
+    }
+
+    void check(RequestInfo request) {
+        if (!request.verb().equals("update") && !request.verb().equals("patch")) {
+            return;
+        }
+        pending.forEach((key, matcher) -> {
+            if (matcher.matches(request) && pending.remove(key) != null) {
+                GroupVersionResource name = new GroupVersionResource(request.group(), request.version(),
+                        request.resource());
+                throw new StatusException(
+                        Status.conflict(name.groupResource(), request.name(), Updater.OPTIMISTIC_LOCK));
+            }
+        });
+    }
+}

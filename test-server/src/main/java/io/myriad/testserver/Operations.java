@@ -1,0 +1,153 @@
+package io.myriad.testserver;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+import org.jspecify.annotations.Nullable;
+
+import io.myriad.api.selector.LabelSelector;
+import io.myriad.apiserver.http.call.QueryParameters;
+import io.myriad.apiserver.http.call.RequestInterceptor;
+import io.myriad.cli.api.NodeCount;
+import io.myriad.cli.api.NodeOutages;
+import io.myriad.cli.cluster.ClusterDirectory;
+import io.myriad.cli.cluster.Pki;
+import io.myriad.cli.error.UserError;
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.Discovery;
+import io.myriad.model.simulation.NodeOutage;
+
+/**
+ * The operations of the test library. The parameter {@code namespace} limits one to a namespace. One that has to be
+ * reverted returns a handle for {@code release} as its first value.
+ */
+final class Operations {
+    private static final int MAX_HANDLES = 100_000;
+
+    private final ClusterDirectory directory;
+    private final TestInterceptor interceptor = (TestInterceptor) RequestInterceptor.INSTALLED;
+    private final Map<String, Undo> handles = new ConcurrentHashMap<>();
+    private final AtomicLong lastHandle = new AtomicLong();
+    private volatile @Nullable ControlPlane controlPlane;
+
+    Operations(ClusterDirectory directory) {
+        this.directory = directory;
+    }
+
+    ControlPlane controlPlane() {
+        return Objects.requireNonNull(controlPlane, "the cluster has not been started");
+    }
+
+    List<String> run(String operation, QueryParameters in) throws IOException, InterruptedException {
+        String namespace = in.text("namespace");
+        return switch (operation) {
+            case "start" -> start(ClusterOptions.parse(in));
+            case "kubeconfig" -> List.of(controlPlane().adminKubeconfig(namespace));
+            case "create-namespace" -> createNamespace(in.text("prefix"));
+            case "apply" -> {
+                installer().apply(manifests(in), namespace);
+                yield List.of();
+            }
+            case "service-account" -> serviceAccount(in.text("name"), manifests(in), namespace);
+            case "webhooks" -> webhooks(Integer.parseInt(in.text("port")), manifests(in), namespace);
+            case "fail-pods" -> List.of(hold(interceptor.pods.fail(clientWithNodes(), namespace,
+                    LabelSelector.parse(in.text("selector")), in.text("failure"))));
+            case "fail-nodes" -> failNodes(in.all("selector"), NodeOutage.valueOf(in.text("failure")));
+            case "conflict" -> List.of(hold(interceptor.conflicts.add(matcher(in, namespace))));
+            case "expire-watches" -> List.of(Integer.toString(interceptor.watches.expire(matcher(in, namespace))));
+            case "outage" -> List.of(hold(interceptor.outages.begin(Duration.parse(in.text("duration")))));
+            case "requests" -> interceptor.requests.in(namespace).stream().flatMap(RequestLog.Entry::values).toList();
+            case "describe" ->
+                List.of(new NamespaceReport(controlPlane().client(), interceptor.requests).of(namespace));
+            case "other-namespaces" -> controlPlane().namespaces().createdByClientsAfter(namespace);
+            case "release" -> release(in.text("handle"));
+            default -> throw new UserError("unknown operation " + operation
+                    + "; use the same version of myriad-test and myriad-test-server");
+        };
+    }
+
+    private List<String> start(ClusterOptions options) throws IOException {
+        controlPlane = ControlPlane.start(directory, options);
+        return List.of();
+    }
+
+    private List<String> createNamespace(String prefix) throws IOException, InterruptedException {
+        Namespaces namespaces = controlPlane().namespaces();
+        String name = namespaces.create(prefix);
+        return List.of(hold(() -> namespaces.delete(name)), name);
+    }
+
+    private List<String> serviceAccount(String name, List<Manifest> manifests, String scope)
+            throws IOException, InterruptedException {
+        String namespace = Namespaces.orDefault(scope);
+        Undo undo = installer().applyTemporarily(RbacManifests.relocate(manifests, name, namespace), namespace);
+        return List.of(hold(undo), controlPlane().serviceAccountKubeconfig(namespace, name));
+    }
+
+    private List<String> webhooks(int port, List<Manifest> manifests, String namespace)
+            throws IOException, InterruptedException {
+        TlsRelay relay = TlsRelay.open(controlPlane().tls(Pki.Identity.COMPONENT), port);
+        try {
+            Undo undo = installer().applyTemporarily(
+                    WebhookManifests.redirect(manifests, relay.url(), controlPlane().caBundle(), namespace), namespace);
+            return List.of(hold(() -> {
+                try (relay) {
+                    undo.run();
+                }
+            }));
+        } catch (RuntimeException e) {
+            relay.close();
+            throw e;
+        }
+    }
+
+    private List<String> failNodes(List<String> selectors, NodeOutage outage) throws IOException, InterruptedException {
+        ApiClient client = clientWithNodes();
+        NodeOutages outages = new NodeOutages(client);
+        List<String> failed = outages.fail(selectors, outage, null);
+        return List.of(hold(() -> outages.recover(NodeCount.names(client).stream().filter(failed::contains).toList())));
+    }
+
+    private ApiClient clientWithNodes() {
+        if (!controlPlane().options().hasNodes()) {
+            throw new UserError("the cluster has no nodes, so no pod runs; set nodes to 1 or more");
+        }
+        return controlPlane().client();
+    }
+
+    private ResourceMatcher matcher(QueryParameters in, String namespace) {
+        return ResourceMatcher.of(in.text("resource"), namespace,
+                new Discovery(controlPlane().client(), System::nanoTime).known().preferred());
+    }
+
+    private Installer installer() {
+        return new Installer(controlPlane().client());
+    }
+
+    private static List<Manifest> manifests(QueryParameters in) throws IOException {
+        return Manifest.parse(SourceFile.read(in.all("source")));
+    }
+
+    private String hold(Undo undo) throws IOException, InterruptedException {
+        if (handles.size() >= MAX_HANDLES) {
+            undo.run();
+            throw new UserError(MAX_HANDLES + " namespaces and faults are open; close those that are no longer used");
+        }
+        String handle = Long.toString(lastHandle.incrementAndGet());
+        handles.put(handle, undo);
+        return handle;
+    }
+
+    private List<String> release(String handle) throws IOException, InterruptedException {
+        Undo undo = handles.remove(handle);
+        if (undo != null) {
+            undo.run();
+        }
+        return List.of();
+    }
+}
