@@ -41,6 +41,8 @@
     <module>cli</module>
     <module>importer</module>
     <module>dist</module>
+    <module>test-server</module>
+    <module>test-library</module>
     <module>tests/system-tests</module>
     <module>tests/benchmarks</module>
   </modules>
@@ -52,6 +54,10 @@
     <!-- The output directory of each module. -->
     <target.directory>target</target.directory>
     <java.executable>${java.home}/bin/java</java.executable>
+    <!-- The classifier of myriad-test-server for this machine. -->
+    <platform>${platform.system}-${platform.architecture}</platform>
+    <platform.system>linux</platform.system>
+    <platform.architecture>amd64</platform.architecture>
     <!-- JUnit tags that are excluded unless the profile of the same name is active: CONTRIBUTING.md. -->
     <exclude.peers>peers</exclude.peers>
     <exclude.long>long</exclude.long>
@@ -576,6 +582,7 @@
               <include>*/src/main/java/**/*.java</include>
               <include>*/src/test/java/**/*.java</include>
               <include>libs/*/src/*/java/**/*.java</include>
+              <include>examples/*/src/*/java/**/*.java</include>
               <include>tests/*/src/*/java/**/*.java</include>
             </includes>
             <eclipse>
@@ -593,10 +600,12 @@
               <includes>
                 <include>helm/myriad/Chart.yaml</include>
                 <include>docker-compose.yml</include>
+                <include>examples/*/pom.xml</include>
+                <include>docs/test-an-operator.md</include>
               </includes>
               <replaceRegex>
                 <name>version</name>
-                <searchRegex>(^version: |^appVersion: |IMAGE_TAG:-)[0-9][^}\s]*</searchRegex>
+                <searchRegex>(^version: |^appVersion: |IMAGE_TAG:-|&lt;myriad.version>)[0-9][^}&lt;\s]*</searchRegex>
                 <replacement>$1${revision}</replacement>
               </replaceRegex>
             </format>
@@ -619,6 +628,28 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>darwin</id>
+      <activation>
+        <os>
+          <family>mac</family>
+        </os>
+      </activation>
+      <properties>
+        <platform.system>darwin</platform.system>
+      </properties>
+    </profile>
+    <profile>
+      <id>arm64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <platform.architecture>arm64</platform.architecture>
+      </properties>
+    </profile>
     <!-- For a Maven that was not started by ./mvnw, such as an IDE's: compiles and tests with a JDK 25 nevertheless. -->
     <profile>
       <id>maven-on-older-jdk</id>
