@@ -30,7 +30,6 @@ final class Operations {
     private static final int MAX_HANDLES = 100_000;
 
     private final ClusterDirectory directory;
-    private final TestInterceptor interceptor = (TestInterceptor) RequestInterceptor.INSTALLED;
     private final Map<String, Undo> handles = new ConcurrentHashMap<>();
     private final AtomicLong lastHandle = new AtomicLong();
     private volatile @Nullable ControlPlane controlPlane;
@@ -55,15 +54,15 @@ final class Operations {
             }
             case "service-account" -> serviceAccount(in.text("name"), manifests(in), namespace);
             case "webhooks" -> webhooks(Integer.parseInt(in.text("port")), manifests(in), namespace);
-            case "fail-pods" -> List.of(hold(interceptor.pods.fail(clientWithNodes(), namespace,
+            case "fail-pods" -> List.of(hold(interceptor().pods.fail(clientWithNodes(), namespace,
                     LabelSelector.parse(in.text("selector")), in.text("failure"))));
             case "fail-nodes" -> failNodes(in.all("selector"), NodeOutage.valueOf(in.text("failure")));
-            case "conflict" -> List.of(hold(interceptor.conflicts.add(matcher(in, namespace))));
-            case "expire-watches" -> List.of(Integer.toString(interceptor.watches.expire(matcher(in, namespace))));
-            case "outage" -> List.of(hold(interceptor.outages.begin(Duration.parse(in.text("duration")))));
-            case "requests" -> interceptor.requests.in(namespace).stream().flatMap(RequestLog.Entry::values).toList();
+            case "conflict" -> List.of(hold(interceptor().conflicts.add(matcher(in, namespace))));
+            case "expire-watches" -> List.of(Integer.toString(interceptor().watches.expire(matcher(in, namespace))));
+            case "outage" -> List.of(hold(interceptor().outages.begin(Duration.parse(in.text("duration")))));
+            case "requests" -> interceptor().requests.in(namespace).stream().flatMap(RequestLog.Entry::values).toList();
             case "describe" ->
-                List.of(new NamespaceReport(controlPlane().client(), interceptor.requests).of(namespace));
+                List.of(new NamespaceReport(controlPlane().client(), interceptor().requests).of(namespace));
             case "other-namespaces" -> controlPlane().namespaces().createdByClientsAfter(namespace);
             case "release" -> release(in.text("handle"));
             default -> throw new UserError("unknown operation " + operation
@@ -123,6 +122,11 @@ final class Operations {
     private ResourceMatcher matcher(QueryParameters in, String namespace) {
         return ResourceMatcher.of(in.text("resource"), namespace,
                 new Discovery(controlPlane().client(), System::nanoTime).known().preferred());
+    }
+
+    /** Not a field: loading it logs, which must not happen while Spring Boot sets up the logging. */
+    private static TestInterceptor interceptor() {
+        return (TestInterceptor) RequestInterceptor.INSTALLED;
     }
 
     private Installer installer() {
