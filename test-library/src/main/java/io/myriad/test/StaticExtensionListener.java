@@ -1,11 +1,15 @@
 package io.myriad.test;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestPlan;
@@ -30,8 +34,15 @@ public final class StaticExtensionListener implements TestExecutionListener {
     }
 
     private void initialize(Class<?> type, MyriadTest test) {
-        if (AnnotationSupport.findAnnotatedFields(type, RegisterExtension.class,
-                field -> Modifier.isStatic(field.getModifiers())).isEmpty() || TestClasses.usesSpring(type)) {
+        List<Field> extensions = AnnotationSupport.findAnnotatedFields(type, RegisterExtension.class,
+                field -> Modifier.isStatic(field.getModifiers()));
+        if (extensions.isEmpty()) {
+            return;
+        }
+        if (TestClasses.usesSpring(type)) {
+            extensions.stream().filter(field -> holdsClient(field.getType())).findFirst()
+                    .ifPresent(field -> FAILURES.put(type, new MyriadException("the extension " + field.getName()
+                            + " would use your own kubeconfig, since it is created before the Spring context; make it an instance field")));
             return;
         }
         try {
@@ -40,6 +51,12 @@ public final class StaticExtensionListener implements TestExecutionListener {
         } catch (ClassNotFoundException | LinkageError | RuntimeException e) {
             FAILURES.put(type, e);
         }
+    }
+
+    private static boolean holdsClient(Class<?> extension) {
+        return !ReflectionSupport.findFields(extension,
+                field -> field.getType().getName().matches("io\\.(fabric8\\.)?kubernetes\\.client\\..*"),
+                HierarchyTraversalMode.TOP_DOWN).isEmpty();
     }
 
     /** Fails a class that was initialized without its cluster. A listener cannot fail tests itself. */

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -88,6 +89,24 @@ class ExtensionIT {
         assertPasses(Dirtying.class);
         assertThat(CLUSTERS).hasSize(1);
         assertThatThrownBy(cluster::requests).hasMessage("the cluster is closed");
+    }
+
+    @Test
+    void refusesAStaticExtensionWithAClientInASpringTest() {
+        assertThat(run(EarlyClient.class).getFailures()).map(failure -> failure.getException().getMessage())
+                .singleElement().asString().contains("OPERATOR would use your own kubeconfig");
+    }
+
+    record OperatorExtension(KubernetesClient client) implements BeforeEachCallback {
+        @Override
+        public void beforeEach(ExtensionContext context) {
+            throw new AssertionError("the extension must not run");
+        }
+    }
+
+    static class EarlyClient extends Cached {
+        @RegisterExtension
+        static final OperatorExtension OPERATOR = new OperatorExtension(null);
     }
 
     @MyriadTest
