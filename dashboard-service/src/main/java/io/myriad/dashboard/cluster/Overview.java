@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import io.myriad.analysis.ClusterSnapshot;
 import io.myriad.analysis.PendingGroup;
+import io.myriad.analysis.PodInfo;
 import io.myriad.analysis.Workload;
 
 /**
@@ -63,7 +64,8 @@ public record Overview(Summary summary, Map<String, NodeUsage> nodes, List<Workl
                 .map(one -> new WorkloadRow(one.info().id(), one.health(), one.desired(), one.ready(), one.updated(),
                         one.info().failure()));
         Stream<WorkloadRow> single = unhealthy.stream()
-                .filter(pod -> !pod.info().terminating() && !known.contains(pod.info().owner()))
+                .filter(pod -> !pod.info().terminating() && pod.info().management() != PodInfo.Management.BUILTIN
+                        && !known.contains(pod.info().owner()))
                 .map(pod -> new WorkloadRow(new Workload("Pod", pod.info().key().namespace(), pod.info().key().name()),
                         pod.group() == PodState.Group.FAILED ? WorkloadState.Health.FAILED : WorkloadState.Health.DOWN,
                         1, 0, 1, pod.status()));

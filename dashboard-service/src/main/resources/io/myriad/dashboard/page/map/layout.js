@@ -56,7 +56,9 @@ function pack(groups, width, pitch, rows) {
  * @type {(groups: Group[], width: number, height: number) => Layout}
  */
 export function arrange(groups, width, height) {
-  for (let pitch = PITCH_MAX; pitch >= PITCH_MIN; pitch--) {
+  // Whole device pixels keep the edges sharp.
+  for (let pixels = Math.floor(PITCH_MAX * devicePixelRatio); pixels >= PITCH_MIN * devicePixelRatio; pixels--) {
+    const pitch = pixels / devicePixelRatio;
     for (let shelves = 1; shelves <= SHELVES_MAX; shelves++) {
       let rows = Math.floor(((height + GAP / 2) / shelves - HEADING - GAP / 2) / pitch);
       if (rows < 1 || pack(groups, width, pitch, rows).height > height) continue;

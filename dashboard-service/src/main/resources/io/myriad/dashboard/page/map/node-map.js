@@ -14,6 +14,7 @@ export const RESOURCES = [
   ["gpus", "GPUs"],
   ["pods", "Pods"],
 ];
+const LONG_HEADING_WIDTH = 170;
 const TOOLTIP = { width: 230, height: 150 };
 
 /** @type {(block: import("./layout.js").Block, pitch: number) => Child} */
@@ -27,7 +28,11 @@ function heading({ name, cells, x, y, columns }, pitch) {
     h("h3", null, name),
     down
       ? badge("NOT_READY", `${number(down)} of ${number(cells.length)} not ready`)
-      : span("note", `${plural(cells.length, "node")} · ${plural(pods, "pod")}`),
+      : span(
+          "note",
+          plural(cells.length, "node"),
+          columns * pitch >= LONG_HEADING_WIDTH && ` · ${plural(pods, "pod")}`,
+        ),
   );
 }
 

@@ -46,7 +46,7 @@ export function Chart({ points, series, format, dots = false }) {
         {},
         ...series.map(({ color, dash }) => ({
           stroke: css(color),
-          dash,
+          dash: dash?.map((length) => length * devicePixelRatio),
           width: 1.75,
           points: { show: dots, size: 3, fill: css(color) },
         })),

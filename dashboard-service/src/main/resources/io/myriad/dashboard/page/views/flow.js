@@ -17,8 +17,26 @@ const LATENCIES = [
   { label: "99th percentile", field: "p99", color: "warn", dash: [2, 2] },
 ];
 
+/** Controllers create pods in batches, so the rates of single seconds are jagged. */
+const AVERAGED_POINTS = 5;
+
+/** @type {(point: FlowPoint, index: number, all: FlowPoint[]) => FlowPoint} */
+function average(point, index, all) {
+  const recent = all.slice(Math.max(0, index + 1 - AVERAGED_POINTS), index + 1);
+  const means = RATES.map(({ field }) => [
+    field,
+    recent.reduce((sum, one) => sum + (one[field] ?? 0), 0) / recent.length,
+  ]);
+  return { ...point, ...Object.fromEntries(means) };
+}
+
 /** @param {FlowPoint[]} points */
-export const ratesCard = (points) => card("Pods per second", null, h(Chart, { points, series: RATES, format: number }));
+export const ratesCard = (points) =>
+  card(
+    "Pods per second",
+    span("note", `${AVERAGED_POINTS} s average`),
+    h(Chart, { points: points.map(average), series: RATES, format: number }),
+  );
 
 /** @param {ViewProps} props */
 export function Flow({ cluster: { flow, pending }, route }) {

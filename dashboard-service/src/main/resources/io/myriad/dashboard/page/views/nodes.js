@@ -23,8 +23,9 @@ function legend(counts, { resource, top }) {
   ];
 }
 
-/** @param {Rows<WorkloadRow>} workloads */
-function attention({ rows }) {
+/** @type {(workloads: Rows<WorkloadRow>, search: string) => Child} */
+function attention({ rows }, search) {
+  const subject = search ? "matching workloads" : "workloads";
   const urgent = rows.filter(({ health }) => !["HEALTHY", "COMPLETE", "IDLE"].includes(health)).slice(0, 20);
   const items = urgent.map(({ workload, health, ready, desired }) =>
     h(
@@ -40,7 +41,7 @@ function attention({ rows }) {
     link({ view: "workloads" }, "All workloads"),
     items.length
       ? h("ul", { class: "attention" }, items)
-      : empty(rows.length ? "All workloads are healthy" : "No workloads"),
+      : empty(rows.length ? `All ${subject} are healthy` : `No ${subject}`),
   );
 }
 
@@ -78,7 +79,7 @@ export function Nodes({ cluster, route }) {
     div(
       "rail",
       ratesCard(cluster.flow),
-      attention(cluster.workloads),
+      attention(cluster.workloads, route.search),
       cluster.settings.actions && h(TryIt, { cluster }),
     ),
   );
