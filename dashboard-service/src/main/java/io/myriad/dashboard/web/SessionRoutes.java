@@ -14,8 +14,6 @@ import reactor.core.publisher.Mono;
 
 /** Signs browsers in, and refuses the others. */
 record SessionRoutes(Logins logins) {
-    private static final String COOKIE_PATH = "/api";
-
     /** Returns the given routes for browsers with a session, and the route that starts one. */
     RouterFunction<ServerResponse> protect(RouterFunction<ServerResponse> routes) {
         return RouterFunctions.route().POST("/api/session", this::signIn)
@@ -33,7 +31,7 @@ record SessionRoutes(Logins logins) {
                     ServerResponse.BodyBuilder response = ServerResponse.ok();
                     boolean tls = String.valueOf(request.headers().firstHeader("Origin")).startsWith("https:");
                     session.ifPresent(
-                            value -> response.cookie(ResponseCookie.from(cookieName(request), value).path(COOKIE_PATH)
+                            value -> response.cookie(ResponseCookie.from(cookieName(request), value).path("/api")
                                     .httpOnly(true).secure(tls).sameSite("Strict").maxAge(Logins.SESSION).build()));
                     return response.bodyValue(Map.of("signedIn", session.isPresent() || isSignedIn(request)));
                 });
