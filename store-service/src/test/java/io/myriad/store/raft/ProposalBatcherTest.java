@@ -102,18 +102,23 @@ final class ProposalBatcherTest {
 
     @Test
     void anEntryThatNobodyWaitsForIsNotTriedAgainAndMakesRoom() throws Exception {
-        proposals.start(() -> false);
-        for (int i = 0; i <= ProposalBatcher.MAX_ENTRIES_IN_FLIGHT; i++) {
-            Asked gone = propose("gone");
-            TestLog.Append append = log.next();
-            gone.gone.set(true);
-            append.answer.accept(ReplicatedLog.Outcome.REJECTED);
-            assertThat(gone.reply.get(10, TimeUnit.SECONDS)).isEqualTo(StoreError.TIMEOUT);
-        }
-        propose("waits");
+        // Retries run on this thread, so an entry is gone before the pending operations are counted.
+        try (ProposalBatcher direct = new ProposalBatcher(MEMBER, 1, log, 0, TIMEOUT_NANOS, System::nanoTime,
+                Runnable::run)) {
+            direct.start(() -> false);
+            for (int i = 0; i <= ProposalBatcher.MAX_ENTRIES_IN_FLIGHT; i++) {
+                Asked gone = new Asked("gone", false);
+                direct.propose(gone.proposal);
+                TestLog.Append append = log.next();
+                gone.gone.set(true);
+                append.answer.accept(ReplicatedLog.Outcome.REJECTED);
+                assertThat(gone.reply.get(10, TimeUnit.SECONDS)).isEqualTo(StoreError.TIMEOUT);
+            }
+            direct.propose(new Asked("waits", false).proposal);
 
-        assertThat(payloads(log.next().entry)).containsExactly("waits");
-        assertThat(proposals.pendingOperations()).isEqualTo(1);
+            assertThat(payloads(log.next().entry)).containsExactly("waits");
+            assertThat(direct.pendingOperations()).isEqualTo(1);
+        }
     }
 
     @Test
