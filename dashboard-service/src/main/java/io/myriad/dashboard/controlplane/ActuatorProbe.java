@@ -1,5 +1,6 @@
 package io.myriad.dashboard.controlplane;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -9,17 +10,20 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 
 import org.springframework.web.util.UriComponentsBuilder;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
@@ -63,52 +67,57 @@ public final class ActuatorProbe implements Probe {
 
     @Override
     public List<Reading> read() {
-        return Flux.mergeSequential(targets.stream().flatMap(target -> replicas(target).stream()).toList())
-                .collectList().blockOptional().orElseThrow();
+        List<Target> replicas = byAddress ? targets.stream().flatMap(ActuatorProbe::resolve).toList() : targets;
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<Reading>> results = threads.invokeAll(
+                    replicas.stream().<Callable<Reading>>map(replica -> () -> query(replica)).toList(),
+                    TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return IntStream.range(0, replicas.size())
+                    .mapToObj(index -> outcome(replicas.get(index), results.get(index))).toList();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return List.of();
+        }
     }
 
-    private List<Mono<Reading>> replicas(Target target) {
-        if (!byAddress) {
-            return List.of(replica(target.service, target.name, target.url));
-        }
-        String host = target.url.getHost();
+    /** Returns a replica for each address of a host; or the host itself, which will not respond, if it has none. */
+    private static Stream<Target> resolve(Target target) {
         try {
-            InetAddress[] all = InetAddress.getAllByName(host);
+            InetAddress[] all = InetAddress.getAllByName(target.url.getHost());
             // A dual-stack replica has an address of each family.
             return Stream.of(all).filter(all[0].getClass()::isInstance).map(InetAddress::getHostAddress).sorted()
-                    .map(address -> replica(target.service, target.name + "@" + address,
+                    .map(address -> new Target(target.name + "@" + address, target.service,
                             UriComponentsBuilder.fromUri(target.url)
-                                    .host(address.contains(":") ? "[" + address + "]" : address).build().toUri()))
-                    .toList();
+                                    .host(address.contains(":") ? "[" + address + "]" : address).build().toUri()));
         } catch (UnknownHostException e) {
-            return List.of(Mono.just(
-                    new Reading(target.service, target.name, "", host + " has no address", MissingNode.getInstance())));
+            return Stream.of(target);
         }
     }
 
-    private Mono<Reading> replica(String service, String name, URI url) {
-        String detail = DETAILS.get(service);
-        return Mono
-                .zip(get(url, "info"), get(url, "health/readiness"),
-                        detail == null ? Mono.<JsonNode>just(MissingNode.getInstance()) : get(url, detail))
-                .map(pages -> new Reading(service, name, pages.getT1().path("role").asString(""),
-                        problem(pages.getT2()), pages.getT3()))
-                .timeout(TIMEOUT)
-                .onErrorResume(failure -> Mono.just(new Reading(service, name, "",
-                        failure instanceof TimeoutException || failure.getMessage() == null
-                                ? "does not respond"
-                                : "does not respond: " + failure.getMessage(),
-                        MissingNode.getInstance())));
+    private static Reading outcome(Target replica, Future<Reading> result) {
+        if (result.state() == Future.State.SUCCESS) {
+            return result.resultNow();
+        }
+        String cause = result.state() == Future.State.FAILED ? result.exceptionNow().getMessage() : null;
+        return new Reading(replica.service, replica.name, "", "does not respond" + (cause == null ? "" : ": " + cause),
+                MissingNode.getInstance());
+    }
+
+    private Reading query(Target replica) throws IOException, InterruptedException {
+        String detail = DETAILS.get(replica.service);
+        return new Reading(replica.service, replica.name, get(replica, "info").path("role").asString(""),
+                problem(get(replica, "health/readiness")),
+                detail == null ? MissingNode.getInstance() : get(replica, detail));
     }
 
     /** Returns a missing node for an endpoint that the replica lacks, as one of an older release does. */
-    private Mono<JsonNode> get(URI url, String endpoint) {
-        HttpRequest request = HttpRequest.newBuilder(url.resolve("/actuator/" + endpoint))
+    private JsonNode get(Target replica, String endpoint) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(replica.url.resolve("/actuator/" + endpoint))
                 .header("Accept", "application/json").build();
-        return Mono.fromFuture(() -> http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()))
-                .filter(response -> response.statusCode() == 200 || response.statusCode() == 503)
-                .map(HttpResponse::body)
-                .map(JsonMapper.shared()::readTree).defaultIfEmpty(MissingNode.getInstance());
+        HttpResponse<byte[]> response = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
+        return response.statusCode() == 200 || response.statusCode() == 503
+                ? JsonMapper.shared().readTree(response.body())
+                : MissingNode.getInstance();
     }
 
     private static String problem(JsonNode health) {
