@@ -15,7 +15,19 @@
   </properties>
 
   <dependencies>
-    <!-- Only for the order of the build: the tests use the command as users do, and no class of it. -->
+    <!-- Only for TimeChart. -->
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>cli</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Only for the order of the build: the tests use the command as users do. -->
     <dependency>
       <groupId>io.myriad</groupId>
       <artifactId>dist</artifactId>

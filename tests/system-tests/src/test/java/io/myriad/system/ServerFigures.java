@@ -7,10 +7,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import org.jspecify.annotations.Nullable;
+
+import io.myriad.cli.bench.TimeChart;
 
 /** Reads every few seconds how many watches and requests each API server serves. Thread-safe. */
 final class ServerFigures implements AutoCloseable {
@@ -122,10 +125,16 @@ final class ServerFigures implements AutoCloseable {
     }
 
     synchronized String chart(List<String> names, List<TimeChart.Mark> marks) {
-        return new TimeChart(names, marks, seconds,
-                List.of(new TimeChart.Panel("watches", lines.stream().map(line -> line.watches).toList()),
-                        new TimeChart.Panel("requests per second", lines.stream().map(line -> line.requests).toList())))
+        return new TimeChart(names, marks, List.of(
+                new TimeChart.Panel("watches", lines.stream().map(line -> overTime(line.watches)).toList()),
+                new TimeChart.Panel("requests per second",
+                        lines.stream().map(line -> overTime(line.requests)).toList())))
                 .svg();
+    }
+
+    private TimeChart.Line overTime(List<Double> values) {
+        return new TimeChart.Line(IntStream.range(0, seconds.size())
+                .mapToObj(i -> new TimeChart.Point(seconds.get(i), values.get(i))).toList(), "");
     }
 
     @Override
