@@ -3,6 +3,7 @@ package io.myriad.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,10 @@ import picocli.CommandLine.ParseResult;
 import io.myriad.cli.bench.Load;
 import io.myriad.cli.bench.LoadOption;
 import io.myriad.cli.bench.Settings;
+import io.myriad.cli.cluster.Cluster;
+import io.myriad.cli.cluster.Clusters;
 import io.myriad.cli.error.UserError;
+import io.myriad.cli.process.ProcessIdentity;
 
 /**
  * {@code bench fill} and the other load tests against one server. The load generator runs in a separate process, which
@@ -40,6 +44,9 @@ final class BenchCommand implements Action {
         if (load == Load.KUBECTL) {
             settings.put(Settings.KUBECTL, program(arguments, Commands.KUBECTL, session).toString());
         }
+        if (load == Load.ROLLOUT) {
+            settings.put(Settings.PROCESSES, processes(session.clusters()));
+        }
         try (Undo undo = new Undo()) {
             start(load, settings, session, undo);
         }
@@ -57,8 +64,32 @@ final class BenchCommand implements Action {
         }
         settings.put(Settings.YES, Boolean.toString(Commands.isSet(arguments, Commands.YES)));
         settings.put(Settings.KEEP, Boolean.toString(Commands.isSet(arguments, Commands.KEEP)));
+        settings.put(Settings.SKIP_UPDATE, Boolean.toString(Commands.isSet(arguments, Commands.SKIP_UPDATE)));
         settings.put(Settings.JSON, Boolean.toString(Commands.output(arguments) == Commands.OutputFormat.json));
         return settings;
+    }
+
+    /** Returns the value of {@link Settings#PROCESSES} for the clusters that are running. */
+    static String processes(Clusters clusters) throws IOException {
+        StringBuilder lines = new StringBuilder();
+        for (String name : clusters.names()) {
+            try {
+                Cluster cluster = clusters.loadRunning(name).cluster();
+                List<ProcessIdentity> running = new ArrayList<>();
+                for (Cluster.ProcessSpec process : cluster.processes()) {
+                    cluster.directory().supervisor().process(process.name()).ifPresent(running::add);
+                }
+                cluster.apiServerUrls().forEach(url -> lines.append(processes(url, running)));
+            } catch (UserError | IOException e) {
+                // A stopped or damaged cluster must not prevent a load on another one.
+            }
+        }
+        return lines.toString();
+    }
+
+    /** Returns the value of {@link Settings#PROCESSES} for the cluster with this API server. */
+    static String processes(String url, List<ProcessIdentity> processes) {
+        return processes.stream().map(process -> url + " " + process.pid() + "\n").collect(Collectors.joining());
     }
 
     /** Locates the upstream binary that a flag is named after. */

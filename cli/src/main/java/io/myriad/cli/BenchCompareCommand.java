@@ -1,11 +1,8 @@
 package io.myriad.cli;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,13 +18,10 @@ import io.myriad.cli.cluster.JavaCommand;
 import io.myriad.cli.cluster.UpstreamServer;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.terminal.Progress;
-import io.myriad.cli.terminal.Terminal;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * {@code bench compare}: starts upstream's etcd and kube-apiserver, and a Myriad cluster unless one is given, and
- * removes both at the end.
+ * removes both at the end. {@link BenchCompareRollout} compares whole clusters.
  */
 final class BenchCompareCommand implements Action {
     /** With fewer nodes, the services' JVMs are tuned for startup time rather than throughput. */
@@ -35,8 +29,22 @@ final class BenchCompareCommand implements Action {
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
+        List<String> names = arguments.matchedPositionalValue(0, List.of());
+        if (names.equals(List.of(Load.ROLLOUT.key()))) {
+            new BenchCompareRollout(arguments, session).run();
+        } else {
+            compareApiServers(loads(names), arguments, session);
+        }
+    }
+
+    private static void compareApiServers(List<Load> loads, ParseResult arguments, Session session)
+            throws IOException, InterruptedException {
+        for (String flag : BenchCompareRollout.OWN_FLAGS) {
+            if (arguments.hasMatchedOption(flag)) {
+                throw new UserError(flag + " applies only to: myriad bench compare rollout");
+            }
+        }
         Map<String, String> settings = BenchCommand.settings(Load.COMPARE, arguments);
-        List<Load> loads = loads(arguments);
         settings.put(Settings.LOADS, loads.stream().map(Load::name).collect(Collectors.joining(",")));
         if (loads.contains(Load.KUBECTL)) {
             settings.put(Settings.KUBECTL, BenchCommand.program(arguments, Commands.KUBECTL, session).toString());
@@ -65,14 +73,14 @@ final class BenchCompareCommand implements Action {
     }
 
     /** Returns the named loads or, by default, all that need no additional program. */
-    private static List<Load> loads(ParseResult arguments) {
-        List<String> names = arguments.matchedPositionalValue(0, List.of());
+    private static List<Load> loads(List<String> names) {
         List<Load> loads = names.isEmpty()
                 ? Load.OF_API_SERVERS.stream().filter(load -> load != Load.KUBECTL).toList()
                 : Load.OF_API_SERVERS.stream().filter(load -> names.contains(load.key())).toList();
         if (!names.isEmpty() && loads.size() < Set.copyOf(names).size()) {
             throw new UserError("loads that can be compared: "
-                    + Load.OF_API_SERVERS.stream().map(Load::key).collect(Collectors.joining(", ")));
+                    + Load.OF_API_SERVERS.stream().map(Load::key).collect(Collectors.joining(", "))
+                    + "; or rollout alone");
         }
         return loads;
     }
@@ -81,20 +89,7 @@ final class BenchCompareCommand implements Action {
      * Creates a cluster with only a store, an API server and enough nodes to count as large. Returns its kubeconfig.
      */
     private static Path create(Path directory, Session session, Undo undo) {
-        Map<String, String> environment = new HashMap<>(session.environment());
-        environment.keySet().removeIf(variable -> variable.startsWith("MYRIAD_"));
-        Path kubeconfig = directory.resolve("kubeconfig");
-        environment.put("MYRIAD_HOME", directory.resolve("home").toString());
-        environment.put("KUBECONFIG", kubeconfig.toString());
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        PrintStream silent = new PrintStream(output, true, UTF_8);
-        Session own = new Session(new Terminal(silent, silent, false, false), environment, session.java(),
-                session.clock(), session.random());
-        undo.add(() -> Myriad.run(own, "delete", "cluster", "--all"));
-        if (Myriad.run(own, "create", "cluster", "--nodes", NODES, "--controllers", "0", "--schedulers", "0",
-                "--wait", "5m") != 0) {
-            throw new UserError("Myriad did not start:\n" + output.toString(UTF_8));
-        }
-        return kubeconfig;
+        return new BenchCluster(directory, session)
+                .create(List.of("--nodes", NODES, "--controllers", "0", "--schedulers", "0", "--wait", "5m"), undo);
     }
 }

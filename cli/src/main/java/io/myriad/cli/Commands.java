@@ -17,7 +17,9 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.bench.Load;
+import io.myriad.cli.bench.LoadOption;
 import io.myriad.cli.cluster.Cluster;
+import io.myriad.cli.cluster.KwokCluster;
 import io.myriad.cli.cluster.ServiceRange;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.imports.ImportSource;
@@ -58,6 +60,9 @@ final class Commands {
     static final String PRINT_JOIN_COMMAND = "--print-join-command";
     static final String YES = "--yes";
     static final String KEEP = "--keep";
+    static final String SKIP_UPDATE = "--skip-update";
+    static final String SEPARATE = "--separate";
+    static final String CHART = "--chart";
     static final String ETCD = "--etcd";
     static final String KUBECTL = "--kubectl";
     static final String KUBE_APISERVER = "--kube-apiserver";
@@ -109,6 +114,10 @@ final class Commands {
             Map.entry("token delete", List.of("myriad token delete abcdef")),
             Map.entry("bench", List.of("myriad bench fill --pods 10000 --keep", "myriad bench list",
                     "myriad bench lease --rate 1000 --connections 100", "myriad bench clean", "myriad bench compare")),
+            Map.entry("bench rollout", List.of("myriad bench rollout --deployments 5 --replicas 100",
+                    "myriad bench rollout --deployments 200 --replicas 1000 --timeout 1h --skip-update --keep")),
+            Map.entry("bench compare", List.of("myriad bench compare list watch --pods 50000",
+                    "myriad bench compare rollout --nodes 1000 --chart rollout.svg")),
             Map.entry("export assets", List.of("myriad export assets bin && export KUBEBUILDER_ASSETS=$PWD/bin")));
 
     private Commands() {}
@@ -315,19 +324,13 @@ final class Commands {
         for (Load load : Load.values()) {
             CommandSpec spec = command(load == Load.COMPARE ? new BenchCompareCommand() : new BenchCommand(load),
                     load.description());
-            load.defaults().forEach((option, preset) -> spec.addOption(OptionSpec.builder(option.flag())
-                    .type(String.class).paramLabel(option.placeholder())
-                    .description(option.description() + " ("
-                            + (preset.equals(Load.OF_EACH) ? "each load's own default" : preset) + ")")
-                    .build()));
+            addLoadOptions(spec, load, "");
             switch (load) {
                 case FILL -> spec.addOption(flag(KEEP, "keep the objects in the cluster for later loads"));
                 case KUBECTL -> spec.addOption(program(KUBECTL));
-                case COMPARE -> spec.addOption(program(ETCD)).addOption(program(KUBE_APISERVER))
-                        .addOption(program(KUBECTL))
-                        .addPositional(PositionalParamSpec.builder().paramLabel("LOAD").type(List.class)
-                                .auxiliaryTypes(String.class).index("0..*").arity("0..*")
-                                .description("the loads to compare, such as 'list' (all except 'kubectl')").build());
+                case ROLLOUT -> spec.addOption(flag(SKIP_UPDATE, "do not make the rolling update"))
+                        .addOption(flag(KEEP, "keep the Deployments in the cluster"));
+                case COMPARE -> addCompareOptions(spec);
                 default -> {
                     // The other loads have only the common options.
                 }
@@ -344,6 +347,28 @@ final class Commands {
                     .addOption(outputOption()));
         }
         return bench;
+    }
+
+    private static void addLoadOptions(CommandSpec spec, Load load, String prefix) {
+        load.defaults().forEach((option, preset) -> spec.addOption(text(option.flag(), option.placeholder(),
+                prefix + option.description() + " ("
+                        + (preset.equals(Load.OF_EACH) ? "each load's own default" : preset)
+                        + (option == LoadOption.ROUNDS ? "; rollout: " + BenchCompareRollout.DEFAULT_ROUNDS : "")
+                        + ")")));
+    }
+
+    private static void addCompareOptions(CommandSpec spec) {
+        addLoadOptions(spec, Load.ROLLOUT, "rollout: ");
+        spec.addOption(flag(SKIP_UPDATE, "rollout: do not make the rolling update"))
+                .addOption(flag(SEPARATE, "rollout: run each service of Myriad in its own process"))
+                .addOption(OptionSpec.builder(CHART).type(Path.class).paramLabel("FILE")
+                        .description("rollout: write an SVG chart of the ready pods over time").build())
+                .addPositional(PositionalParamSpec.builder().paramLabel("LOAD").type(List.class)
+                        .auxiliaryTypes(String.class).index("0..*").arity("0..*")
+                        .description("the loads to compare with kube-apiserver, such as 'list' (all except 'kubectl'); "
+                                + "or 'rollout', to compare with a whole cluster of kwokctl")
+                        .build());
+        KwokCluster.PROGRAMS.forEach(name -> spec.addOption(program("--" + name)));
     }
 
     private static OptionSpec program(String flag) {

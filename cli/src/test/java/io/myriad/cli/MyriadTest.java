@@ -520,7 +520,16 @@ final class MyriadTest {
         assertThat(complaint("bench", "list", "--kubeconfig", "/none")).startsWith("myriad: /none does not exist");
         assertThat(complaint("bench", "compare", "--etcd", "/none")).contains("--etcd FILE");
         assertThat(complaint("bench", "compare", "churn"))
-                .isEqualTo("myriad: loads that can be compared: list, kubectl, node, label, lease, watch, storm\n");
+                .isEqualTo(
+                        "myriad: loads that can be compared: list, kubectl, node, label, lease, watch, storm; or rollout alone\n");
+        assertThat(complaint("bench", "compare", "rollout", "list")).contains("or rollout alone");
+        assertThat(complaint("bench", "compare", "--separate")).contains("--separate applies only to");
+        assertThat(complaint("bench", "compare", "rollout", "--pods", "5")).contains("--pods does not apply");
+        assertThat(complaint("bench", "compare", "rollout", "--timeout", "soon")).contains("is not a duration");
+        assertThat(complaint("bench", "compare", "rollout", "--nodes", "90"))
+                .isEqualTo("myriad: 10000 pods need at least --nodes 91\n");
+        assertThat(complaint("bench", "compare", "rollout", "--chart", "/none/a.svg"))
+                .isEqualTo("myriad: --chart: cannot write /none/a.svg\n");
         assertThat(complaint("completion", "tcsh"))
                 .isEqualTo("myriad: unsupported shell 'tcsh'; supported shells: bash, zsh, fish\n");
     }

@@ -18,7 +18,7 @@ import io.myriad.control.client.TransportException;
 /** The main class of the load generator process. {@link Settings#parse} defines its arguments. */
 public final class Bench {
     /** The exit code if the run completed but violated a service level objective. */
-    private static final int MISSED = 2;
+    public static final int MISSED = 2;
     /** The timeout for deleting the objects of an interrupted run. */
     private static final int REMOVAL_LIMIT_SECONDS = 120;
 
@@ -41,6 +41,7 @@ public final class Bench {
      */
     public static void main(String... arguments) {
         Terminal terminal = Terminal.ofProcess(System.getenv());
+        System.setOut(System.err); // Libraries log to System.out, such as about an expired watch; stdout is for the report.
         CountDownLatch ended = new CountDownLatch(1);
         removeObjectsOnInterrupt(Thread.currentThread(), ended);
         int exitCode = 1;
@@ -77,16 +78,25 @@ public final class Bench {
                     progress.line(removed + " objects removed");
                     yield new Report(target.server().toString(), List.of());
                 }
+                case ROLLOUT -> rollout(target);
                 case COMPARE -> compare(target);
                 default -> Report.of(target.server().toString(), load,
                         progress.step(load.key() + ": " + target.server(),
                                 step -> LoadGenerator.of(load).run(target, settings, step)));
             };
-            if (load != Load.CLEAN) {
-                terminal.out().print(settings.isSet(Settings.JSON) ? report.json() + "\n" : report.table());
+            if (load != Load.CLEAN && !settings.has(Settings.RESULT)) {
+                terminal.out().print(report.text(settings.isSet(Settings.JSON)));
             }
-            return report.isMet();
+            return report.isMet() || settings.has(Settings.RESULT); // A comparison judges its runs at its end.
         }
+    }
+
+    private Report rollout(Target target) throws IOException, InterruptedException {
+        RolloutResult result = new RolloutLoad(target, settings, progress).run();
+        if (settings.has(Settings.RESULT)) {
+            result.write(settings.file(Settings.RESULT));
+        }
+        return result.report();
     }
 
     private Report compare(Target target) throws IOException, InterruptedException {

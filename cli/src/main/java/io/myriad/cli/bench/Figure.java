@@ -15,11 +15,14 @@ record Figure(String name, double value, Unit unit, @Nullable ServiceLevel level
     /** A unit, and whether higher values are better. */
     enum Unit {
         MILLIS("ms", false),
+        SECONDS("s", false),
         PER_SECOND("/s", true),
         MEGABYTES("MB", false),
         MEBIBYTES("MiB", false),
         PERCENT("%", false),
         COUNT("", false),
+        /** A number that is neither better nor worse if it is higher. */
+        OBJECTS("", false),
         FAILURES("", false);
 
         private final String symbol;
@@ -44,8 +47,11 @@ record Figure(String name, double value, Unit unit, @Nullable ServiceLevel level
         return level == null ? unit != Unit.FAILURES || value == 0 : value <= level.limit();
     }
 
-    /** Returns how many times better this result is than another server's. */
+    /** Returns how many times better this result is than another server's; not finite if that is undefined. */
     double ratio(Figure other) {
+        if (unit == Unit.OBJECTS) {
+            return Double.NaN;
+        }
         return unit.moreIsBetter ? value / other.value : other.value / value;
     }
 

@@ -26,7 +26,10 @@ public enum Load {
             LoadOption.WATCHES, "1000", LoadOption.CONNECTIONS, "12")),
     CHURN("Create pods, wait until they run, and delete them. Needs a scheduler and nodes.", Map.of(LoadOption.RATE,
             "20", LoadOption.DURATION, "30s", LoadOption.CONNECTIONS, "4")),
-    COMPARE("Put the same load on Myriad and on the real kube-apiserver and etcd, and print ratios.", Map.of(
+    ROLLOUT("Create Deployments, wait until their pods are ready, and update them. Needs controllers, a scheduler and nodes.",
+            Map.of(LoadOption.DEPLOYMENTS, "20", LoadOption.REPLICAS, "500", LoadOption.TIMEOUT, "30m",
+                    LoadOption.SETTLE, "2m")),
+    COMPARE("Put the same load on Myriad and on upstream's programs, and print ratios.", Map.of(
             LoadOption.PODS, "10000", LoadOption.APPS, "100", LoadOption.NODES, "1000", LoadOption.LISTS, "5",
             LoadOption.ROUNDS, "2",
             LoadOption.DURATION, "4s", LoadOption.RATE, Load.OF_EACH, LoadOption.WATCHES, Load.OF_EACH)),

@@ -23,7 +23,7 @@ interface LoadGenerator {
             case STORM -> new StormLoad();
             case CHURN -> new ChurnLoad();
             case SOAK -> new SoakLoad();
-            case COMPARE, CLEAN -> throw new IllegalArgumentException(load + " is no load");
+            case ROLLOUT, COMPARE, CLEAN -> throw new IllegalArgumentException(load + " has no generator");
         };
     }
 }

@@ -16,12 +16,16 @@ public enum LoadOption {
     EVENTS(0, 1_000_000, "number of events to create"),
     CONFIGMAPS(0, 1_000_000, "number of ConfigMaps to create"),
     PADDING(0, 1 << 20, "bytes of padding in each pod and ConfigMap"),
+    DEPLOYMENTS(1, 10_000, "number of Deployments to create"),
+    REPLICAS(1, 100_000, "number of pods of each Deployment"),
     LISTS(1, 10_000, "number of list requests in each format"),
     ROUNDS(1, 1_000, "number of rounds of all loads"),
     RATE(1, 20_000, "operations per second"),
     WATCHES(1, 20_000, "number of concurrent watches"),
     CONNECTIONS(1, 1_000, "number of connections to the API server"),
-    DURATION(1, Duration.ofHours(24).toMillis(), "duration of the measurement, such as 30s");
+    DURATION(1, Duration.ofHours(24).toMillis(), "duration of the measurement, such as 30s"),
+    TIMEOUT(1, Duration.ofHours(24).toMillis(), "time limit for all pods to become ready, and again for the update"),
+    SETTLE(1, Duration.ofHours(24).toMillis(), "time limit for the number of Events to stop growing");
 
     private final long min;
     private final long max;
@@ -50,7 +54,7 @@ public enum LoadOption {
 
     /** Returns the placeholder for the value in help texts. */
     public String placeholder() {
-        return this == DURATION ? "DURATION" : "N";
+        return isDuration() ? "DURATION" : "N";
     }
 
     /**
@@ -59,12 +63,14 @@ public enum LoadOption {
      * @throws UserError if it is invalid or out of range
      */
     public long parse(String text) {
-        Optional<Long> value = this == DURATION ? Durations.parse(text).map(Duration::toMillis) : number(text);
+        Optional<Long> value = isDuration() ? Durations.parse(text).map(Duration::toMillis) : number(text);
         return value.filter(number -> number >= min && number <= max).orElseThrow(() -> new UserError(
-                flag() + ": '" + text + "' is not " + (this == DURATION
+                flag() + ": '" + text + "' is not " + (isDuration()
                         ? "a duration up to 24h, such as 30s"
                         : "a number from " + min + " to " + max)));
     }
+
+    private boolean isDuration() { return this == DURATION || this == TIMEOUT || this == SETTLE; }
 
     private static Optional<Long> number(String text) {
         return text.matches("[0-9]{1,9}") ? Optional.of(Long.parseLong(text)) : Optional.empty();

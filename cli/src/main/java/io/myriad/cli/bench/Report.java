@@ -14,8 +14,13 @@ import io.myriad.cli.terminal.TextTable;
  *
  * @param server the server under test
  * @param rows the results
+ * @param details further fields of the JSON format
  */
-record Report(String server, List<Row> rows) {
+record Report(String server, List<Row> rows, Map<String, Object> details) {
+    Report(String server, List<Row> rows) {
+        this(server, rows, Map.of());
+    }
+
     /**
      * One result.
      *
@@ -29,9 +34,17 @@ record Report(String server, List<Row> rows) {
         return new Report(server, figures.stream().map(figure -> new Row(load, figure, List.of())).toList());
     }
 
+    Report withDetails(Map<String, Object> fields) {
+        return new Report(server, rows, fields);
+    }
+
     /** Whether every service level objective is met. */
     boolean isMet() {
         return rows.stream().allMatch(row -> row.figure.isMet());
+    }
+
+    String text(boolean asJson) {
+        return asJson ? json() + "\n" : table();
     }
 
     String table() {
@@ -63,6 +76,7 @@ record Report(String server, List<Row> rows) {
         report.put("server", server);
         report.put("serviceLevelsMet", isMet());
         report.put("figures", rows.stream().map(Report::json).toList());
+        report.putAll(details);
         return Json.of(report);
     }
 

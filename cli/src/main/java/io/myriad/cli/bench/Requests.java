@@ -74,6 +74,13 @@ final class Requests implements AutoCloseable {
         return figures;
     }
 
+    /** Throws a {@link UserError} if a request has failed. */
+    void requireSuccess(String what) {
+        if (failures.sum() > 0) {
+            throw new UserError(what + " failed: " + reason());
+        }
+    }
+
     private String reason() {
         Throwable cause = failure;
         while (cause != null && cause.getCause() != null) {

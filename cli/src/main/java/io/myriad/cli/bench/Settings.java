@@ -1,5 +1,6 @@
 package io.myriad.cli.bench;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -23,6 +24,12 @@ public final class Settings {
     public static final String KEEP = "keep";
     /** {@code true} for JSON instead of a table. */
     public static final String JSON = "json";
+    /** {@code true} to end a rollout without the rolling update. */
+    public static final String SKIP_UPDATE = "skip-update";
+    /** The processes of the clusters on this machine, one per line: an API server's URL, a space, and a PID. */
+    public static final String PROCESSES = "processes";
+    /** The file to which a rollout of a comparison writes its result, instead of printing a report. */
+    public static final String RESULT = "result";
 
     private final Load load;
     private final Map<LoadOption, Long> sizes = new EnumMap<>(LoadOption.class);
@@ -86,6 +93,17 @@ public final class Settings {
 
     List<Path> files(String name) {
         return others.getOrDefault(name, "").lines().map(Path::of).toList();
+    }
+
+    /** Returns the PIDs of the cluster with this API server; empty if they are unknown. */
+    List<Long> processes(URI server) {
+        return others.getOrDefault(PROCESSES, "").lines().map(line -> line.split(" ", 2))
+                .filter(words -> server.getAuthority().equals(URI.create(words[0]).getAuthority()))
+                .map(words -> Long.valueOf(words[1])).toList();
+    }
+
+    boolean has(String name) {
+        return others.containsKey(name);
     }
 
     /** Returns the loads of a comparison. */

@@ -77,6 +77,31 @@ final class StoredObjects {
         return pod;
     }
 
+    static String deploymentName(int number) {
+        return "web-" + number;
+    }
+
+    /** Builds a Deployment as kubectl would, with realistic resource requests. */
+    ObjectNode deployment(int number, int replicas) {
+        String name = deploymentName(number);
+        ObjectNode deployment = object("apps/v1", "Deployment", name);
+        ObjectNode spec = deployment.putObject("spec").put("replicas", replicas);
+        spec.putObject("selector").putObject("matchLabels").put("app", name);
+        ObjectNode template = spec.putObject("template");
+        template.putObject("metadata").putObject("labels").put("app", name);
+        template.putObject("spec").putArray("containers").addObject().put("name", "nginx").put("image", "nginx")
+                .putObject("resources").putObject("requests").put("cpu", "100m").put("memory", "64Mi");
+        return deployment;
+    }
+
+    /** Builds a merge patch that replaces a Deployment's pods, as {@code kubectl rollout restart} does. */
+    static ObjectNode rollingUpdate() {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("spec").putObject("template").putObject("metadata").putObject("annotations")
+                .put(Workspace.LABEL, "updated");
+        return patch;
+    }
+
     ObjectNode configMap(int number, int padding) {
         ObjectNode map = padded(object("v1", "ConfigMap", "config-" + number), padding);
         map.putObject("data").put("log.level", "info");

@@ -33,8 +33,9 @@ import io.myriad.control.client.Selection;
 final class Workspace implements AutoCloseable {
     static final String LABEL = "myriad.io/bench";
     /** The resources that loads create, in deletion order. */
-    private static final List<GroupVersionResource> KINDS = List.of(Resources.PODS, Resources.LEASES, Resources.EVENTS,
-            Resources.CONFIG_MAPS, Resources.NODES, Resources.SERVICE_ACCOUNTS, Resources.NAMESPACES);
+    private static final List<GroupVersionResource> KINDS = List.of(Resources.DEPLOYMENTS, Resources.PODS,
+            Resources.LEASES, Resources.EVENTS, Resources.CONFIG_MAPS, Resources.NODES, Resources.SERVICE_ACCOUNTS,
+            Resources.NAMESPACES);
     /** The smallest name suffix with four base-36 digits. */
     private static final int SUFFIX_MIN = 36 * 36 * 36;
     private static final int PAGE = 500;
@@ -79,6 +80,10 @@ final class Workspace implements AutoCloseable {
                 throw e;
             }
         }
+    }
+
+    String name() {
+        return name;
     }
 
     /** Returns the builder of objects for this namespace. */

@@ -4,7 +4,8 @@
  *
  * <p>It runs in a separate JVM with more memory than the command. The command uses only the classes that describe the
  * options: {@link io.myriad.cli.bench.Load}, {@link io.myriad.cli.bench.LoadOption} and
- * {@link io.myriad.cli.bench.Settings}.
+ * {@link io.myriad.cli.bench.Settings}; and {@link io.myriad.cli.bench.RolloutComparison}, which combines the results of
+ * several such JVMs.
  */
 @NullMarked
 package io.myriad.cli.bench;

@@ -37,7 +37,7 @@ public final class Progress {
         boolean success = false;
         try {
             T result = work.run(step);
-            success = true;
+            success = !step.failed;
             return result;
         } finally {
             step.end(success);
@@ -50,6 +50,7 @@ public final class Progress {
         private final long startNanos = System.nanoTime();
         private final Thread animation = Thread.ofPlatform().daemon().name("progress").unstarted(this::animate);
         private volatile String detail = "";
+        private boolean failed;
 
         private Step(String title) {
             this.title = title;
@@ -58,6 +59,11 @@ public final class Progress {
         /** Sets the step's progress detail, which is shown only on terminals. */
         public void detail(String text) {
             detail = text.isEmpty() ? "" : " " + text;
+        }
+
+        /** Makes the step end with ✗ although its work returns. */
+        public void fail() {
+            failed = true;
         }
 
         /** Shows how much of a transfer is done. */

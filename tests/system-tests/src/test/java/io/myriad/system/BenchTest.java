@@ -1,12 +1,14 @@
 package io.myriad.system;
 
 import java.io.IOException;
+import java.nio.file.Path;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -71,6 +73,26 @@ class BenchTest {
             "churn, 'pod start, p99'"})
     void measuresAtASteadyRate(String load, String figure) throws IOException, InterruptedException {
         assertThat(bench(load, "--rate", "10", "--duration", "200ms")).contains("\"name\": \"" + figure + "\"");
+    }
+
+    @Test
+    void rollsOutDeploymentsAndRemovesThem() throws IOException, InterruptedException {
+        assertThat(bench("rollout", "--deployments", "2", "--replicas", "3", "--timeout", "2m", "--settle", "1ms"))
+                .contains("\"name\": \"all pods ready\"", "\"name\": \"Events, all pods ready\"",
+                        "\"name\": \"rolling update\"", "\"name\": \"memory, rolling update\"", "\"pods\": 6");
+        assertThat(cluster.kubectl().run("get", "deployments,replicasets", "--all-namespaces"))
+                .doesNotContain("myriad-bench");
+    }
+
+    @Test
+    void comparesARolloutWithKwokctl(@TempDir Path directory) throws IOException, InterruptedException {
+        Path chart = directory.resolve("rollout.svg");
+
+        assertThat(bench("compare", "rollout", "--nodes", "2", "--deployments", "2", "--replicas", "3", "--rounds", "1",
+                "--timeout", "2m", "--settle", "1ms", "--skip-update", "--chart", chart.toString(), "--kwokctl",
+                Peers.program("kwokctl").toString())).contains("\"ratio\"", "\"system\": \"upstream\"")
+                .doesNotContain("rolling update", "did not become ready");
+        assertThat(chart).content().contains("6 pods on 2 nodes");
     }
 
     @Test

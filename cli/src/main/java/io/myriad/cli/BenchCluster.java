@@ -1,0 +1,56 @@
+package io.myriad.cli;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import io.myriad.cli.cluster.Clusters;
+import io.myriad.cli.error.UserError;
+import io.myriad.cli.terminal.Terminal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** The Myriad cluster of a comparison, with a home directory and a kubeconfig of its own. */
+final class BenchCluster {
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private final Path kubeconfig;
+    private final Session session;
+
+    BenchCluster(Path directory, Session parent) {
+        kubeconfig = directory.resolve("kubeconfig");
+        Map<String, String> environment = new HashMap<>(parent.environment());
+        environment.keySet().removeIf(variable -> variable.startsWith("MYRIAD_"));
+        environment.put("MYRIAD_HOME", directory.resolve("home").toString());
+        environment.put("KUBECONFIG", kubeconfig.toString());
+        PrintStream silent = new PrintStream(output, true, UTF_8);
+        session = new Session(new Terminal(silent, silent, false, false), environment, parent.java(), parent.clock(),
+                parent.random());
+    }
+
+    /** Creates the cluster with these flags of {@code create cluster}, and returns its kubeconfig. */
+    Path create(List<String> flags, Undo undo) {
+        undo.add(() -> Myriad.run(session, "delete", "cluster", "--all"));
+        run("start", Stream.concat(Stream.of("create", "cluster"), flags.stream()).toArray(String[]::new));
+        return kubeconfig;
+    }
+
+    /** Deletes the cluster before the command ends. */
+    void delete() {
+        run("stop", "delete", "cluster", "--all");
+    }
+
+    Clusters clusters() {
+        return session.clusters();
+    }
+
+    private void run(String purpose, String... arguments) {
+        output.reset();
+        if (Myriad.run(session, arguments) != 0) {
+            throw new UserError("Myriad did not " + purpose + ":\n" + output.toString(UTF_8));
+        }
+    }
+}
