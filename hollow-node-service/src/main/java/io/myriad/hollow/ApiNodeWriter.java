@@ -10,11 +10,11 @@ import java.util.function.Predicate;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.Envelope;
 import io.myriad.api.codec.ObjectBytes;
+import io.myriad.api.tree.Nodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ApiResponse;
@@ -262,7 +262,7 @@ final class ApiNodeWriter implements NodeApi {
     }
 
     private static ObjectNode reference(String node, String uid) {
-        return JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Node").put("name", node)
+        return Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Node").put("name", node)
                 .put("uid", uid);
     }
 }

@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.tree.Nodes;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.client.HttpsClients;
 import io.myriad.apiserver.informer.LocalInformer;
@@ -211,7 +211,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
 
     private void report(ObjectNode apiService, Check check) {
         JsonNode known = condition(apiService);
-        ObjectNode wanted = JsonNodeFactory.instance.objectNode().put("type", "Available")
+        ObjectNode wanted = Nodes.FACTORY.objectNode().put("type", "Available")
                 .put("status", check.available ? "True" : "False").put("reason", check.reason)
                 .put("message", check.message);
         if (known != null && wanted.propertyStream()

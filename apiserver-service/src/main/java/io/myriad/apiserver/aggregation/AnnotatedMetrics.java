@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
@@ -18,6 +17,7 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.selector.LabelSelector;
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.Quantity;
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.storage.ObjectLookup;
@@ -148,7 +148,7 @@ public final class AnnotatedMetrics {
     }
 
     private static ObjectNode list(String kind, String apiVersion) {
-        ObjectNode list = JsonNodeFactory.instance.objectNode().put("kind", kind).put("apiVersion", apiVersion);
+        ObjectNode list = Nodes.FACTORY.objectNode().put("kind", kind).put("apiVersion", apiVersion);
         list.putObject("metadata");
         return list;
     }

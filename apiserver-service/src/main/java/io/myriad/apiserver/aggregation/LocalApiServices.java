@@ -10,12 +10,12 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.tree.Nodes;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.informer.LocalInformer;
 import io.myriad.apiserver.isolation.Isolated;
@@ -131,7 +131,7 @@ public final class LocalApiServices implements AutoCloseable {
     }
 
     private static ObjectNode apiService(String group, String version) {
-        ObjectNode object = JsonNodeFactory.instance.objectNode().put("apiVersion", "apiregistration.k8s.io/v1")
+        ObjectNode object = Nodes.FACTORY.objectNode().put("apiVersion", "apiregistration.k8s.io/v1")
                 .put("kind", "APIService");
         object.putObject("metadata").put("name", version + "." + group).putObject("labels").put(AUTOMANAGED, "true");
         object.putObject("spec").put("group", group).put("version", version)

@@ -2,8 +2,9 @@ package io.myriad.apiserver.custom;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.tree.Nodes;
 
 /** Updates the conditions of a CustomResourceDefinition. */
 final class Conditions {
@@ -14,7 +15,7 @@ final class Conditions {
         ObjectNode status = definition.withObjectProperty("status");
         ArrayNode conditions = status.get("conditions") instanceof ArrayNode present
                 ? present
-                : JsonNodeFactory.instance.arrayNode();
+                : Nodes.FACTORY.arrayNode();
         status.set("conditions", conditions);
         for (JsonNode condition : conditions) {
             if (condition instanceof ObjectNode known

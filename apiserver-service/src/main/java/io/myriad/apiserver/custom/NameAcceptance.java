@@ -9,8 +9,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.tree.Nodes;
 
 /**
  * Decides which of the requested names a CustomResourceDefinition gets: those that no other definition of its group
@@ -61,7 +62,7 @@ final class NameAcceptance {
         JsonNode wanted = definition.names();
         ObjectNode accepted = definition.acceptedNames() instanceof ObjectNode present
                 ? present.deepCopy()
-                : JsonNodeFactory.instance.objectNode();
+                : Nodes.FACTORY.objectNode();
         take(wanted, accepted, "plural", usedResources, "PluralConflict");
         take(wanted, accepted, "singular", usedResources, "SingularConflict");
         takeShortNames(wanted, accepted);
@@ -103,7 +104,7 @@ final class NameAcceptance {
         Set<String> own = new HashSet<>();
         accepted.path("shortNames").forEach(name -> own.add(name.stringValue("")));
         List<String> conflicts = new ArrayList<>();
-        ArrayNode names = JsonNodeFactory.instance.arrayNode();
+        ArrayNode names = Nodes.FACTORY.arrayNode();
         for (JsonNode name : wanted.path("shortNames")) {
             names.add(name);
             if (!own.contains(name.stringValue("")) && usedResources.contains(name.stringValue(""))) {

@@ -3,10 +3,10 @@ package io.myriad.apiserver.openapi;
 import java.util.List;
 import java.util.Map;
 
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.schema.Resource;
+import io.myriad.api.tree.Nodes;
 
 /**
  * Generates the entries of the operations table for a custom resource, which supports neither protobuf nor strategic
@@ -91,7 +91,7 @@ final class CustomOperations {
     }
 
     private static void responses(ObjectNode facts, String of, String... codes) {
-        ObjectNode responses = JsonNodeFactory.instance.objectNode();
+        ObjectNode responses = Nodes.FACTORY.objectNode();
         for (String code : codes) {
             responses.put(code, of);
         }

@@ -8,7 +8,6 @@ import java.util.TreeMap;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
@@ -16,6 +15,7 @@ import io.myriad.api.schema.Descriptions;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
+import io.myriad.api.tree.Nodes;
 
 /** Writes types as JSON schemas for OpenAPI v2 or v3. Referenced types are included transitively. */
 final class SchemaWriter {
@@ -56,10 +56,10 @@ final class SchemaWriter {
     /** Returns a reference to a type, whose definition will be part of the result. */
     ObjectNode reference(ObjectType type) {
         if (!written.containsKey(type.name())) {
-            written.put(type.name(), JsonNodeFactory.instance.objectNode());
+            written.put(type.name(), Nodes.FACTORY.objectNode());
             pending.add(type);
         }
-        return JsonNodeFactory.instance.objectNode().put("$ref", dialect.prefix + type.name());
+        return Nodes.FACTORY.objectNode().put("$ref", dialect.prefix + type.name());
     }
 
     /** Returns the definitions of all referenced types, by name. */
@@ -67,7 +67,7 @@ final class SchemaWriter {
         for (ObjectType type = pending.poll(); type != null; type = pending.poll()) {
             written.put(type.name(), definition(type));
         }
-        ObjectNode result = JsonNodeFactory.instance.objectNode();
+        ObjectNode result = Nodes.FACTORY.objectNode();
         written.forEach(result::set);
         return result;
     }
@@ -77,7 +77,7 @@ final class SchemaWriter {
         if (document != null) {
             return document.definition(type.name(), dialect, this);
         }
-        ObjectNode schema = described(JsonNodeFactory.instance.objectNode(), descriptions.type(type.name()));
+        ObjectNode schema = described(Nodes.FACTORY.objectNode(), descriptions.type(type.name()));
         switch (type.form()) {
             case OBJECT -> objectSchema(type, schema);
             case TIME -> schema.put("type", "string").put("format", "date-time");
@@ -109,8 +109,8 @@ final class SchemaWriter {
 
     private void objectSchema(ObjectType type, ObjectNode schema) {
         schema.put("type", "object");
-        ObjectNode properties = JsonNodeFactory.instance.objectNode();
-        ArrayNode required = JsonNodeFactory.instance.arrayNode();
+        ObjectNode properties = Nodes.FACTORY.objectNode();
+        ArrayNode required = Nodes.FACTORY.arrayNode();
         if (type.typeMeta()) {
             properties.set("apiVersion", typeMeta("apiVersion"));
             properties.set("kind", typeMeta("kind"));
@@ -141,7 +141,7 @@ final class SchemaWriter {
 
     /** Returns the schema of {@code apiVersion} or {@code kind}. */
     ObjectNode typeMeta(String name) {
-        return described(JsonNodeFactory.instance.objectNode().put("type", "string"), descriptions.ofAllKinds(name));
+        return described(Nodes.FACTORY.objectNode().put("type", "string"), descriptions.ofAllKinds(name));
     }
 
     private static ObjectNode described(ObjectNode schema, String sentence) {
@@ -158,7 +158,7 @@ final class SchemaWriter {
         if (dialect == Dialect.V2 || !schema.has("$ref")) {
             return schema;
         }
-        ObjectNode wrapped = JsonNodeFactory.instance.objectNode();
+        ObjectNode wrapped = Nodes.FACTORY.objectNode();
         wrapped.putArray("allOf").add(schema);
         return wrapped;
     }
@@ -197,7 +197,7 @@ final class SchemaWriter {
     }
 
     private ObjectNode shape(Shape shape) {
-        ObjectNode schema = JsonNodeFactory.instance.objectNode();
+        ObjectNode schema = Nodes.FACTORY.objectNode();
         return switch (shape) {
             case Shape.Scalar scalar -> scalar(schema, scalar);
             case Shape.Structure structure -> reference(structure.type());

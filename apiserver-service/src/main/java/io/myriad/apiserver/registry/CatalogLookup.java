@@ -42,7 +42,7 @@ public final class CatalogLookup implements ObjectLookup {
             return null;
         }
         CachedObject object = served.storage().get(namespace, name, version);
-        return object == null ? null : served.form().decode(object);
+        return object == null ? null : served.form().decodeLazily(object);
     }
 
     @Override
@@ -54,6 +54,6 @@ public final class CatalogLookup implements ObjectLookup {
         FieldSelector fields = field.isEmpty() ? FieldSelector.everything() : FieldSelector.parse(field + "=" + value);
         Selection selection = new Selection(namespace, LabelSelector.everything(), fields);
         return served.storage().list(new ListQuery(selection, "0", VersionMatch.UNSET, 0, "")).items().stream()
-                .map(served.form()::decode).toList();
+                .map(served.form()::decodeLazily).toList();
     }
 }

@@ -21,9 +21,11 @@ final class Creator {
     private static final Pattern VERSION = Pattern.compile("0*[1-9][0-9]*");
 
     private final Writes writes;
+    private final Replicas replicas;
 
     Creator(Writes writes) {
         this.writes = writes;
+        this.replicas = new Replicas(writes);
     }
 
     /**
@@ -39,16 +41,16 @@ final class Creator {
                 "selfLink")) {
             metadata.node().remove(field);
         }
-        resource.applyDefaults(sent);
         Writes.removeDuplicateOwners(sent, named);
-        writes.ownership().recordUpdate(resource, null, sent, named);
-        writes.admission().admit(writes.attributes(AdmissionPlugin.Operation.CREATE, resource, named,
-                metadata.name(), sent, null));
-        Writes.removeDuplicateOwnersAfterAdmission(sent, named);
-        if (!metadata.name().isEmpty() || metadata.generateName().isEmpty()) {
-            return attempt(resource, sent, named);
+        ObjectNode object = replicas.complete(resource, sent, named);
+        writes.admission().admit(
+                writes.attributes(AdmissionPlugin.Operation.CREATE, resource, named, metadata.name(), object, null));
+        Writes.removeDuplicateOwnersAfterAdmission(object, named);
+        Metadata admitted = Metadata.of(object);
+        if (!admitted.name().isEmpty() || admitted.generateName().isEmpty()) {
+            return attempt(resource, object, named);
         }
-        return createWithGeneratedName(resource, sent, named);
+        return createWithGeneratedName(resource, object, named);
     }
 
     private static String namespaceOfObject(ServedResource resource, WriteRequest request) {

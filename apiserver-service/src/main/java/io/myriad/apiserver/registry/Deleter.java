@@ -79,7 +79,7 @@ final class Deleter {
         return switch (done.shown()) {
             case Result.Stored stored -> asObject
                     ? new Result.Stored(code, resource, stored.object())
-                    : success(resource, resource.form().decode(stored.object()), code);
+                    : success(resource, resource.form().decodeLazily(stored.object()), code);
             case Result.Tree tree -> asObject
                     ? Result.Tree.of(code, resource, tree.object())
                     : success(resource, tree.object(), code);
@@ -96,7 +96,7 @@ final class Deleter {
 
     private Outcome attempt(ServedResource resource, CachedObject current, WriteRequest request,
             DeleteOptions options) {
-        ObjectNode old = resource.form().decode(current);
+        ObjectNode old = resource.form().decodeLazily(current);
         checkPreconditions(resource, Metadata.of(old), options);
         ObjectNode object = old.deepCopy();
         Metadata metadata = Metadata.of(object);

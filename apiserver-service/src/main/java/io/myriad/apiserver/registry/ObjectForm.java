@@ -2,7 +2,6 @@ package io.myriad.apiserver.registry;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
@@ -11,6 +10,7 @@ import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.ProtobufReader;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.schema.ObjectType;
+import io.myriad.api.tree.Nodes;
 import io.myriad.apiserver.registry.conversion.Conversion;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.StoredKind.Encoding;
@@ -28,6 +28,7 @@ public final class ObjectForm {
     private final @Nullable ObjectType storedType;
     private final GroupVersionKind servedKind;
     private final @Nullable Conversion conversion;
+    private final boolean lazyDecoding;
 
     /**
      * @param encoding the storage encoding
@@ -38,6 +39,11 @@ public final class ObjectForm {
      */
     public ObjectForm(Encoding encoding, GroupVersionKind storedKind, @Nullable ObjectType storedType,
             GroupVersionKind servedKind, @Nullable Conversion conversion) {
+        this(encoding, storedKind, storedType, servedKind, conversion, conversion == null);
+    }
+
+    private ObjectForm(Encoding encoding, GroupVersionKind storedKind, @Nullable ObjectType storedType,
+            GroupVersionKind servedKind, @Nullable Conversion conversion, boolean lazyDecoding) {
         if (encoding == Encoding.PROTOBUF && storedType == null) {
             throw new IllegalArgumentException("protobuf requires a type: " + storedKind);
         }
@@ -46,6 +52,7 @@ public final class ObjectForm {
         this.storedType = storedType;
         this.servedKind = servedKind;
         this.conversion = conversion;
+        this.lazyDecoding = lazyDecoding;
     }
 
     public Encoding encoding() {
@@ -84,10 +91,29 @@ public final class ObjectForm {
 
     /** Decodes the object to a new tree in the served version, with {@code apiVersion} and {@code kind}. */
     public ObjectNode decode(CachedObject object) {
+        return decode(object, false);
+    }
+
+    /** Like {@link #decode}, for requests that access few fields: the other parts of the tree stay encoded. */
+    public ObjectNode decodeLazily(CachedObject object) {
+        return decode(object, lazyDecoding);
+    }
+
+    /** Returns a form that always decodes whole objects: the reference with which lazy decoding is compared. */
+    ObjectForm withoutLazyDecoding() {
+        return new ObjectForm(encoding, storedKind, storedType, servedKind, conversion, false);
+    }
+
+    private ObjectNode decode(CachedObject object, boolean lazily) {
         byte[] bytes = object.bytes();
-        ObjectNode stored = encoding == Encoding.PROTOBUF && storedType != null
-                ? ProtobufReader.read(bytes, 0, bytes.length, storedType)
-                : JsonReader.read(bytes, null).object();
+        ObjectNode stored;
+        if (encoding != Encoding.PROTOBUF || storedType == null) {
+            stored = JsonReader.read(bytes, null).object();
+        } else if (lazily) {
+            stored = ProtobufReader.readLazily(bytes, 0, bytes.length, storedType);
+        } else {
+            stored = ProtobufReader.read(bytes, 0, bytes.length, storedType);
+        }
         ObjectNode served = conversion == null ? stored : conversion.read(stored);
         return withKind(served, servedKind);
     }
@@ -121,7 +147,7 @@ public final class ObjectForm {
         JsonNode managed = served.path("metadata") instanceof ObjectNode metadata
                 ? metadata.remove(MANAGED_FIELDS)
                 : null;
-        ObjectNode canonical = decode(new CachedObject("", "", encode(served), 0));
+        ObjectNode canonical = decodeLazily(new CachedObject("", "", encode(served), 0));
         if (managed != null && !managed.isEmpty() && canonical.path("metadata") instanceof ObjectNode metadata) {
             metadata.set(MANAGED_FIELDS, managed);
         }
@@ -148,7 +174,7 @@ public final class ObjectForm {
 
     /** Returns a tree with {@code kind} and {@code apiVersion} first, in the order in which Go serializes them. */
     static ObjectNode withKind(ObjectNode object, GroupVersionKind kind) {
-        ObjectNode result = JsonNodeFactory.instance.objectNode();
+        ObjectNode result = Nodes.FACTORY.objectNode();
         result.put("kind", kind.kind());
         result.put("apiVersion", kind.apiVersion());
         object.forEachEntry((name, value) -> {

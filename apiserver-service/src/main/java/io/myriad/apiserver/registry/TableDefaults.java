@@ -1,5 +1,11 @@
 package io.myriad.apiserver.registry;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -14,11 +20,14 @@ import io.myriad.api.schema.Shape;
  * upstream's Go types. Absent structs are not created just to default their fields.
  */
 public final class TableDefaults {
+    /** For each built-in type, the fields that have a default or contain one. Few types have any. */
+    private static final Map<ObjectType, List<Field>> DEFAULTED = new ConcurrentHashMap<>();
+
     private TableDefaults() {}
 
     /** Applies the defaults of {@code type} to {@code object}, recursively. */
     public static void apply(ObjectNode object, ObjectType type) {
-        for (Field field : type.fields()) {
+        for (Field field : DEFAULTED.computeIfAbsent(type, TableDefaults::defaultedFields)) {
             JsonNode value = object.get(field.name());
             if (value == null) {
                 JsonNode published = field.defaultValue();
@@ -29,6 +38,26 @@ public final class TableDefaults {
                 descend(value, field.shape());
             }
         }
+    }
+
+    private static List<Field> defaultedFields(ObjectType type) {
+        return type.fields().stream().filter(field -> hasDefault(field, new HashSet<>())).toList();
+    }
+
+    private static boolean hasDefault(Field field, Set<ObjectType> visited) {
+        JsonNode published = field.defaultValue();
+        return (published != null && !isZero(published)) || containsDefault(field.shape(), visited);
+    }
+
+    private static boolean containsDefault(Shape shape, Set<ObjectType> visited) {
+        return switch (shape) {
+            case Shape.Structure structure -> visited.add(structure.type())
+                    && structure.type().fields().stream().anyMatch(field -> hasDefault(field, visited));
+            case Shape.ListOf list -> containsDefault(list.element(), visited);
+            case Shape.MapOf map -> containsDefault(map.value(), visited);
+            case Shape.Scalar scalar -> false;
+            case Shape.Any any -> false;
+        };
     }
 
     private static void descend(@Nullable JsonNode value, Shape shape) {

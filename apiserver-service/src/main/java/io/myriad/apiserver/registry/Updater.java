@@ -131,7 +131,7 @@ public final class Updater {
         if (current == null) {
             return create(resource, change, request, createCheck);
         }
-        ObjectNode old = resource.form().decode(current);
+        ObjectNode old = resource.form().decodeLazily(current);
         ObjectNode object = resource.form().canonical(change.apply(old), old);
         Metadata metadata = Metadata.of(object);
         Writes.matchNamespace(metadata, resource.resource().namespaced() ? request.namespace() : "");
@@ -198,6 +198,9 @@ public final class Updater {
         Metadata now = Metadata.of(object);
         Metadata before = Metadata.of(old);
         now.generation(before.generation());
+        if (request.subresource().equals("status") && resource.strategy().statusStandsAlone()) {
+            object.putObject("spec"); // the strategy restores the stored spec, which thus stays encoded
+        }
         resource.strategy().dropDisabledFields(object);
         scope.prepare().apply(object, old);
         if (resource.strategy().tracksGeneration() && now.generation() == before.generation()

@@ -10,13 +10,14 @@ import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.CodecLimits;
+import io.myriad.api.tree.Encoded;
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.api.value.Uuids;
 import io.myriad.apiserver.admission.AdmissionChain;
@@ -33,6 +34,8 @@ public final class Writes {
 
     /** The nesting limit of stored objects, with a margin for wrapping them in a list, Table or AdmissionReview. */
     private static final int MAX_DEPTH = CodecLimits.MAX_DEPTH - 10;
+    /** More than the depth of any type that is stored as protobuf; none of them is recursive. */
+    private static final int MAX_TYPE_DEPTH = 64;
 
     private final AdmissionChain admission;
     private final FieldOwnership ownership;
@@ -168,7 +171,7 @@ public final class Writes {
             : one.equals(other) ? 0 : 1;
 
     private static ObjectNode content(ObjectNode object) {
-        ObjectNode copy = JsonNodeFactory.instance.objectNode();
+        ObjectNode copy = Nodes.FACTORY.objectNode();
         object.forEachEntry((String name, JsonNode value) -> {
             if (!name.equals("metadata") && !name.equals("status") && !name.equals("kind")
                     && !name.equals("apiVersion")) {
@@ -178,7 +181,22 @@ public final class Writes {
         return copy;
     }
 
+    /** Returns an upper bound of the depth of an encoded part. Only embedded JSON can be nested arbitrarily. */
+    private static int depthBound(Encoded encoded) {
+        byte[] data = encoded.data();
+        int depth = MAX_TYPE_DEPTH;
+        for (int i = encoded.offset(), end = i + encoded.length(); i < end; i++) {
+            if (data[i] == '{' || data[i] == '[') {
+                depth++;
+            }
+        }
+        return depth;
+    }
+
     private static boolean isDeeperThan(JsonNode container, int levels) {
+        if (Nodes.encoded(container) instanceof Encoded encoded && depthBound(encoded) < levels) {
+            return false;
+        }
         for (JsonNode element : container) {
             if (element.isContainer() && (levels == 1 || isDeeperThan(element, levels - 1))) {
                 return true;

@@ -6,11 +6,11 @@ import java.util.Base64;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.api.tree.Nodes;
 
 /**
  * The continue token of a paginated list. Encoded as unpadded base64url of {@code
@@ -34,7 +34,7 @@ public record ContinueToken(long resourceVersion, String start) {
     }
 
     public String encode() {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        ObjectNode json = Nodes.FACTORY.objectNode();
         json.put("v", FORMAT);
         json.put("rv", resourceVersion);
         json.put("start", start);

@@ -1,7 +1,8 @@
 package io.myriad.apiserver.table;
 
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.tree.Nodes;
 
 /**
  * A {@code TableRowCondition}, such as that a pod has completed, which clients may show dimmed.
@@ -14,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record RowCondition(String type, String status, String reason, String message) {
     /** Returns the condition as JSON. */
     public ObjectNode tree() {
-        return JsonNodeFactory.instance.objectNode().put("type", type).put("status", status).put("reason", reason)
+        return Nodes.FACTORY.objectNode().put("type", type).put("status", status).put("reason", reason)
                 .put("message", message);
     }
 }

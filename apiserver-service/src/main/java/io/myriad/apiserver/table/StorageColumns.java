@@ -8,6 +8,7 @@ import java.util.Map;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 import io.myriad.api.codec.ObjectView;
+import io.myriad.api.tree.Nodes;
 
 /** The columns of volumes, claims, storage classes and drivers, and of devices. */
 final class StorageColumns {
@@ -80,7 +81,7 @@ final class StorageColumns {
     }
 
     static Columns<Row> storageClasses() {
-        JsonNodeFactory nodes = JsonNodeFactory.instance;
+        JsonNodeFactory nodes = Nodes.FACTORY;
         return Columns.of(row -> row).name(StorageColumns::storageClassName)
                 .text("Provisioner", row -> row.text("provisioner"))
                 .text("ReclaimPolicy", row -> row.textOr("Delete", "reclaimPolicy"))
@@ -102,7 +103,7 @@ final class StorageColumns {
 
     static Columns<Row> attachments() {
         return Columns.named().add("Attacher", "string", "name", "",
-                row -> JsonNodeFactory.instance.stringNode(row.text("spec", "attacher")))
+                row -> Nodes.FACTORY.stringNode(row.text("spec", "attacher")))
                 .text("PV", row -> row.text("spec", "source", "persistentVolumeName"))
                 .text("Node", row -> row.text("spec", "nodeName"))
                 .flag("Attached", row -> row.flag(false, "status", "attached")).age(Row::age);

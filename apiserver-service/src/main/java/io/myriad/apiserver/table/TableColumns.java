@@ -3,9 +3,8 @@ package io.myriad.apiserver.table;
 import java.util.HashMap;
 import java.util.Map;
 
-import tools.jackson.databind.node.JsonNodeFactory;
-
 import io.myriad.api.GroupVersionKind;
+import io.myriad.api.tree.Nodes;
 
 /**
  * The printer columns of the built-in kinds, which are those of kube-apiserver. All versions of a kind share them.
@@ -16,7 +15,7 @@ public final class TableColumns {
 
     private final Map<GroupKind, Columns<?>> table = new HashMap<>();
     private final Columns<?> plain = Columns.named().add("Created At", "date", "", "",
-            row -> JsonNodeFactory.instance.stringNode(row.text("metadata", "creationTimestamp")));
+            row -> Nodes.FACTORY.stringNode(row.text("metadata", "creationTimestamp")));
 
     public TableColumns() {
         core();

@@ -5,11 +5,11 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.custom.Structural;
+import io.myriad.api.tree.Nodes;
 
 /** Finds the schemas of kinds in the OpenAPI document of their group version. */
 final class KindSchemas {
@@ -43,13 +43,13 @@ final class KindSchemas {
         String reference = reference(schema);
         if (!reference.isEmpty()) {
             if (!above.add(reference)) {
-                return JsonNodeFactory.instance.objectNode().put("type", "object");
+                return Nodes.FACTORY.objectNode().put("type", "object");
             }
             ObjectNode resolved = resolve(schemas.path(reference), above);
             above.remove(reference);
             return resolved;
         }
-        ObjectNode resolved = JsonNodeFactory.instance.objectNode();
+        ObjectNode resolved = Nodes.FACTORY.objectNode();
         schema.forEachEntry((keyword, value) -> {
             switch (keyword) {
                 case "properties" -> {

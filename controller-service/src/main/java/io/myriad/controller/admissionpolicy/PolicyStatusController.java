@@ -8,7 +8,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
@@ -16,6 +15,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.custom.Structural;
+import io.myriad.api.tree.Nodes;
 import io.myriad.cel.PolicyTypeCheck;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
@@ -67,7 +67,7 @@ public final class PolicyStatusController implements LoopController {
         if (policy == null) {
             return Requeue.NONE;
         }
-        ObjectNode applied = JsonNodeFactory.instance.objectNode()
+        ObjectNode applied = Nodes.FACTORY.objectNode()
                 .put("apiVersion", Resources.VALIDATING_ADMISSION_POLICIES.apiVersion())
                 .put("kind", "ValidatingAdmissionPolicy");
         applied.putObject("metadata").put("name", key.name());
@@ -87,7 +87,7 @@ public final class PolicyStatusController implements LoopController {
 
     private ArrayNode warnings(JsonNode spec) {
         List<KindCheck> checks = checks(spec);
-        ArrayNode warnings = JsonNodeFactory.instance.arrayNode();
+        ArrayNode warnings = Nodes.FACTORY.arrayNode();
         int index = 0;
         for (JsonNode validation : spec.path("validations")) {
             for (String field : List.of("expression", "messageExpression")) {
@@ -147,7 +147,7 @@ public final class PolicyStatusController implements LoopController {
             return new KindSchemas(context.client().send(ApiRequest.of("GET", path)).tree());
         } catch (StatusException e) {
             if (e.status().reason() == StatusReason.NOT_FOUND) {
-                return new KindSchemas(JsonNodeFactory.instance.objectNode());
+                return new KindSchemas(Nodes.FACTORY.objectNode());
             }
             throw e;
         }

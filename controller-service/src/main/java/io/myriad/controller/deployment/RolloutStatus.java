@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.controller.model.Conditions;
 
@@ -246,7 +246,7 @@ final class RolloutStatus {
     }
 
     private static ObjectNode condition(String type, String status, String reason, String message, Instant now) {
-        return JsonNodeFactory.instance.objectNode().put("type", type)
+        return Nodes.FACTORY.objectNode().put("type", type)
                 .put("status", status).put("lastUpdateTime", Timestamps.format(now))
                 .put("lastTransitionTime", Timestamps.format(now)).put("reason", reason).put("message", message);
     }

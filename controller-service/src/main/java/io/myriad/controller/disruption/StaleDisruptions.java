@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
@@ -85,7 +85,7 @@ final class StaleDisruptions implements LoopController {
         if (deadline.isAfter(now)) {
             return Requeue.after(Math.max(1, Duration.between(now, deadline).toMillis()));
         }
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        ObjectNode patch = Nodes.FACTORY.objectNode();
         patch.putObject("metadata").put("uid", pod.meta().uid());
         patch.putObject("status").putArray("conditions").addObject().put("type", CONDITION).put("status", "False")
                 .put("observedGeneration", pod.meta().generation()).put("lastTransitionTime", Timestamps.format(now))

@@ -6,11 +6,11 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.tree.Nodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.Resources;
@@ -141,9 +141,9 @@ public final class EndpointsController implements LoopController {
 
     private void write(ObjectKey key, Service service, @Nullable CachedObject known, Subsets subsets) {
         ObjectNode tree = known == null
-                ? JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Endpoints")
+                ? Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Endpoints")
                 : known.tree();
-        ObjectNode labels = JsonNodeFactory.instance.objectNode();
+        ObjectNode labels = Nodes.FACTORY.objectNode();
         service.meta().labels().forEach(labels::put);
         labels.remove(HEADLESS);
         if (service.headless()) {

@@ -10,9 +10,9 @@ import java.util.TreeSet;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.Nodes;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.Service;
 
@@ -52,7 +52,7 @@ record Subsets(ArrayNode subsets, boolean truncated) {
                         .add(tree(service, entry.getKey().ip, entry.getValue()));
             }
         }
-        ArrayNode result = JsonNodeFactory.instance.arrayNode();
+        ArrayNode result = Nodes.FACTORY.arrayNode();
         subsets.values().forEach(result::add);
         return new Subsets(result, count > ADDRESSES_MAX);
     }
@@ -79,9 +79,9 @@ record Subsets(ArrayNode subsets, boolean truncated) {
     }
 
     private static ObjectNode subset(List<Port> ports) {
-        ObjectNode subset = JsonNodeFactory.instance.objectNode();
+        ObjectNode subset = Nodes.FACTORY.objectNode();
         if (!ports.isEmpty()) {
-            ArrayNode list = JsonNodeFactory.instance.arrayNode();
+            ArrayNode list = Nodes.FACTORY.arrayNode();
             for (Port port : ports) {
                 ObjectNode one = list.addObject();
                 if (!port.name.isEmpty()) {
@@ -98,7 +98,7 @@ record Subsets(ArrayNode subsets, boolean truncated) {
     }
 
     private static ObjectNode tree(Service service, String ip, Pod pod) {
-        ObjectNode tree = JsonNodeFactory.instance.objectNode().put("ip", ip);
+        ObjectNode tree = Nodes.FACTORY.objectNode().put("ip", ip);
         if (!pod.network().hostname().isEmpty() && pod.network().subdomain().equals(service.meta().name())) {
             tree.put("hostname", pod.network().hostname());
         }

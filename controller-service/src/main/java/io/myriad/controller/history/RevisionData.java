@@ -6,10 +6,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.tree.Nodes;
 import io.myriad.controller.pods.PodTemplates;
 
 /**
@@ -29,7 +29,7 @@ final class RevisionData {
     /** Returns the patch for a template, with sorted keys. */
     static ObjectNode of(JsonNode template) {
         ObjectNode replacing = template.deepCopy().asObject().put(DIRECTIVE, "replace");
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        ObjectNode patch = Nodes.FACTORY.objectNode();
         patch.putObject("spec").set("template", sorted(replacing));
         return patch;
     }

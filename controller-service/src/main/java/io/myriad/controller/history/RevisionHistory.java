@@ -8,13 +8,13 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.JsonValues;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
@@ -138,7 +138,7 @@ public final class RevisionHistory {
         ObjectNode data = RevisionData.of(template);
         String hash = RevisionData.hash(data, collisions);
         String name = RevisionData.name(key.name(), hash);
-        ObjectNode revision = JsonNodeFactory.instance.objectNode().put("apiVersion", "apps/v1").put("kind",
+        ObjectNode revision = Nodes.FACTORY.objectNode().put("apiVersion", "apps/v1").put("kind",
                 "ControllerRevision");
         ObjectNode metadata = revision.putObject("metadata").put("name", name);
         ObjectNode labels = metadata.putObject("labels");

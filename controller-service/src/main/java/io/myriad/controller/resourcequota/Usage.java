@@ -6,11 +6,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.quota.ObjectUsage;
 import io.myriad.api.quota.QuotaScopes;
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.Quantity;
 
 /** Accumulates the usage of a quota's objects. Each instance is used for one recalculation. Not thread-safe. */
@@ -60,7 +60,7 @@ final class Usage {
 
     /** Returns the quota's computed status. */
     ObjectNode status() {
-        ObjectNode status = JsonNodeFactory.instance.objectNode();
+        ObjectNode status = Nodes.FACTORY.objectNode();
         JsonNode hard = spec.path("hard");
         if (hard.isEmpty()) {
             return status;

@@ -3,9 +3,9 @@ package io.myriad.hollow.core;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.Nodes;
 import io.myriad.model.simulation.NodeOutage;
 
 /**
@@ -125,7 +125,7 @@ final class NodeStatusWriter {
 
     private void write(boolean corrects) {
         NodeState node = kubelet.state();
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        ObjectNode patch = Nodes.FACTORY.objectNode();
         ObjectNode status = patch.putObject("status");
         if (node.version() > writtenVersion && needsCompletion()) {
             kubelet.status().complete(status, true);

@@ -3,8 +3,9 @@ package io.myriad.hollow.core;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.tree.Nodes;
 
 /** The in-place resize of a pod, from the change of its spec until its containers have the new resources. */
 final class PodResize {
@@ -93,7 +94,7 @@ final class PodResize {
     }
 
     private static ObjectNode summary(PodView pod, PodSpec spec, String error) {
-        ObjectNode summary = JsonNodeFactory.instance.objectNode();
+        ObjectNode summary = Nodes.FACTORY.objectNode();
         for (Container container : spec.containers()) {
             if (container.kind() != Container.Kind.EPHEMERAL) {
                 summary.withArray(container.kind().list).addObject().put("name", container.name()).set("resources",

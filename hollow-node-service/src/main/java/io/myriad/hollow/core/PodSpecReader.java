@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.quota.PodResources;
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.Quantity;
 
 /** Reads a {@link PodSpec} from a Pod, omitting fields that differ between the pods of one controller. */
@@ -57,7 +57,7 @@ final class PodSpecReader {
                 .map(policy -> policy.path("resourceName").asString("")).toList();
         return new Container(container.path("name").asString(""), kind, container.path("image").asString(""),
                 RestartRules.of(spec, container, kind),
-                resources.isObject() ? resources : JsonNodeFactory.instance.objectNode(), restartOnResize,
+                resources.isObject() ? resources : Nodes.FACTORY.objectNode(), restartOnResize,
                 Probe.allOf(container), Hook.allOf(container), launch(namespace, spec, container),
                 volumeMounts(container.path("volumeMounts")), user(spec.path("securityContext"), container));
     }
@@ -90,7 +90,7 @@ final class PodSpecReader {
     }
 
     private static JsonNode volumeMounts(JsonNode mounts) {
-        ArrayNode statuses = JsonNodeFactory.instance.arrayNode(mounts.size());
+        ArrayNode statuses = Nodes.FACTORY.arrayNode(mounts.size());
         for (JsonNode mount : mounts) {
             String name = mount.path("name").asString("");
             ObjectNode status = statuses.addObject()
@@ -109,7 +109,7 @@ final class PodSpecReader {
     private static JsonNode user(JsonNode pod, JsonNode container) {
         JsonNode own = container.path("securityContext");
         long group = own.path("runAsGroup").asLong(pod.path("runAsGroup").asLong(0));
-        ObjectNode user = JsonNodeFactory.instance.objectNode();
+        ObjectNode user = Nodes.FACTORY.objectNode();
         ArrayNode groups = user.putObject("linux")
                 .put("uid", own.path("runAsUser").asLong(pod.path("runAsUser").asLong(0))).put("gid", group)
                 .putArray("supplementalGroups");
@@ -123,7 +123,7 @@ final class PodSpecReader {
     }
 
     private static JsonNode resources(JsonNode spec) {
-        ObjectNode resources = JsonNodeFactory.instance.objectNode();
+        ObjectNode resources = Nodes.FACTORY.objectNode();
         put(resources, "requests", PodResources.requests(spec));
         put(resources, "limits", PodResources.limits(spec));
         return resources;

@@ -5,9 +5,9 @@ import java.util.List;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.Timestamps;
 
 /** Builds pod statuses as strategic merge patches. Reasons and messages match the kubelet's. */
@@ -79,7 +79,7 @@ final class PodStatuses {
 
     /** Returns a patch of {@code observedGeneration} only. */
     static ObjectNode generation(PodView pod) {
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        ObjectNode patch = Nodes.FACTORY.objectNode();
         ObjectNode metadata = patch.putObject("metadata").put("uid", pod.uid());
         if (pod.ruleAnnotations() != null) {
             metadata.set("annotations", pod.ruleAnnotations());

@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.BooleanNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
+import io.myriad.api.tree.Nodes;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.JsonCost;
 
@@ -66,8 +66,8 @@ final class Values {
             throw new QueryException("number out of range");
         }
         return value == Math.rint(value) && Math.abs(value) <= EXACT_MAX
-                ? JsonNodeFactory.instance.numberNode((long) value)
-                : JsonNodeFactory.instance.numberNode(value);
+                ? Nodes.FACTORY.numberNode((long) value)
+                : Nodes.FACTORY.numberNode(value);
     }
 
     private static double divisor(double value) {
@@ -108,7 +108,7 @@ final class Values {
 
     static ArrayNode array(List<JsonNode> elements, Budget budget) {
         budget.allocate(2L * elements.size());
-        return JsonCost.measured(JsonNodeFactory.instance.arrayNode().addAll(elements), budget);
+        return JsonCost.measured(Nodes.FACTORY.arrayNode().addAll(elements), budget);
     }
 
     static List<JsonNode> keys(JsonNode object, Budget budget) {
@@ -197,7 +197,7 @@ final class Values {
         }
         if (left instanceof ObjectNode first && right instanceof ObjectNode second) {
             budget.occupy(Budget.bytes(0) * (2L + first.size() + second.size()));
-            ObjectNode merged = JsonNodeFactory.instance.objectNode();
+            ObjectNode merged = Nodes.FACTORY.objectNode();
             merged.setAll(JsonCost.measured(first, budget));
             return merged.setAll(JsonCost.measured(second, budget));
         }

@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.tree.Nodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.Resources;
@@ -122,7 +122,7 @@ public final class PoolReconciler {
                 foreign.add(name);
                 changes.add(() -> retain(name));
             } else if (shard.test(name) && (member == null || !PoolNodes.isUpToDate(node.labels(), node.annotations(),
-                    poolNodes.apply(member.pool, member.index, JsonNodeFactory.instance.objectNode())))) {
+                    poolNodes.apply(member.pool, member.index, Nodes.FACTORY.objectNode())))) {
                 changes.add(() -> reconcile(name, member));
             }
         });
@@ -133,7 +133,7 @@ public final class PoolReconciler {
         ApiPath path = NODES.named(name);
         if (poolNodes.isRegisteredByPool(api.get(path))) {
             log.info("Retaining Node {}, which is not part of a pool of this installation", name);
-            ObjectNode patch = JsonNodeFactory.instance.objectNode();
+            ObjectNode patch = Nodes.FACTORY.objectNode();
             patch.putObject("metadata").putObject("labels").put(PoolNodes.RETAINED_LABEL, "true");
             api.patch(path, patch);
         }

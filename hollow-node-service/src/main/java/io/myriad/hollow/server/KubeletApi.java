@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.Nodes;
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
 import io.myriad.control.serving.ServerExchange;
@@ -190,7 +190,7 @@ final class KubeletApi {
         }
         switch (path) {
             case "pods", "runningpods/" -> {
-                ObjectNode list = JsonNodeFactory.instance.objectNode().put("kind", "PodList").put("apiVersion", "v1");
+                ObjectNode list = Nodes.FACTORY.objectNode().put("kind", "PodList").put("apiVersion", "v1");
                 list.putObject("metadata");
                 list.putArray("items").addAll(pods.pods(node));
                 json(exchange, list);

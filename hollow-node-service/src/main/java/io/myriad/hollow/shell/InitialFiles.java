@@ -7,8 +7,8 @@ import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 
+import io.myriad.api.tree.Nodes;
 import io.myriad.hollow.file.FileEntry;
 import io.myriad.hollow.file.Volume;
 
@@ -167,7 +167,7 @@ record InitialFiles(ContainerView view, long created) {
     private String token() {
         String subject = "system:serviceaccount:" + view.namespace() + ":"
                 + view.pod.path("spec").path("serviceAccountName").asString("default");
-        String claims = JsonNodeFactory.instance.objectNode().put("iss", "simulated").put("sub", subject).toString();
+        String claims = Nodes.FACTORY.objectNode().put("iss", "simulated").put("sub", subject).toString();
         return encode("{\"alg\":\"none\"}") + "." + encode(claims) + "." + encode("not signed");
     }
 

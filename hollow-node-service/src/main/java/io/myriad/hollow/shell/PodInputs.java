@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.Nodes;
 import io.myriad.hollow.shell.ContainerOutcome.Handler;
 
 /** Selects the parts of a pod's spec that determine what its commands do. */
@@ -74,7 +74,7 @@ public final class PodInputs {
     }
 
     private static ObjectNode select(JsonNode object, List<String> fields) {
-        ObjectNode selected = JsonNodeFactory.instance.objectNode();
+        ObjectNode selected = Nodes.FACTORY.objectNode();
         fields.stream().filter(object::has).forEach(field -> selected.set(field, object.get(field)));
         return selected;
     }

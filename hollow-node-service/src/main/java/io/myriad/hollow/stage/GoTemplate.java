@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.NullNode;
 
+import io.myriad.api.tree.Nodes;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.JsonCost;
 
@@ -275,10 +275,10 @@ final class GoTemplate {
         list.propertyNames().forEach(key -> scope.budget.spend(key.length()));
         List<JsonNode> keys = new ArrayList<>();
         if (list.isObject()) {
-            list.propertyNames().stream().sorted().forEach(key -> keys.add(JsonNodeFactory.instance.stringNode(key)));
+            list.propertyNames().stream().sorted().forEach(key -> keys.add(Nodes.FACTORY.stringNode(key)));
         } else {
             for (int i = 0; i < list.size(); i++) {
-                keys.add(JsonNodeFactory.instance.numberNode(i));
+                keys.add(Nodes.FACTORY.numberNode(i));
             }
         }
         for (JsonNode key : keys) {
@@ -417,7 +417,7 @@ final class GoTemplate {
 
     private static JsonNode literal(String token) {
         if (token.startsWith("`")) {
-            return JsonNodeFactory.instance.stringNode(token.substring(1, token.length() - 1));
+            return Nodes.FACTORY.stringNode(token.substring(1, token.length() - 1));
         }
         try {
             if (!token.startsWith("\"") && token.length() > NUMBER_LENGTH_MAX) {

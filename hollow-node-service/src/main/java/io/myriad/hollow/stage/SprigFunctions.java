@@ -10,8 +10,9 @@ import java.util.function.UnaryOperator;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.BooleanNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.StringNode;
+
+import io.myriad.api.tree.Nodes;
 
 import static io.myriad.hollow.stage.TemplateFunctions.argument;
 import static java.util.Map.entry;
@@ -60,7 +61,7 @@ final class SprigFunctions {
     }
 
     private static JsonNode number(long value) {
-        return JsonNodeFactory.instance.numberNode(value);
+        return Nodes.FACTORY.numberNode(value);
     }
 
     private static String string(List<JsonNode> arguments, int index) {

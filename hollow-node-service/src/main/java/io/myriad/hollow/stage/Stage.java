@@ -10,12 +10,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.YamlReader;
+import io.myriad.api.tree.Nodes;
 import io.myriad.control.client.PatchType;
 
 /**
@@ -94,7 +94,7 @@ public record Stage(String name, GroupVersionKind kind, Selector selects, Settin
             }
             remove.forEach(names::remove);
             names.addAll(add);
-            ObjectNode patch = JsonNodeFactory.instance.objectNode();
+            ObjectNode patch = Nodes.FACTORY.objectNode();
             ArrayNode list = patch.putObject("metadata").putArray("finalizers");
             names.forEach(list::add);
             return patch;
@@ -126,12 +126,12 @@ public record Stage(String name, GroupVersionKind kind, Selector selects, Settin
             } catch (StatusException e) {
                 throw new IllegalArgumentException("the template's result is not YAML: " + e.getMessage(), e);
             }
-            JsonNode described = documents.isEmpty() ? JsonNodeFactory.instance.objectNode() : documents.getFirst();
+            JsonNode described = documents.isEmpty() ? Nodes.FACTORY.objectNode() : documents.getFirst();
             if (root.isEmpty()) {
                 return described;
             }
             if (type != PatchType.JSON) {
-                return JsonNodeFactory.instance.objectNode().set(root, described);
+                return Nodes.FACTORY.objectNode().set(root, described);
             }
             for (JsonNode operation : described) {
                 if (!(operation instanceof ObjectNode fields)) {

@@ -11,7 +11,6 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
@@ -19,6 +18,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.YamlReader;
 import io.myriad.api.schema.ObjectType;
+import io.myriad.api.tree.Nodes;
 import io.myriad.control.election.LeaderElection;
 import io.myriad.files.TextFile;
 import io.myriad.flags.FlagValues;
@@ -128,7 +128,7 @@ public final class ConfigurationFile {
         findings.require(document.at("/clientConnection/burst").asInt(0) >= 0, FieldError.invalid(
                 "clientConnection.burst", document.at("/clientConnection/burst").asInt(0), "must be non-negative"));
         JsonNode given = document.path("profiles").isEmpty()
-                ? JsonNodeFactory.instance.arrayNode().add(JsonNodeFactory.instance.objectNode())
+                ? Nodes.FACTORY.arrayNode().add(Nodes.FACTORY.objectNode())
                 : document.path("profiles");
         int percent = ProfileReader.percent(document, "", 0, findings);
         ExtendersReader extendersReader = new ExtendersReader(findings);

@@ -11,7 +11,6 @@ import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
@@ -19,6 +18,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.api.tree.Nodes;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.admission.IndexedInformer;
 import io.myriad.apiserver.admission.plugin.PodSecurityPolicy.Standard;
@@ -175,7 +175,7 @@ final class PodSecurity implements AdmissionPlugin {
         }
         ObjectNode current = lookup.current(NAMESPACES, "", namespace);
         return settings.policy(current == null
-                ? JsonNodeFactory.instance.missingNode()
+                ? Nodes.FACTORY.missingNode()
                 : current.path("metadata").path("labels"));
     }
 

@@ -9,9 +9,9 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.Nodes;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.admission.AdmittedObjects;
 import io.myriad.apiserver.admission.Configurations;
@@ -134,6 +134,6 @@ public final class Invocations {
     }
 
     static Object value(@Nullable JsonNode node) {
-        return AdmissionExpression.value(node == null ? JsonNodeFactory.instance.nullNode() : node);
+        return AdmissionExpression.value(node == null ? Nodes.FACTORY.nullNode() : node);
     }
 }

@@ -8,11 +8,11 @@ import java.util.Set;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.tree.Nodes;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.admission.AdmittedObjects;
 import io.myriad.cel.CostBudget;
@@ -159,7 +159,7 @@ public final class ValidatingPolicies implements AdmissionPlugin {
             return write.name();
         }
         JsonNode metadata = write.object() == null
-                ? JsonNodeFactory.instance.missingNode()
+                ? Nodes.FACTORY.missingNode()
                 : write.object().path("metadata");
         String name = metadata.path("name").asString(metadata.path("generateName").asString(""));
         return name.isEmpty() ? "Unknown" : name;

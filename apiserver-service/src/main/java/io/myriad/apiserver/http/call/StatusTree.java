@@ -4,13 +4,13 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.tree.Nodes;
 
 /** Builds the {@code Status} object of a response. */
 public final class StatusTree {
@@ -47,7 +47,7 @@ public final class StatusTree {
     }
 
     private static ObjectNode head(String continueToken) {
-        ObjectNode tree = JsonNodeFactory.instance.objectNode();
+        ObjectNode tree = Nodes.FACTORY.objectNode();
         tree.put("kind", "Status").put("apiVersion", "v1");
         put(tree.putObject("metadata"), "continue", continueToken);
         return tree;

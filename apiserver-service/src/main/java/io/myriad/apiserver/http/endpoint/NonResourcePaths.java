@@ -8,7 +8,6 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
@@ -17,6 +16,7 @@ import io.myriad.api.codec.MediaType;
 import io.myriad.api.codec.PrettyJson;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.zpages.DebugPages;
 import io.myriad.apiserver.discovery.DiscoveryDocuments;
 import io.myriad.apiserver.http.call.HttpCall;
@@ -201,7 +201,7 @@ public final class NonResourcePaths {
     }
 
     private void index(HttpCall call) {
-        ObjectNode document = JsonNodeFactory.instance.objectNode();
+        ObjectNode document = Nodes.FACTORY.objectNode();
         listed().forEach(document.putArray("paths")::add);
         json(call, document);
     }

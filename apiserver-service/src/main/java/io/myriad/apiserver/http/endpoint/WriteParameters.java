@@ -6,7 +6,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -15,6 +14,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.apply.ManagedFields;
+import io.myriad.api.tree.Nodes;
 import io.myriad.apiserver.admission.WarningRecorder;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.http.call.HttpCall;
@@ -75,7 +75,7 @@ final class WriteParameters {
 
     private static boolean dryRun(List<String> values, List<FieldError> errors) {
         if (!values.stream().allMatch("All"::equals)) {
-            ArrayNode sent = JsonNodeFactory.instance.arrayNode();
+            ArrayNode sent = Nodes.FACTORY.arrayNode();
             values.forEach(sent::add);
             errors.add(FieldError.notSupported("dryRun", sent, List.of("All")));
         }

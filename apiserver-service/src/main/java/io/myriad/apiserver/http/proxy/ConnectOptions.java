@@ -3,13 +3,13 @@ package io.myriad.apiserver.http.proxy;
 import java.util.Set;
 
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
+import io.myriad.api.tree.Nodes;
 import io.myriad.apiserver.http.call.QueryParameters;
 
 /** Builds the options object of a CONNECT request, such as PodExecOptions, for admission. */
@@ -26,7 +26,7 @@ public final class ConnectOptions {
      * @param type the type of {@code kind}
      */
     public static ObjectNode read(QueryParameters query, String rest, GroupVersionKind kind, ObjectType type) {
-        ObjectNode options = JsonNodeFactory.instance.objectNode().put("kind", kind.kind()).put("apiVersion",
+        ObjectNode options = Nodes.FACTORY.objectNode().put("kind", kind.kind()).put("apiVersion",
                 kind.apiVersion());
         for (Field field : type.fields()) {
             String name = field.name();

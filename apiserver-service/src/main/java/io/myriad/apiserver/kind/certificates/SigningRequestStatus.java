@@ -8,11 +8,11 @@ import java.util.List;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.difference.Difference;
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Certificates;
@@ -119,7 +119,7 @@ public final class SigningRequestStatus {
     }
 
     private static JsonNode list(List<JsonNode> elements) {
-        return JsonNodeFactory.instance.arrayNode().addAll(elements);
+        return Nodes.FACTORY.arrayNode().addAll(elements);
     }
 
     /** @param before the types of the old conditions, whose existing errors are tolerated */

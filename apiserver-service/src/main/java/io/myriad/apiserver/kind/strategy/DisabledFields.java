@@ -1,7 +1,5 @@
 package io.myriad.apiserver.kind.strategy;
 
-import java.util.List;
-
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,7 +16,9 @@ public final class DisabledFields {
     /** Removes fields from a value if it is an object. */
     public static void drop(JsonNode value, String... fields) {
         if (value instanceof ObjectNode object) {
-            object.remove(List.of(fields));
+            for (String field : fields) {
+                object.remove(field);
+            }
         }
     }
 

@@ -8,10 +8,10 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.tree.Nodes;
 import io.myriad.apiserver.kind.autoscaling.AutoscalerAnnotations;
 import io.myriad.apiserver.kind.strategy.Defaults;
 
@@ -28,7 +28,7 @@ final class AutoscalerConversion implements Conversion {
         AutoscalerAnnotations.drop(stored);
         TreeMap<String, JsonNode> travelling = new TreeMap<>();
         if (stored.get("spec") instanceof ObjectNode spec) {
-            ArrayNode others = JsonNodeFactory.instance.arrayNode();
+            ArrayNode others = Nodes.FACTORY.arrayNode();
             JsonNode metrics = spec.remove("metrics");
             if (metrics != null) {
                 for (JsonNode metric : metrics) {
@@ -80,7 +80,7 @@ final class AutoscalerConversion implements Conversion {
         if (served.get("spec") instanceof ObjectNode spec) {
             ArrayNode metrics = readAnnotation(metadata, AutoscalerAnnotations.METRICS) instanceof ArrayNode others
                     ? AutoscalerMetrics.targetsFromOld(others)
-                    : JsonNodeFactory.instance.arrayNode();
+                    : Nodes.FACTORY.arrayNode();
             JsonNode cpu = spec.remove("targetCPUUtilizationPercentage");
             if (cpu != null) {
                 addCpu(metrics, "target").put("type", "Utilization").set("averageUtilization", cpu);
@@ -125,7 +125,7 @@ final class AutoscalerConversion implements Conversion {
 
     private static void keep(TreeMap<String, JsonNode> travelling, String name, JsonNode value) {
         if (!value.isEmpty()) {
-            travelling.put(name, JsonNodeFactory.instance
+            travelling.put(name, Nodes.FACTORY
                     .stringNode(new String(JsonWriter.write(value), StandardCharsets.UTF_8)));
         }
     }

@@ -6,8 +6,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.tree.Nodes;
 
 /**
  * Converts metrics and behavior to and from the round-trip annotations of {@code autoscaling/v1}. Their format differs
@@ -46,7 +47,7 @@ final class AutoscalerMetrics {
     }
 
     private static ArrayNode each(JsonNode metrics, Form form) {
-        ArrayNode converted = JsonNodeFactory.instance.arrayNode();
+        ArrayNode converted = Nodes.FACTORY.arrayNode();
         for (JsonNode metric : metrics) {
             ObjectNode one = converted.addObject();
             set(one, "type", metric.get("type"));
@@ -60,7 +61,7 @@ final class AutoscalerMetrics {
     }
 
     private static ObjectNode toOld(String source, JsonNode metric, String value) {
-        ObjectNode old = JsonNodeFactory.instance.objectNode();
+        ObjectNode old = Nodes.FACTORY.objectNode();
         JsonNode amount = metric.path(value);
         JsonNode name = metric.path("metric").get("name");
         JsonNode selector = metric.path("metric").get("selector");
@@ -99,8 +100,8 @@ final class AutoscalerMetrics {
     }
 
     private static ObjectNode fromOld(String source, JsonNode old, String value) {
-        ObjectNode metric = JsonNodeFactory.instance.objectNode();
-        ObjectNode amount = JsonNodeFactory.instance.objectNode();
+        ObjectNode metric = Nodes.FACTORY.objectNode();
+        ObjectNode amount = Nodes.FACTORY.objectNode();
         boolean aim = value.equals("target");
         if (source.equals("object") && old.get("target") instanceof ObjectNode described) {
             metric.set("describedObject", described);
@@ -141,7 +142,7 @@ final class AutoscalerMetrics {
 
     /** Converts {@code spec.behavior} to the annotation format: Go field names, and null for absent fields. */
     static ObjectNode behaviorToOld(JsonNode behavior) {
-        ObjectNode old = JsonNodeFactory.instance.objectNode();
+        ObjectNode old = Nodes.FACTORY.objectNode();
         for (String direction : DIRECTIONS) {
             if (!(behavior.get(direction) instanceof ObjectNode rules)) {
                 old.putNull(capitalize(direction));
@@ -151,7 +152,7 @@ final class AutoscalerMetrics {
             for (String field : List.of("stabilizationWindowSeconds", "selectPolicy", "policies", "tolerance")) {
                 JsonNode value = rules.get(field);
                 oldRules.set(capitalize(field), value == null
-                        ? JsonNodeFactory.instance.nullNode()
+                        ? Nodes.FACTORY.nullNode()
                         : field.equals("policies") ? renamed(value, AutoscalerMetrics::capitalize) : value);
             }
         }
@@ -166,7 +167,7 @@ final class AutoscalerMetrics {
     /** Returns a copy with renamed fields and without null values. */
     private static JsonNode renamed(JsonNode node, UnaryOperator<String> name) {
         if (node instanceof ObjectNode object) {
-            ObjectNode copy = JsonNodeFactory.instance.objectNode();
+            ObjectNode copy = Nodes.FACTORY.objectNode();
             object.properties().forEach(property -> {
                 if (!property.getValue().isNull()) {
                     copy.set(name.apply(property.getKey()), renamed(property.getValue(), name));
@@ -175,7 +176,7 @@ final class AutoscalerMetrics {
             return copy;
         }
         if (node instanceof ArrayNode array) {
-            ArrayNode copy = JsonNodeFactory.instance.arrayNode();
+            ArrayNode copy = Nodes.FACTORY.arrayNode();
             array.forEach(item -> copy.add(renamed(item, name)));
             return copy;
         }
@@ -191,7 +192,7 @@ final class AutoscalerMetrics {
     }
 
     private static JsonNode orZero(@Nullable JsonNode quantity) {
-        return quantity == null ? JsonNodeFactory.instance.stringNode("0") : quantity;
+        return quantity == null ? Nodes.FACTORY.stringNode("0") : quantity;
     }
 
     private static void set(ObjectNode object, String name, @Nullable JsonNode value) {

@@ -3,9 +3,9 @@ package io.myriad.apiserver.registry.conversion;
 import java.util.List;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.Nodes;
 import io.myriad.apiserver.kind.strategy.Strategy;
 
 /**
@@ -79,7 +79,7 @@ final class DeviceConversion implements Conversion {
     }
 
     private static ObjectNode takeAllBut(ObjectNode object, List<String> kept) {
-        ObjectNode taken = JsonNodeFactory.instance.objectNode();
+        ObjectNode taken = Nodes.FACTORY.objectNode();
         for (String name : List.copyOf(object.propertyNames())) {
             if (!kept.contains(name)) {
                 taken.set(name, object.remove(name));

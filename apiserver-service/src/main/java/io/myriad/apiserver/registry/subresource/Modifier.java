@@ -65,7 +65,7 @@ final class Modifier {
         if (current == null) {
             throw resource.notFound(name);
         }
-        ObjectNode object = resource.form().decode(current);
+        ObjectNode object = resource.form().decodeLazily(current);
         Metadata metadata = Metadata.of(object);
         if (!preconditions.uid().isEmpty() && !preconditions.uid().equals(metadata.uid())) {
             throw conflict(resource, name, "UID", preconditions.uid(), metadata.uid());

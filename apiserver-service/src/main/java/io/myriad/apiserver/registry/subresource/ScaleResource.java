@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
@@ -21,6 +20,7 @@ import io.myriad.api.apply.ScaleOwnership;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.selector.LabelSelector;
+import io.myriad.api.tree.Nodes;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.registry.Metadata;
@@ -200,7 +200,7 @@ public final class ScaleResource implements ObjectPart {
 
     /** Returns the Scale of an object. */
     private ObjectNode scaleOf(ObjectNode object) {
-        ObjectNode result = JsonNodeFactory.instance.objectNode().put("kind", KIND.kind()).put("apiVersion",
+        ObjectNode result = Nodes.FACTORY.objectNode().put("kind", KIND.kind()).put("apiVersion",
                 KIND.apiVersion());
         ObjectNode metadata = result.putObject("metadata");
         for (String field : List.of("name", "namespace", "uid", "resourceVersion", "creationTimestamp")) {
@@ -241,7 +241,7 @@ public final class ScaleResource implements ObjectPart {
         for (String part : path) {
             node = node.path(part);
         }
-        return path.isEmpty() ? JsonNodeFactory.instance.missingNode() : node;
+        return path.isEmpty() ? Nodes.FACTORY.missingNode() : node;
     }
 
     private static void put(ObjectNode object, List<String> path, int value) {

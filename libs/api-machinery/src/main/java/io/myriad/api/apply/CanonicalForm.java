@@ -11,6 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
+import io.myriad.api.tree.Nodes;
 
 /**
  * Converts objects to the form that they have after upstream has decoded and encoded them: omits empty {@code
@@ -18,7 +19,7 @@ import io.myriad.api.schema.Shape;
  * differs from a new one. Custom resources, which have no protobuf type, are left unchanged.
  */
 final class CanonicalForm {
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final JsonNodeFactory NODES = Nodes.FACTORY;
 
     private CanonicalForm() {}
 
@@ -27,7 +28,7 @@ final class CanonicalForm {
      * unchanged parts.
      */
     static ObjectNode of(ObjectNode object, ObjectType type) {
-        if (type.protoName() == null) {
+        if (type.protoName() == null || Nodes.encoded(object) != null) {
             return object;
         }
         ObjectNode copy = null;

@@ -13,6 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.JsonValues;
 
 /**
@@ -101,7 +102,7 @@ record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
 
     /** Compares two values, one of which may be absent. */
     private static Change compare(Shape shape, @Nullable JsonNode before, @Nullable JsonNode after) {
-        if (before == after) {
+        if (before == after || Nodes.haveSameEncoding(before, after)) {
             return Change.NONE;
         }
         JsonNode present = after != null && !after.isNull() || before == null ? after : before;
@@ -141,17 +142,15 @@ record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
 
     private static void compareFields(Shape shape, @Nullable JsonNode before, @Nullable JsonNode after, Parts parts) {
         if (before != null) {
-            for (Map.Entry<String, JsonNode> field : before.properties()) {
-                String name = field.getKey();
-                compareField(shape, name, field.getValue(), after == null ? null : after.get(name), parts);
-            }
+            before.forEachEntry(
+                    (name, value) -> compareField(shape, name, value, after == null ? null : after.get(name), parts));
         }
         if (after != null) {
-            for (Map.Entry<String, JsonNode> field : after.properties()) {
-                if (before == null || before.get(field.getKey()) == null) {
-                    compareField(shape, field.getKey(), null, field.getValue(), parts);
+            after.forEachEntry((name, value) -> {
+                if (before == null || before.get(name) == null) {
+                    compareField(shape, name, null, value, parts);
                 }
-            }
+            });
         }
     }
 

@@ -3,13 +3,13 @@ package io.myriad.api.apply;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.tree.Nodes;
 
 /**
  * A set of field paths, such as the fields that one manager owns. It is a tree, serialized as {@code fieldsV1}. A path
@@ -99,7 +99,7 @@ public final class FieldSet {
     }
 
     private ObjectNode toJson(boolean member) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        ObjectNode json = Nodes.FACTORY.objectNode();
         if (member && elements.length > 0) {
             json.putObject(".");
         }
@@ -118,6 +118,15 @@ public final class FieldSet {
             size += (members[i] ? 1 : 0) + children[i].size();
         }
         return size;
+    }
+
+    /** Returns the length of the longest path. */
+    int depth() {
+        int depth = 0;
+        for (FieldSet child : children) {
+            depth = Math.max(depth, 1 + child.depth());
+        }
+        return depth;
     }
 
     /** Whether a path, given as field names, is a member. */
@@ -298,7 +307,7 @@ public final class FieldSet {
         }
 
         FieldSet build() {
-            entries.sort(Comparator.comparing(Entry::element));
+            entries.sort((one, other) -> one.element.compareTo(other.element));
             return buildSorted();
         }
 

@@ -215,7 +215,9 @@ public final class ManagedFields {
     public static void keepTimes(ObjectNode stored, ObjectNode object, ObjectType type) {
         JsonNode old = stored.path("metadata").path(FIELD);
         JsonNode now = object.path("metadata").path(FIELD);
-        if (old.size() != now.size() || now.isEmpty() || old.equals(now)) {
+        // Compare the status first: it is cheap, and most writes change it.
+        if (old.size() != now.size() || now.isEmpty()
+                || !JsonValues.equal(statusOf(stored, type), statusOf(object, type)) || old.equals(now)) {
             return;
         }
         for (int i = 0; i < now.size(); i++) {
@@ -223,9 +225,7 @@ public final class ManagedFields {
                 return;
             }
         }
-        // Compare the status first: it is cheap, and most writes that get here change it.
-        if (JsonValues.equal(statusOf(stored, type), statusOf(object, type))
-                && JsonValues.equal(withoutManagedFields(stored, type), withoutManagedFields(object, type))
+        if (JsonValues.equal(withoutManagedFields(stored, type), withoutManagedFields(object, type))
                 && object.get("metadata") instanceof ObjectNode metadata) {
             metadata.set(FIELD, old.deepCopy());
         }

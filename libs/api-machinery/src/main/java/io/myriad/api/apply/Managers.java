@@ -10,8 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.tree.Nodes;
 
 /** The decoded {@code metadata.managedFields} of an object. Not thread-safe. */
 final class Managers {
@@ -20,6 +21,11 @@ final class Managers {
     private static final String OLD_UPDATERS = "ancient-changes";
     private static final String APPLY = "Apply";
     private static final String UPDATE = "Update";
+    private static final Comparator<Map.Entry<Id, Owned>> ENTRY_ORDER = Comparator
+            .comparing((Map.Entry<Id, Owned> entry) -> !entry.getKey().applied)
+            .thenComparing(entry -> sortableTime(entry.getValue()))
+            .thenComparing(entry -> entry.getKey().manager).thenComparing(entry -> entry.getValue().apiVersion)
+            .thenComparing(entry -> entry.getKey().subresource);
 
     /**
      * The identity of a managed fields entry: manager name, operation (Apply or Update), subresource and, for Update,
@@ -61,7 +67,7 @@ final class Managers {
         }
 
         JsonNode fieldsV1() {
-            return written != null ? written : fields.toJson();
+            return written != null ? written : FieldsV1.of(fields);
         }
     }
 
@@ -106,7 +112,7 @@ final class Managers {
             managers.owners.put(
                     new Id(entry.path("manager").asString(""), applied, applied ? "" : apiVersion,
                             entry.path("subresource").asString("")),
-                    new Owned(empty ? FieldSet.EMPTY : FieldSet.parse(fields), apiVersion,
+                    new Owned(empty ? FieldSet.EMPTY : FieldsV1.parse(fields), apiVersion,
                             entry.path("time").stringValue(null), stored && !empty ? fields : null));
         }
         return managers;
@@ -115,11 +121,8 @@ final class Managers {
     /** Encodes the managers as {@code metadata.managedFields}: Apply entries first, then by time and name. */
     ArrayNode encode() {
         List<Map.Entry<Id, Owned>> sorted = new ArrayList<>(owners.entrySet());
-        sorted.sort(Comparator.comparing((Map.Entry<Id, Owned> entry) -> !entry.getKey().applied)
-                .thenComparing(entry -> sortableTime(entry.getValue()))
-                .thenComparing(entry -> entry.getKey().manager).thenComparing(entry -> entry.getValue().apiVersion)
-                .thenComparing(entry -> entry.getKey().subresource));
-        ArrayNode entries = JsonNodeFactory.instance.arrayNode(sorted.size());
+        sorted.sort(ENTRY_ORDER);
+        ArrayNode entries = Nodes.FACTORY.arrayNode(sorted.size());
         for (Map.Entry<Id, Owned> owner : sorted) {
             ObjectNode entry = entries.addObject();
             entry.put("manager", owner.getKey().manager);

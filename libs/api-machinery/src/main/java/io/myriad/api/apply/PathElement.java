@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.JsonValues;
 
 /**
@@ -116,7 +116,7 @@ sealed interface PathElement extends Comparable<PathElement> {
 
     private static String serializedJson(PathElement step) {
         if (step instanceof Key key) {
-            ObjectNode object = JsonNodeFactory.instance.objectNode();
+            ObjectNode object = Nodes.FACTORY.objectNode();
             key.fields.forEach(field -> object.set(field.name, field.value));
             return "k:" + json(object);
         }

@@ -16,13 +16,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
+import io.myriad.api.tree.Nodes;
 
 /**
  * Merges configurations into objects and removes fields from them. Results share unchanged parts with the arguments,
  * which are not modified.
  */
 final class Trees {
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final JsonNodeFactory NODES = Nodes.FACTORY;
 
     private Trees() {}
 

@@ -25,6 +25,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
+import io.myriad.api.tree.Nodes;
 
 /**
  * Decodes JSON to a tree by the rules with which upstream decodes it to a struct: field names are case-sensitive,
@@ -42,7 +43,7 @@ public final class JsonReader {
      */
     public record Parsed(ObjectNode object, List<String> problems) {}
 
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final JsonNodeFactory NODES = Nodes.FACTORY;
     private static final JsonFactory FACTORY = JsonFactory.builder().streamReadConstraints(
             StreamReadConstraints.builder().maxNestingDepth(CodecLimits.MAX_DEPTH).maxNumberLength(1000).build())
             .build();
@@ -98,7 +99,9 @@ public final class JsonReader {
      * @throws StatusException 400 if a value has the wrong type
      */
     public static Parsed read(ObjectNode tree, ObjectType type) {
-        return read(tree, type, false);
+        return TypedCopy.of(tree, new Shape.Structure(type)) instanceof ObjectNode copy
+                ? new Parsed(copy, List.of())
+                : read(tree, type, false);
     }
 
     /**
@@ -160,7 +163,7 @@ public final class JsonReader {
                 } else {
                     JsonNode value = readValue(field.shape(), type);
                     if (value != null) {
-                        into.set(name, value);
+                        into.set(field.name(), value);
                     }
                 }
             }
@@ -372,12 +375,16 @@ public final class JsonReader {
 
     /** Replaces unpaired surrogates, which UTF-8 cannot encode. */
     private static String wellFormed(String text) {
+        return hasSurrogates(text) ? SpecialForms.replaceSingleSurrogates(text) : text;
+    }
+
+    static boolean hasSurrogates(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {
-                return SpecialForms.replaceSingleSurrogates(text);
+                return true;
             }
         }
-        return text;
+        return false;
     }
 
     private String canonicalBase64(String text) {

@@ -4,7 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
+
+import io.myriad.api.tree.Nodes;
 
 /** A view of a JSON value. Its members are located once; everything else is decoded on demand. */
 final class JsonView extends DecodedView {
@@ -39,7 +40,7 @@ final class JsonView extends DecodedView {
         String text = JsonScanner.text(data, offset, length);
         return new TreeView(text == null
                 ? JsonReader.readValue(data, offset, length)
-                : JsonNodeFactory.instance.stringNode(text));
+                : Nodes.FACTORY.stringNode(text));
     }
 
     @Override

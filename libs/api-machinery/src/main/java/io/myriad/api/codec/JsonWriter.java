@@ -3,7 +3,6 @@ package io.myriad.api.codec;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.util.Map;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -39,6 +38,17 @@ public final class JsonWriter {
         }
     }
 
+    /** Writes the name of a field and the colon after it. The name starts with a prefix that needs no escaping. */
+    public static void writeName(String prefix, String name, ByteArraySink out) {
+        int start = out.size();
+        JsonText.writeAscii(prefix, out);
+        JsonText.writeString(name, out);
+        // Move the opening quote in front of the prefix.
+        System.arraycopy(out.array(), start, out.array(), start + 1, prefix.length());
+        out.array()[start] = '"';
+        out.write(':');
+    }
+
     static void writeNode(JsonNode node, ByteArraySink out, int depth) {
         switch (node.getNodeType()) {
             case OBJECT -> writeObject((ObjectNode) node, out, depth);
@@ -54,16 +64,15 @@ public final class JsonWriter {
     private static void writeObject(ObjectNode node, ByteArraySink out, int depth) {
         checkDepth(depth);
         out.write('{');
-        boolean first = true;
-        for (Map.Entry<String, JsonNode> property : node.properties()) {
-            if (!first) {
+        int start = out.size();
+        node.forEachEntry((name, value) -> {
+            if (out.size() > start) {
                 out.write(',');
             }
-            first = false;
-            JsonText.writeString(property.getKey(), out);
+            JsonText.writeString(name, out);
             out.write(':');
-            writeNode(property.getValue(), out, depth + 1);
-        }
+            writeNode(value, out, depth + 1);
+        });
         out.write('}');
     }
 

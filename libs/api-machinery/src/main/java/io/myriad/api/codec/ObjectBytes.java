@@ -2,8 +2,13 @@ package io.myriad.api.codec;
 
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +40,12 @@ public final class ObjectBytes {
 
     private static final byte[] METADATA_KEY = ascii("metadata");
     private static final byte[] RESOURCE_VERSION_KEY = ascii("resourceVersion");
+
+    /** Labels and owners by their encoded form. The pods of a controller share them, in all informers of a process. */
+    private static final int SHARED_SLOTS = 1 << 10;
+    private static final int MAX_SHARED_BYTES = 1 << 10;
+    private static final DirectMappedCache<Map<String, String>> SHARED_LABELS = new DirectMappedCache<>(SHARED_SLOTS);
+    private static final DirectMappedCache<List<OwnerReference>> SHARED_OWNERS = new DirectMappedCache<>(SHARED_SLOTS);
 
     private final byte[] data;
     private final boolean json;
@@ -214,6 +225,15 @@ public final class ObjectBytes {
         return value;
     }
 
+    /** Returns an immutable map of the labels. */
+    public Map<String, String> labels() {
+        return shared(LABELS, SHARED_LABELS, object -> {
+            Map<String, String> labels = new HashMap<>();
+            object.labels(labels::put);
+            return Map.copyOf(labels);
+        });
+    }
+
     public void labels(BiConsumer<String, String> visitor) {
         metadataMap(LABELS, "labels", visitor);
     }
@@ -239,6 +259,30 @@ public final class ObjectBytes {
                 visitor.accept(text(wire.offset(), wire.length()));
             }
         }
+    }
+
+    /** Returns the value of a repeated field of the metadata, which is decoded only if no recent object had the same. */
+    private <T> T shared(int number, DirectMappedCache<T> recent, Function<ObjectBytes, T> decoder) {
+        int start = 0;
+        int end = 0;
+        for (WireReader wire = metadata(); !json && wire.next();) {
+            if (wire.fieldNumber() == number) {
+                start = end == 0 ? wire.fieldOffset() : start;
+                end = wire.end();
+            }
+        }
+        return json || end - start > MAX_SHARED_BYTES
+                ? decoder.apply(this)
+                : recent.get(data, start, end, this, decoder);
+    }
+
+    /** Returns an immutable list of the owner references. */
+    public List<OwnerReference> ownerReferences() {
+        return shared(OWNER_REFERENCES, SHARED_OWNERS, object -> {
+            List<OwnerReference> owners = new ArrayList<>(1);
+            object.ownerReferences(owners::add);
+            return List.copyOf(owners);
+        });
     }
 
     public void ownerReferences(Consumer<OwnerReference> visitor) {

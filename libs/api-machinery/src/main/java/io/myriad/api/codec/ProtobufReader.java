@@ -19,6 +19,7 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
 import io.myriad.api.schema.WireLayout;
 import io.myriad.api.schema.WireLayout.Slot;
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.GoDuration;
 import io.myriad.api.value.Quantity;
 import io.myriad.api.value.Timestamps;
@@ -30,7 +31,7 @@ import io.myriad.api.value.Timestamps;
  * accepted, as protobuf requires.
  */
 public final class ProtobufReader {
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final JsonNodeFactory NODES = Nodes.FACTORY;
     private static final JsonMapper RAW = JsonMapper
             .builder(JsonFactory.builder()
                     // Do not intern property names: those in managed fields contain IP addresses, so the table would
@@ -39,13 +40,14 @@ public final class ProtobufReader {
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(CodecLimits.MAX_DEPTH).maxNumberLength(1000).build())
                     .build())
-            .build();
-
+            .nodeFactory(NODES).build();
     private static final byte[] NOTHING = {};
 
     private final byte[] data;
     private final @Nullable ObjectType leftOut;
     private int budget;
+    /** Whether nested objects are decoded only on first access. */
+    private boolean lazy;
 
     private ProtobufReader(byte[] data, int length, @Nullable ObjectType leftOut) {
         this.data = data;
@@ -75,6 +77,22 @@ public final class ProtobufReader {
         return object;
     }
 
+    /**
+    * Like {@link #read}, but nested objects are {@linkplain Nodes#lazy lazy}. It is meant for messages that an API server
+    * has encoded: a malformed part fails only when it is accessed, and unmodified parts keep any unknown fields.
+    */
+    public static ObjectNode readLazily(byte[] message, int offset, int length, ObjectType type) {
+        return readLevel(message, offset, length, type, 0);
+    }
+
+    static ObjectNode readLevel(byte[] message, int offset, int length, ObjectType type, int depth) {
+        ObjectNode object = NODES.objectNode();
+        ProtobufReader reader = new ProtobufReader(message, length, null);
+        reader.lazy = true;
+        reader.readFields(object, type.layout(), offset, length, depth);
+        return object;
+    }
+
     /** Decodes a message to its JSON value, which is not an object for special forms such as quantities. */
     static JsonNode readValue(byte[] data, int offset, int length, ObjectType type) {
         return new ProtobufReader(data, length, null).message(type, offset, length, 0);
@@ -97,8 +115,7 @@ public final class ProtobufReader {
         if (--budget < 0) {
             throw new MalformedException("too many objects for the size of the message");
         }
-        JsonNode[] values = new JsonNode[layout.size()];
-        Pending[] pending = new Pending[0];
+        Object[] values = new Object[layout.size()]; // for each slot a JsonNode, a Pending or null
         WireReader wire = new WireReader(data, offset, length);
         while (wire.next()) {
             int index = layout.index(wire.fieldNumber());
@@ -110,8 +127,7 @@ public final class ProtobufReader {
             switch (slot.cardinality()) {
                 case SINGLE, INLINE -> {
                     if (slot.value() == Field.WireType.MESSAGE) {
-                        pending = pending.length == 0 ? new Pending[layout.size()] : pending;
-                        pending[index] = Pending.add(pending[index], data, wire.offset(), wire.length());
+                        values[index] = Pending.add((Pending) values[index], data, wire.offset(), wire.length());
                     } else {
                         values[index] = scalar(slot, data, wire.offset(), wire.length(), wire.varint());
                     }
@@ -134,7 +150,11 @@ public final class ProtobufReader {
             }
         }
         for (int i = 0; i < values.length; i++) {
-            finish(into, layout.slot(i), values[i], pending.length == 0 ? null : pending[i], depth);
+            Slot slot = layout.slot(i);
+            if (values[i] != null || slot.keptWhenAbsent()) {
+                finish(into, slot, values[i] instanceof JsonNode value ? value : null,
+                        values[i] instanceof Pending parts ? parts : null, depth);
+            }
         }
     }
 
@@ -262,6 +282,9 @@ public final class ProtobufReader {
     private JsonNode message(ObjectType type, int offset, int length, int depth) {
         return switch (type.form()) {
             case OBJECT -> {
+                if (lazy && length > 0) {
+                    yield Nodes.lazy(new EncodedMessage(data, offset, length, type, depth));
+                }
                 ObjectNode object = NODES.objectNode();
                 readFields(object, type.layout(), offset, length, depth);
                 yield object;
@@ -342,7 +365,14 @@ public final class ProtobufReader {
             return NODES.nullNode();
         }
         int from = (int) (place >>> 32);
-        byte[] text = JsonText.repaired(Arrays.copyOfRange(data, from, from + (int) place));
+        return lazy && data[from] == '{'
+                ? Nodes.lazy(new EncodedJson(data, from, (int) place))
+                : readJson(data, from, (int) place);
+    }
+
+    /** Decodes JSON that is embedded in a message. */
+    static JsonNode readJson(byte[] data, int offset, int length) {
+        byte[] text = JsonText.repaired(Arrays.copyOfRange(data, offset, offset + length));
         JsonNode tree;
         try {
             tree = RAW.readTree(text);

@@ -11,13 +11,13 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.WireLayout;
 import io.myriad.api.schema.WireLayout.Slot;
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.GoDuration;
 import io.myriad.api.value.Quantity;
 import io.myriad.api.value.Timestamps;
@@ -27,7 +27,7 @@ import io.myriad.api.value.Timestamps;
  * fields even if zero, maps sorted by key, and no packed lists.
  */
 public final class ProtobufWriter {
-    private static final ObjectNode NOTHING = JsonNodeFactory.instance.objectNode();
+    private static final ObjectNode NOTHING = Nodes.FACTORY.objectNode();
 
     private final ReverseBuffer out;
 
@@ -41,9 +41,9 @@ public final class ProtobufWriter {
      * @throws MalformedException if a value does not match its field's type
      */
     public static byte[] write(ObjectNode object, ObjectType type) {
-        ReverseBuffer out = new ReverseBuffer(1024);
+        ReverseBuffer out = ReverseBuffer.borrow();
         new ProtobufWriter(out).writeFields(object, type.layout(), 0);
-        return out.finish();
+        return out.release();
     }
 
     private void writeFields(ObjectNode object, WireLayout layout, int depth) {
@@ -173,7 +173,11 @@ public final class ProtobufWriter {
                 if (value != null && !value.isObject()) {
                     throw wrongType(field, value);
                 }
-                writeFields(value instanceof ObjectNode object ? object : NOTHING, type.layout(), depth);
+                if (EncodedMessage.of(value, type) instanceof EncodedMessage message) {
+                    out.raw(message.data(), message.offset(), message.length());
+                } else {
+                    writeFields(value instanceof ObjectNode object ? object : NOTHING, type.layout(), depth);
+                }
             }
             case TIME, MICRO_TIME -> writeTime(type.form(), field, value);
             case DURATION -> {
@@ -194,7 +198,11 @@ public final class ProtobufWriter {
             case RAW_JSON, RAW_OBJECT -> {
                 if (value != null) {
                     int end = out.size();
-                    out.raw(JsonWriter.write(value));
+                    if (Nodes.encoded(value) instanceof EncodedJson text) {
+                        out.raw(text.data(), text.offset(), text.length());
+                    } else {
+                        out.raw(JsonWriter.write(value));
+                    }
                     out.lengthAndTag(end, 1);
                 }
             }

@@ -2,18 +2,46 @@ package io.myriad.api.codec;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * A buffer that writes protobuf back to front, like gogo's encoder. A message's content is written before its length
  * prefix, so no sizes need to be computed in advance. Not thread-safe.
  */
 final class ReverseBuffer {
+    private static final int POOL_SIZE = 8;
+    private static final int MAX_POOLED_BYTES = 64 << 10;
+    /** Idle buffers. Thread-local ones would not be reused, since each request has its own virtual thread. */
+    private static final AtomicReferenceArray<@Nullable ReverseBuffer> POOL = new AtomicReferenceArray<>(POOL_SIZE);
+
     private byte[] bytes;
     private int start;
 
     ReverseBuffer(int capacity) {
         bytes = new byte[capacity];
         start = capacity;
+    }
+
+    /** Returns an empty buffer from the pool, or a new one. */
+    static ReverseBuffer borrow() {
+        ReverseBuffer idle = POOL.getAndSet(poolSlot(), null);
+        return idle == null ? new ReverseBuffer(1024) : idle;
+    }
+
+    private static int poolSlot() {
+        return (int) (Thread.currentThread().threadId() % POOL_SIZE);
+    }
+
+    /** Returns a copy of the written bytes, and gives the buffer to the pool. It must not be used afterwards. */
+    byte[] release() {
+        byte[] written = Arrays.copyOfRange(bytes, start, bytes.length);
+        if (bytes.length <= MAX_POOLED_BYTES) {
+            start = bytes.length;
+            POOL.setRelease(poolSlot(), this);
+        }
+        return written;
     }
 
     /** The number of bytes written. */
@@ -64,7 +92,21 @@ final class ReverseBuffer {
     }
 
     void text(String text) {
-        raw(text.getBytes(StandardCharsets.UTF_8));
+        int length = text.length();
+        reserve(length);
+        byte[] target = bytes;
+        int from = start - length;
+        int bits = 0;
+        for (int i = 0; i < length; i++) {
+            char next = text.charAt(i);
+            bits |= next;
+            target[from + i] = (byte) next;
+        }
+        if (bits < 0x80) {
+            start = from;
+        } else {
+            raw(text.getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     private void reserve(int length) {

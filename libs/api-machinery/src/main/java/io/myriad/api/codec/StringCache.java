@@ -16,7 +16,10 @@ final class StringCache {
      * repeated.
      */
     private static final int MAX_LENGTH = 64;
-    private static final DirectMappedCache<String> TEXTS = new DirectMappedCache<>(1 << SLOT_BITS);
+    /** Accessed without synchronization: strings are immutable, and each hit is verified. */
+    private static final @Nullable String[] TEXTS = new String[1 << SLOT_BITS];
+    /** The hash of each string, so that a miss need not load it from memory. */
+    private static final int[] HASHES = new int[1 << SLOT_BITS];
 
     private StringCache() {}
 
@@ -37,12 +40,22 @@ final class StringCache {
             return null;
         }
         int place = hash * 0x9E3779B9 >>> -SLOT_BITS;
-        String known = TEXTS.find(place, source, offset, end);
-        if (known != null) {
+        String known = HASHES[place] == hash ? TEXTS[place] : null;
+        if (known != null && known.length() == length && matches(known, source, offset)) {
             return known;
         }
         String text = new String(source, offset, length, StandardCharsets.ISO_8859_1);
-        TEXTS.keep(place, source, offset, end, text);
+        TEXTS[place] = text;
+        HASHES[place] = hash;
         return text;
+    }
+
+    private static boolean matches(String text, byte[] source, int offset) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) != source[offset + i]) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -6,11 +6,11 @@ import java.util.function.BiConsumer;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.schema.WireLayout.Cardinality;
 import io.myriad.api.schema.WireLayout.Slot;
+import io.myriad.api.tree.Nodes;
 
 /** A view of a protobuf list or map: the repeated field with one number in the enclosing message. */
 final class WireListView extends ObjectView {
@@ -116,11 +116,11 @@ final class WireListView extends ObjectView {
     @Override
     public JsonNode tree() {
         if (slot.cardinality() == Cardinality.MAP) {
-            ObjectNode map = JsonNodeFactory.instance.objectNode();
+            ObjectNode map = Nodes.FACTORY.objectNode();
             entries((key, value) -> map.set(key, value.tree()));
             return map;
         }
-        ArrayNode list = JsonNodeFactory.instance.arrayNode();
+        ArrayNode list = Nodes.FACTORY.arrayNode();
         forEach(element -> list.add(element.tree()));
         return list;
     }

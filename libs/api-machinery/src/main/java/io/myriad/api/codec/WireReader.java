@@ -130,6 +130,10 @@ public final class WireReader {
     }
 
     private long readVarint() {
+        return position < limit && data[position] >= 0 ? data[position++] : readLongVarint();
+    }
+
+    private long readLongVarint() {
         long result = 0;
         for (int shift = 0; shift < 64; shift += 7) {
             if (position >= limit) {

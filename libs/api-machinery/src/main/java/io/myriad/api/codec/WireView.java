@@ -72,6 +72,9 @@ final class WireView extends ObjectView {
     }
 
     private ObjectView field(Slot slot, int from, int size) {
+        if (size == 0 && !slot.keptWhenAbsent()) {
+            return TreeView.ABSENT;
+        }
         ObjectView found = null;
         WireReader wire = new WireReader(data, from, size);
         while (wire.next()) {

@@ -3,8 +3,9 @@ package io.myriad.api.codec;
 import java.util.Arrays;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.tree.Nodes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -44,7 +45,7 @@ public final class YamlList implements ConvertingSink {
                 ObjectNode element = object(Arrays.copyOfRange(bytes, from, offset + length));
                 // Sequences are not indented, so an element has the same text at the top level as under a top-level
                 // key.
-                byte[] text = YamlText.write(JsonNodeFactory.instance.arrayNode().add(element));
+                byte[] text = YamlText.write(Nodes.FACTORY.arrayNode().add(element));
                 to.write(text, 0, text.length);
             }
 

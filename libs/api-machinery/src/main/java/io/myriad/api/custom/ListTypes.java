@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Set;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.tree.Nodes;
 
 /** Validates lists of type {@code set} and {@code map}: elements and keys must be unique. */
 public final class ListTypes {
@@ -56,7 +56,7 @@ public final class ListTypes {
                         "must be an object for an array of list-type map"));
                 return;
             }
-            ObjectNode key = JsonNodeFactory.instance.objectNode();
+            ObjectNode key = Nodes.FACTORY.objectNode();
             for (String name : schema.mapKeys()) {
                 if (element.has(name)) {
                     key.set(name, element.path(name));

@@ -11,10 +11,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.schema.Shape;
+import io.myriad.api.tree.Nodes;
 
 /**
  * Merges and orders the lists of a strategic merge patch. A primitive element is identified by its value, and an object
@@ -236,6 +236,6 @@ final class ListMerge {
     }
 
     private static ArrayNode listOf(List<JsonNode> elements) {
-        return JsonNodeFactory.instance.arrayNode(elements.size()).addAll(elements);
+        return Nodes.FACTORY.arrayNode(elements.size()).addAll(elements);
     }
 }

@@ -23,6 +23,10 @@ public record Field(String name, Shape shape, boolean required, @Nullable JsonNo
         boolean omitZero, boolean pointer, List<PatchStrategy> patchStrategy, @Nullable String patchMergeKey,
         @Nullable Wire wire) {
 
+    public Field {
+        name = name.intern(); // equals then succeeds at once for names in the code
+    }
+
     /** Whether JSON omits the field when it is not set. */
     public boolean isOmittedWhenUnset() {
         boolean structure = shape instanceof Shape.Structure one

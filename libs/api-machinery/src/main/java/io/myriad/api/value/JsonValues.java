@@ -7,6 +7,8 @@ import java.util.TreeSet;
 
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.tree.Nodes;
+
 /**
  * Equality and order of JSON values: numbers are compared by value regardless of their node type, objects regardless
  * of the order of fields. The order is that of structured-merge-diff: numbers, strings, booleans, lists, objects,
@@ -17,7 +19,7 @@ public final class JsonValues {
 
     /** Whether two values are semantically equal. */
     public static boolean equal(JsonNode left, JsonNode right) {
-        if (left == right) {
+        if (left == right || Nodes.haveSameEncoding(left, right)) {
             return true;
         }
         if (left.isNumber()) {

@@ -29,6 +29,11 @@ public final class Timestamps {
      */
     private static final @Nullable Instant[] RECENT = new Instant[1 << 10];
 
+    private record Formatted(Instant time, String text) {}
+
+    /** The last time that was formatted. Most timestamps of a write are the current second. Accessed without locks. */
+    private static Formatted last = new Formatted(Instant.EPOCH, "1970-01-01T00:00:00Z");
+
     private Timestamps() {}
 
     /** Returns the instant for epoch seconds. Recently used instants are shared, to save memory. */
@@ -56,7 +61,8 @@ public final class Timestamps {
      * @throws DateTimeException with Go's message if the text is not an RFC 3339 timestamp
      */
     public static Instant parse(String text) {
-        return new Parser(text, false).parse();
+        Formatted recent = last;
+        return recent.text.equals(text) ? recent.time : new Parser(text, false).parse();
     }
 
     /**
@@ -80,8 +86,16 @@ public final class Timestamps {
 
     /** Formats epoch seconds like {@link #format}. */
     public static String formatSeconds(long epochSeconds) {
-        byte[] text = new byte[MAX_TEXT_BYTES];
-        return ascii(text, writeSeconds(epochSeconds, text, 0));
+        Formatted recent = last;
+        if (recent.time.getEpochSecond() == epochSeconds) {
+            return recent.text;
+        }
+        byte[] bytes = new byte[MAX_TEXT_BYTES];
+        String text = ascii(bytes, writeSeconds(epochSeconds, bytes, 0));
+        if (text.length() == recent.text.length()) { // years without four digits cannot be parsed
+            last = new Formatted(ofSeconds(epochSeconds), text);
+        }
+        return text;
     }
 
     /** Formats epoch seconds and nanoseconds, truncated to microseconds. */

@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.Status;
@@ -26,6 +25,7 @@ import io.myriad.api.codec.MediaType;
 import io.myriad.api.codec.PrettyJson;
 import io.myriad.api.codec.YamlText;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.Timestamps;
 
 /**
@@ -158,7 +158,7 @@ public final class DebugPages {
     }
 
     private Page document(Form form, String kind, String version) {
-        ObjectNode document = JsonNodeFactory.instance.objectNode().put("kind", kind).put("apiVersion",
+        ObjectNode document = Nodes.FACTORY.objectNode().put("kind", kind).put("apiVersion",
                 GROUP + "/" + version);
         document.putObject("metadata").put("name", component);
         if (kind.equals("Statusz")) {

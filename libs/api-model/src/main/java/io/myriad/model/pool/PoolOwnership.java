@@ -3,8 +3,9 @@ package io.myriad.model.pool;
 import java.net.URI;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.tree.Nodes;
 
 /**
  * The ConfigMap in which a simulator records that it has applied its pools to a cluster's data. A Node that no pool has is
@@ -30,7 +31,7 @@ public record PoolOwnership(String namePrefix, URI server) {
 
     /** Returns the ConfigMap with only this simulator's entry, for server-side apply. */
     public ObjectNode configMap() {
-        ObjectNode configMap = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "ConfigMap");
+        ObjectNode configMap = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "ConfigMap");
         configMap.putObject("metadata").put("name", NAME).put("namespace", NAMESPACE);
         configMap.putObject("data").put(key(), server.toString());
         return configMap;

@@ -70,6 +70,11 @@ public final class ApiObject {
         return known;
     }
 
+    /** Returns a mutable copy of the tree whose parts are decoded on first access. */
+    ObjectNode lazyCopy() {
+        return bytes().isJson() ? copy() : decode(bytes(), null, true);
+    }
+
     /** Returns a mutable copy of the tree. */
     public ObjectNode copy() {
         ObjectBytes known = bytes;
@@ -82,7 +87,7 @@ public final class ApiObject {
     public ObjectNode content() {
         ObjectBytes known = bytes;
         if (known != null && !known.isJson()) {
-            return decode(known, MANAGED_FIELDS);
+            return decode(known, MANAGED_FIELDS, false);
         }
         ObjectNode content = copy();
         if (content.path("metadata") instanceof ObjectNode metadata) {
@@ -92,18 +97,20 @@ public final class ApiObject {
     }
 
     private static ObjectNode decode(ObjectBytes bytes) {
-        return bytes.isJson() ? Json.read(bytes.bytes()) : decode(bytes, null);
+        return bytes.isJson() ? Json.read(bytes.bytes()) : decode(bytes, null, false);
     }
 
-    private static ObjectNode decode(ObjectBytes bytes, @Nullable ObjectType leftOut) {
+    private static ObjectNode decode(ObjectBytes bytes, @Nullable ObjectType leftOut, boolean lazily) {
         try {
             Envelope envelope = Envelope.parse(bytes.bytes());
             ObjectType type = Schema.builtin().kind(GroupVersionKind.of(envelope.apiVersion(), envelope.kind()));
             if (type == null) {
                 throw new TransportException("unknown protobuf kind " + envelope.kind(), true, null);
             }
-            ObjectNode tree = ProtobufReader.read(bytes.bytes(), envelope.offset(), envelope.length(), type,
-                    leftOut);
+            ObjectNode tree = lazily
+                    ? ProtobufReader.readLazily(bytes.bytes(), envelope.offset(), envelope.length(), type)
+                    : ProtobufReader.read(bytes.bytes(), envelope.offset(), envelope.length(), type,
+                            leftOut);
             return tree.put("apiVersion", envelope.apiVersion()).put("kind", envelope.kind());
         } catch (MalformedException e) {
             throw new TransportException("invalid protobuf: " + e.getMessage(), true, null);
@@ -144,9 +151,7 @@ public final class ApiObject {
 
     /** Returns an immutable map of the labels. */
     public Map<String, String> labels() {
-        Map<String, String> labels = new LinkedHashMap<>();
-        bytes().labels(labels::put);
-        return Map.copyOf(labels);
+        return bytes().labels();
     }
 
     /** Returns an immutable map of the annotations. */
@@ -163,9 +168,7 @@ public final class ApiObject {
     }
 
     public List<ObjectBytes.OwnerReference> ownerReferences() {
-        List<ObjectBytes.OwnerReference> owners = new ArrayList<>(1);
-        bytes().ownerReferences(owners::add);
-        return List.copyOf(owners);
+        return bytes().ownerReferences();
     }
 
     @Override

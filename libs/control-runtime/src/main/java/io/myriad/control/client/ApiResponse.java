@@ -22,6 +22,6 @@ public record ApiResponse(int code, String contentType, byte[] body) {
 
     /** Decodes the body into a tree that the caller may modify. */
     public ObjectNode tree() {
-        return object().tree();
+        return object().lazyCopy();
     }
 }

@@ -1,8 +1,9 @@
 package io.myriad.control.client;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.tree.Nodes;
 
 /**
  * The options of a DELETE request.
@@ -35,7 +36,7 @@ public record DeleteOptions(@Nullable String propagation, @Nullable Integer grac
     }
 
     ObjectNode body() {
-        ObjectNode body = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "DeleteOptions");
+        ObjectNode body = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "DeleteOptions");
         if (gracePeriodSeconds != null) {
             body.put("gracePeriodSeconds", gracePeriodSeconds);
         }

@@ -1,8 +1,9 @@
 package io.myriad.control.events;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.tree.Nodes;
 
 /**
  * A reference to the object that an event is about.
@@ -30,7 +31,7 @@ public record ObjectReference(String apiVersion, String kind, String namespace, 
     }
 
     ObjectNode tree() {
-        ObjectNode tree = JsonNodeFactory.instance.objectNode().put("kind", kind);
+        ObjectNode tree = Nodes.FACTORY.objectNode().put("kind", kind);
         put(tree, "namespace", namespace);
         put(tree, "name", name);
         put(tree, "uid", uid);

@@ -222,13 +222,15 @@ public final class Informer<T> {
         store.put(key, now);
         indexes.forEach((index, buckets) -> reindex(index, buckets, key, before, now));
         for (InformerHandler<T> handler : handlers) {
-            guarded(key, () -> {
+            try {
                 if (before == null) {
                     handler.added(key, now, initial);
                 } else {
                     handler.updated(key, before, now);
                 }
-            });
+            } catch (RuntimeException | Error e) {
+                fault("Informer handler failed for", key, e);
+            }
         }
     }
 

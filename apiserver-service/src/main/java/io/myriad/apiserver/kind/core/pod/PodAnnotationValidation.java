@@ -24,6 +24,9 @@ final class PodAnnotationValidation {
 
     /** Validates the value of each well-known annotation. */
     static void validate(Check annotations, JsonNode spec) {
+        if (annotations.empty()) {
+            return;
+        }
         Set<String> containers = new HashSet<>();
         CONTAINER_LISTS
                 .forEach(list -> spec.path(list).forEach(one -> containers.add(one.path("name").stringValue(""))));

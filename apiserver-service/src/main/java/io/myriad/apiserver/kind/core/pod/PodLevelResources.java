@@ -7,11 +7,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.quota.PodResources;
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Check;
@@ -54,7 +54,7 @@ final class PodLevelResources {
     }
 
     private static JsonNode containers(JsonNode spec) {
-        ObjectNode containers = JsonNodeFactory.instance.objectNode();
+        ObjectNode containers = Nodes.FACTORY.objectNode();
         containers.set("containers", spec.path("containers"));
         containers.set("initContainers", spec.path("initContainers"));
         return containers;

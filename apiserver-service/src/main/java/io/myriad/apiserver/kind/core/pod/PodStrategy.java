@@ -1,5 +1,6 @@
 package io.myriad.apiserver.kind.core.pod;
 
+import java.lang.annotation.Target;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ public final class PodStrategy implements Strategy {
     private static final long DEFAULT_GRACE_SECONDS = 30;
 
     private final InstantSource clock;
+    private final ValidSpecs validSpecs = new ValidSpecs();
 
     public PodStrategy(InstantSource clock) {
         this.clock = clock;
@@ -150,7 +152,7 @@ public final class PodStrategy implements Strategy {
         List<FieldError> errors = new ArrayList<>();
         Check root = Check.of(pod, errors);
         Check spec = root.at("spec");
-        PodSpecValidation.validate(spec, false);
+        validSpecs.validate(pod.path("metadata").path("generateName").stringValue(""), spec);
         Check annotations = root.at("metadata").at("annotations");
         PodAnnotationValidation.validate(annotations, spec.value());
         PodAnnotationValidation.matchFields(annotations.value(), spec);

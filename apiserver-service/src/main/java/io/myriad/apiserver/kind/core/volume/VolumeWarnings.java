@@ -105,11 +105,14 @@ public final class VolumeWarnings {
     }
 
     private static List<File> items(JsonNode source, String shown) {
-        return source.path("items").valueStream().map(item -> file(item, "path", shown)).toList();
+        return source.path("items").isEmpty()
+                ? List.of()
+                : source.path("items").valueStream().map(item -> file(item, "path", shown)).toList();
     }
 
     private static File file(JsonNode item, String field, String shown) {
-        return new File(LAST_SLASHES.matcher(item.path(field).stringValue("")).replaceAll(""), shown);
+        String path = item.path(field).stringValue("");
+        return new File(path.endsWith("/") ? LAST_SLASHES.matcher(path).replaceAll("") : path, shown);
     }
 
     private static List<File> files(JsonNode source) {

@@ -1,0 +1,64 @@
+package io.myriad.api.apply;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.DirectMappedCache;
+import io.myriad.api.codec.EncodedJson;
+import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.tree.Nodes;
+
+/**
+ * Converts between field sets and {@code fieldsV1} without building its tree, which is as large as the rest of an
+ * object. The objects of one controller have the same managed fields, so parsed sets are cached. Thread-safe.
+ */
+final class FieldsV1 {
+    private static final int SLOTS = 512;
+    private static final int MAX_CACHED_BYTES = 4 << 10;
+    /** Deeper sets become ordinary trees, whose depth is checked before they are stored. */
+    private static final int MAX_LAZY_DEPTH = 100;
+    private static final DirectMappedCache<FieldSet> PARSED = new DirectMappedCache<>(SLOTS);
+
+    private FieldsV1() {}
+
+    /** See {@link FieldSet#parse}. */
+    static FieldSet parse(JsonNode fieldsV1) {
+        if (!(Nodes.encoded(fieldsV1) instanceof EncodedJson text) || text.length() > MAX_CACHED_BYTES) {
+            return FieldSet.parse(fieldsV1);
+        }
+        return PARSED.get(text.data(), text.offset(), text.offset() + text.length(), fieldsV1, FieldSet::parse);
+    }
+
+    /** Returns a tree that equals {@link FieldSet#toJson}. */
+    static ObjectNode of(FieldSet set) {
+        if (set.depth() > MAX_LAZY_DEPTH) {
+            return set.toJson();
+        }
+        ByteArraySink out = new ByteArraySink(24 * set.size());
+        write(set, false, out);
+        return Nodes.lazy(new EncodedJson(out.array(), 0, out.size()));
+    }
+
+    private static void write(FieldSet set, boolean member, ByteArraySink out) {
+        out.write('{');
+        if (!set.isEmpty()) {
+            if (member) {
+                JsonWriter.writeName("", ".", out);
+                write(FieldSet.EMPTY, false, out);
+                out.write(',');
+            }
+            set.forEach((element, isMember, below) -> {
+                if (element instanceof PathElement.Name field) {
+                    JsonWriter.writeName("f:", field.name(), out);
+                } else {
+                    JsonWriter.writeName("", element.serialized(), out);
+                }
+                write(below, isMember, out);
+                out.write(',');
+            });
+            out.size(out.size() - 1);
+        }
+        out.write('}');
+    }
+}
