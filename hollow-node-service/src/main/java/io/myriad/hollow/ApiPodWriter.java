@@ -10,11 +10,11 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.tree.Nodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.DeleteOptions;
@@ -39,11 +39,11 @@ final class ApiPodWriter implements PodApi {
             "clustertrustbundles");
     /** Maximum number of in-flight reads of objects that pods reference. */
     private static final int OBJECT_CALLS_MAX = 16;
-    /** Maximum number of in-flight pod events. It is low so that events yield to pod writes on a busy server. */
-    private static final int EVENT_CALLS_MAX = 4;
+    /** Maximum number of in-flight pod events. The store commits concurrent writes together. */
+    private static final int EVENT_CALLS_MAX = 48;
     /** The total limit on in-flight requests. */
     static final int CALLS_MAX = NodeLoop.POD_CALLS_MAX + OBJECT_CALLS_MAX + EVENT_CALLS_MAX;
-    /** Maximum number of queued events. Further ones are dropped, as by a kubelet at its limit. */
+    /** Maximum number of queued events. Beyond it, Normal events are dropped first. */
     private static final int EVENTS_WAITING_MAX = 50_000;
 
     /** The status codes with which validation, authorization and admission refuse a write. */
@@ -151,7 +151,7 @@ final class ApiPodWriter implements PodApi {
 
     @Override
     public void podEvent(String node, PodView pod, String field, EventType type, String reason, String message) {
-        ObjectNode about = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Pod")
+        ObjectNode about = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Pod")
                 .put("namespace", pod.namespace()).put("name", pod.name()).put("uid", pod.uid());
         if (!field.isEmpty()) {
             about.put("fieldPath", field);

@@ -1,7 +1,5 @@
 package io.myriad.hollow;
 
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -14,10 +12,11 @@ import io.micrometer.core.instrument.Tags;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
+import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
@@ -115,7 +114,7 @@ final class ApiSender {
     }
 
     static ApiRequest json(String method, ApiPath path, ObjectNode body) {
-        return json(method, path, body.toString().getBytes(StandardCharsets.UTF_8));
+        return json(method, path, JsonWriter.write(body));
     }
 
     static ApiRequest json(String method, ApiPath path, byte[] body) {
@@ -124,7 +123,7 @@ final class ApiSender {
 
     static ApiRequest patch(ApiPath path, ObjectNode body) {
         return ApiRequest.of("PATCH", path.text()).withBody(PatchType.STRATEGIC.mediaType(),
-                body.toString().getBytes(StandardCharsets.UTF_8));
+                JsonWriter.write(body));
     }
 
     /** Passes a message to the loop. Blocks while its mailbox is full, so the loop's own thread must not call it. */
@@ -143,19 +142,21 @@ final class ApiSender {
     /** Records an event with the given object name. It is dropped if that name is taken. */
     void namedEvent(CallGate gate, String node, String namespace, String name, ObjectNode about, EventType type,
             String reason, String message) {
-        Instant now = clock.instant();
-        ObjectNode event = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Event");
-        event.putObject("metadata").put("namespace", namespace).put("name", name);
-        event.set("involvedObject", about);
-        event.put("reason", reason)
-                .put("message", message.substring(0, Math.min(message.length(), EVENT_MESSAGE_LENGTH_MAX)))
-                .put("type", type.text);
-        event.putObject("source").put("component", "kubelet").put("host", node);
-        event.put("firstTimestamp", Timestamps.format(now)).put("lastTimestamp", Timestamps.format(now)).put("count", 1)
-                .put("reportingComponent", "kubelet").put("reportingInstance", node);
-        byte[] body = event.toString().getBytes(StandardCharsets.UTF_8);
-        ApiRequest request = json("POST", ApiPath.of(Resources.EVENTS).in(namespace), body).withAccept(CHEAPEST);
-        gate.call(() -> clients.client().sendAsync(request)
-                .exceptionally(error -> null));
+        String now = Timestamps.format(clock.instant());
+        String shortened = message.substring(0, Math.min(message.length(), EVENT_MESSAGE_LENGTH_MAX));
+        // The request is built when it is sent, so that queued events take little memory and dropped ones little time.
+        gate.call(type == EventType.WARNING, () -> {
+            ObjectNode event = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Event");
+            event.putObject("metadata").put("namespace", namespace).put("name", name);
+            event.set("involvedObject", about);
+            event.put("reason", reason)
+                    .put("message", shortened)
+                    .put("type", type.text);
+            event.putObject("source").put("component", "kubelet").put("host", node);
+            event.put("firstTimestamp", now).put("lastTimestamp", now).put("count", 1)
+                    .put("reportingComponent", "kubelet").put("reportingInstance", node);
+            return clients.client()
+                    .sendAsync(json("POST", ApiPath.of(Resources.EVENTS).in(namespace), event).withAccept(CHEAPEST));
+        });
     }
 }

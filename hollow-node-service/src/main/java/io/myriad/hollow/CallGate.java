@@ -1,13 +1,13 @@
 package io.myriad.hollow;
 
-import java.util.ArrayDeque;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.myriad.control.queue.SheddingQueue;
 
 /**
  * Limits the in-flight requests of one kind, and queues the others in FIFO order. The queue is bounded for kinds whose
@@ -17,8 +17,7 @@ final class CallGate {
     private static final Logger log = LoggerFactory.getLogger(CallGate.class);
 
     private final int callsMax;
-    private final int waitingMax;
-    private final Queue<Supplier<CompletableFuture<?>>> waiting = new ArrayDeque<>();
+    private final SheddingQueue<Supplier<CompletableFuture<?>>> waiting;
     private int calls;
     private long dropped;
 
@@ -28,17 +27,20 @@ final class CallGate {
      */
     CallGate(int callsMax, int waitingMax) {
         this.callsMax = callsMax;
-        this.waitingMax = waitingMax;
+        this.waiting = new SheddingQueue<>(waitingMax);
     }
 
     /** Starts a request now, or queues it if the limit is reached. */
     void call(Supplier<CompletableFuture<?>> call) {
+        call(true, call);
+    }
+
+    /** Starts or queues a request. Those that are not important are sent last and dropped first. */
+    void call(boolean important, Supplier<CompletableFuture<?>> call) {
         synchronized (this) {
             if (calls >= callsMax) {
-                if (waiting.size() >= waitingMax) {
+                if (!waiting.add(call, important)) {
                     dropped++;
-                } else {
-                    waiting.add(call);
                 }
                 return;
             }

@@ -21,7 +21,7 @@ final class EventCorrelator {
     /** The number of distinct messages within the interval from which similar events are aggregated. */
     static final int SIMILAR_MAX = 10;
     static final int SIMILAR_SECONDS = 600;
-    /** The spam filter's token bucket for each object: its burst size, and the seconds per new token. */
+    /** The spam filter's token bucket for each object and event type: its burst size, and the seconds per new token. */
     static final int BURST = 25;
     static final int REFILL_SECONDS = 300;
 
@@ -56,11 +56,13 @@ final class EventCorrelator {
 
     private record Similar(Set<String> messages, Instant last) {}
 
+    private record Source(ObjectReference about, String type) {}
+
     private record Bucket(double tokens, Instant at) {}
 
     private final Cache<Same, Observation> seen = Caches.withMaximumSize(ENTRIES_MAX);
     private final Cache<Group, Similar> similar = Caches.withMaximumSize(ENTRIES_MAX);
-    private final Cache<ObjectReference, Bucket> buckets = Caches.withMaximumSize(ENTRIES_MAX);
+    private final Cache<Source, Bucket> buckets = Caches.withMaximumSize(ENTRIES_MAX);
 
     /** Correlates an event that occurred at the given time. */
     Decision observe(Event event, Instant now) {
@@ -74,20 +76,10 @@ final class EventCorrelator {
                 ? new Observation(name(event.about(), now), shown, now, now, 1)
                 : new Observation(before.name, shown, before.first, now, before.count + 1);
         seen.put(key, observation);
-        if (!admit(about, now)) {
+        if (!admit(new Source(about, event.type()), now)) {
             return new Drop();
         }
         return before == null ? new Create(observation) : new Count(observation);
-    }
-
-    /** Returns a new Event to replace one that expired before its count could be incremented. */
-    Observation restart(Observation forgotten) {
-        Event event = forgotten.event;
-        Group group = new Group(anyVersion(event.about()), event.type(), event.reason(), event.action());
-        Observation fresh = new Observation(name(event.about(), forgotten.last), event, forgotten.last, forgotten.last,
-                1);
-        seen.put(new Same(group, event.message().startsWith(COMBINED) ? COMBINED : event.message()), fresh);
-        return fresh;
     }
 
     private Event combine(Group group, Event event, Instant now) {
@@ -106,15 +98,15 @@ final class EventCorrelator {
                 : event;
     }
 
-    private boolean admit(ObjectReference about, Instant now) {
-        Bucket before = buckets.getIfPresent(about);
+    private boolean admit(Source source, Instant now) {
+        Bucket before = buckets.getIfPresent(source);
         double tokens = BURST;
         if (before != null) {
             double refilled = (now.toEpochMilli() - before.at.toEpochMilli()) / 1000.0 / REFILL_SECONDS;
             tokens = Math.min(BURST, before.tokens + Math.max(0, refilled));
         }
         boolean admitted = tokens >= 1;
-        buckets.put(about, new Bucket(admitted ? tokens - 1 : tokens, now));
+        buckets.put(source, new Bucket(admitted ? tokens - 1 : tokens, now));
         return admitted;
     }
 

@@ -2,46 +2,46 @@ package io.myriad.control.events;
 
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.tree.Nodes;
+import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.ApiRequest;
+import io.myriad.control.client.ApiResponse;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.TransportException;
+import io.myriad.control.queue.SheddingQueue;
 import io.myriad.process.LogMarkers;
 
 /**
- * Sends Events in the background: {@link #record} only adds them to a bounded queue. When the queue is full, events are
- * dropped and counted.
- *
- * <p>Only a few requests are in flight at a time. On a busy server each takes longer, so events yield to other
- * requests.
+ * Sends Events in the background: {@link #record} only adds them to a bounded queue. Warnings are sent first, and a
+ * full queue drops Normal events to make room for them. Dropped events are counted.
  */
 public final class EventRecorder implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EventRecorder.class);
 
     /** Maximum number of queued events. */
     static final int QUEUE_MAX = 20_000;
-    /** Maximum number of in-flight Event creations. */
-    static final int CALLS_MAX = 2;
-    private static final DateTimeFormatter MICRO_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'")
-            .withZone(ZoneOffset.UTC);
+    /** Maximum number of in-flight writes. The store commits concurrent writes together. */
+    static final int CALLS_MAX = 16;
 
     /** The events API to write to. Both serve the same objects. */
     public enum Api {
@@ -59,7 +59,11 @@ public final class EventRecorder implements AutoCloseable {
     private final String instance;
     private final InstantSource clock;
     private final EventCorrelator correlator = new EventCorrelator();
-    private final LinkedBlockingQueue<Recorded> queue = new LinkedBlockingQueue<>(QUEUE_MAX);
+    /** Guarded by itself. */
+    private final SheddingQueue<Recorded> queue = new SheddingQueue<>(QUEUE_MAX);
+    private final Semaphore queued = new Semaphore(0);
+    /** The last in-flight write of each Event, after which its next one is sent. */
+    private final Map<String, CompletableFuture<?>> inFlight = new ConcurrentHashMap<>();
     private final Semaphore calls = new Semaphore(CALLS_MAX);
     private final Counter written;
     private final Counter dropped;
@@ -83,15 +87,29 @@ public final class EventRecorder implements AutoCloseable {
 
     /** Records an event. Never blocks or throws. */
     public void record(Event event) {
-        if (!queue.offer(new Recorded(event, clock.instant()))) {
+        Recorded recorded = new Recorded(event, clock.instant());
+        boolean added;
+        synchronized (queue) {
+            added = queue.add(recorded, event.warning());
+        }
+        if (added) {
+            queued.release();
+        } else {
             dropped.increment();
+        }
+    }
+
+    private Recorded take() throws InterruptedException {
+        queued.acquire();
+        synchronized (queue) {
+            return Objects.requireNonNull(queue.poll());
         }
     }
 
     private void run() {
         try {
             while (true) {
-                Recorded next = queue.take();
+                Recorded next = take();
                 try {
                     send(next);
                 } catch (RuntimeException | Error e) {
@@ -114,31 +132,42 @@ public final class EventRecorder implements AutoCloseable {
 
     private void send(Recorded recorded) throws InterruptedException {
         switch (correlator.observe(recorded.event, recorded.at)) {
-            case EventCorrelator.Create create -> create(create.observation());
-            case EventCorrelator.Count count -> count(count.observation());
+            case EventCorrelator.Create create -> write(create.observation(), this::create);
+            case EventCorrelator.Count count -> write(count.observation(), this::count);
             case EventCorrelator.Drop drop -> dropped.increment();
         }
     }
 
-    private void create(EventCorrelator.Observation observation) throws InterruptedException {
+    private void write(EventCorrelator.Observation observation,
+            Function<EventCorrelator.Observation, CompletableFuture<ApiResponse>> request) throws InterruptedException {
         calls.acquire();
-        CompletableFuture<ObjectNode> created;
-        try {
-            created = client.createAsync(path(observation).named(""), tree(observation));
-        } catch (RuntimeException | Error e) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        CompletableFuture<?> previous = inFlight.put(observation.name(), done);
+        CompletableFuture<?> turn = previous == null ? CompletableFuture.completedFuture(null) : previous;
+        turn.thenCompose(_ -> request.apply(observation)).whenComplete((response, error) -> {
+            inFlight.remove(observation.name(), done);
             calls.release();
-            throw e;
-        }
-        created.whenComplete((answer, error) -> {
-            calls.release();
+            done.complete(null);
             if (error == null) {
                 written.increment();
             } else {
-                failed(observation.event(), error instanceof CompletionException && error.getCause() != null
-                        ? error.getCause()
-                        : error);
+                failed(observation.event(), cause(error));
             }
         });
+    }
+
+    private static Throwable cause(Throwable error) {
+        return error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+    }
+
+    private CompletableFuture<ApiResponse> create(EventCorrelator.Observation observation) {
+        return request("POST", path(observation).named(""), ApiRequest.JSON, tree(observation));
+    }
+
+    /** Sends a write. Its response is not read, so it is requested in the form that the server need not convert. */
+    private CompletableFuture<ApiResponse> request(String method, ApiPath path, String contentType, ObjectNode body) {
+        return client.sendAsync(ApiRequest.of(method, path.text()).withBody(contentType, JsonWriter.write(body))
+                .withAccept(ApiRequest.PROTOBUF + "," + ApiRequest.JSON));
     }
 
     private ObjectNode tree(EventCorrelator.Observation observation) {
@@ -150,34 +179,25 @@ public final class EventRecorder implements AutoCloseable {
         return tree;
     }
 
-    private void count(EventCorrelator.Observation observation) throws InterruptedException {
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+    private CompletableFuture<ApiResponse> count(EventCorrelator.Observation observation) {
+        ObjectNode patch = Nodes.FACTORY.objectNode();
         switch (api) {
             case CORE -> patch.put("count", observation.count()).put("message", observation.event().message())
                     .put("lastTimestamp", seconds(observation.last()));
             case EVENTS -> patch.putObject("series").put("count", observation.count())
-                    .put("lastObservedTime", MICRO_TIME.format(observation.last()));
+                    .put("lastObservedTime", Timestamps.formatMicro(observation.last()));
         }
-        // Wait for all in-flight creations, which may include this Event's.
-        calls.acquire(CALLS_MAX);
-        try {
-            client.patch(path(observation), PatchType.STRATEGIC, patch);
-            written.increment();
-            return;
-        } catch (StatusException e) {
-            if (e.status().reason() != StatusReason.NOT_FOUND) {
-                throw e;
-            }
-        } finally {
-            calls.release(CALLS_MAX);
-        }
-        // The Event has expired, by default after an hour.
-        create(correlator.restart(observation));
+        // An Event that has expired, by default after an hour, is created again with its count, as by client-go.
+        return request("PATCH", path(observation), PatchType.STRATEGIC.mediaType(), patch)
+                .exceptionallyCompose(error -> cause(error) instanceof StatusException refused
+                        && refused.status().reason() == StatusReason.NOT_FOUND
+                                ? create(observation)
+                                : CompletableFuture.failedFuture(error));
     }
 
     private ObjectNode coreEvent(EventCorrelator.Observation observation) {
         Event event = observation.event();
-        ObjectNode tree = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Event");
+        ObjectNode tree = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Event");
         tree.putObject("metadata");
         tree.set("involvedObject", event.about().tree());
         tree.put("reason", event.reason()).put("message", event.message()).put("type", event.type());
@@ -193,10 +213,10 @@ public final class EventRecorder implements AutoCloseable {
 
     private ObjectNode newEvent(EventCorrelator.Observation observation) {
         Event event = observation.event();
-        ObjectNode tree = JsonNodeFactory.instance.objectNode().put("apiVersion", "events.k8s.io/v1").put("kind",
+        ObjectNode tree = Nodes.FACTORY.objectNode().put("apiVersion", "events.k8s.io/v1").put("kind",
                 "Event");
         tree.putObject("metadata");
-        tree.put("eventTime", MICRO_TIME.format(observation.first())).put("reportingController", component)
+        tree.put("eventTime", Timestamps.formatMicro(observation.first())).put("reportingController", component)
                 .put("reportingInstance", instance).put("action", event.action().isEmpty() ? "Report" : event.action())
                 .put("reason", event.reason());
         tree.set("regarding", event.about().tree());
@@ -219,7 +239,7 @@ public final class EventRecorder implements AutoCloseable {
     }
 
     private static String seconds(Instant time) {
-        return time.truncatedTo(ChronoUnit.SECONDS).toString();
+        return Timestamps.format(time);
     }
 
     @Override

@@ -72,15 +72,13 @@ class EventCorrelatorTest {
     }
 
     @Test
-    void aForgottenEventIsWrittenAnew() {
-        correlator.observe(event("p", "hello"), NOW);
-        Count count = (Count) correlator.observe(event("p", "hello"), NOW.plusSeconds(4000));
-        EventCorrelator.Observation fresh = correlator.restart(count.observation());
-        assertThat(fresh.count()).isEqualTo(1);
-        assertThat(fresh.name()).isNotEqualTo(count.observation().name());
-        Count next = (Count) correlator.observe(event("p", "hello"), NOW.plusSeconds(4001));
-        assertThat(next.observation().name()).isEqualTo(fresh.name());
-        assertThat(next.observation().count()).isEqualTo(2);
+    void normalEventsDoNotExhaustTheBurstOfWarnings() {
+        for (int i = 0; i < EventCorrelator.BURST; i++) {
+            correlator.observe(event("p", "again"), NOW);
+        }
+        assertThat(correlator.observe(event("p", "again"), NOW)).isInstanceOf(Drop.class);
+        assertThat(correlator.observe(Event.warning(event("p", "").about(), "Failed", "quota"), NOW))
+                .isInstanceOf(Create.class);
     }
 
     @Test
