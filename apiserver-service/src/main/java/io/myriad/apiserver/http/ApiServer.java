@@ -21,11 +21,11 @@ import io.netty.util.internal.PlatformDependent;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.tree.Nodes;
 import io.myriad.apiserver.aggregation.AnnotatedMetrics;
 import io.myriad.apiserver.aggregation.ExtensionReader;
 import io.myriad.apiserver.aggregation.ExtensionServers;
@@ -72,6 +72,7 @@ import io.myriad.apiserver.http.overload.HeapAfterCollection;
 import io.myriad.apiserver.http.overload.LargeRequests;
 import io.myriad.apiserver.http.overload.OverloadGuard;
 import io.myriad.apiserver.http.overload.RequestLimits;
+import io.myriad.apiserver.http.overload.WriteGate;
 import io.myriad.apiserver.http.proxy.PodStreams;
 import io.myriad.apiserver.http.proxy.ProxyEndpoint;
 import io.myriad.apiserver.http.proxy.ReverseProxy;
@@ -248,7 +249,7 @@ public final class ApiServer implements AutoCloseable {
                 timeout.compareTo(MAX_QUEUE_WAIT) < 0 ? timeout : MAX_QUEUE_WAIT, overload);
         MeterRequestMetrics metrics = new MeterRequestMetrics(content.metrics(), content.catalog(), clients, clock);
         this.deadlines = new RequestDeadlines(settings.requestTimeout());
-        this.handler = new ApiFrontend(guards, limits,
+        this.handler = new ApiFrontend(guards, new WriteGate(WriteGate.MAX_WAIT, content.metrics()), limits,
                 new LargeRequests(HeapShare.API_REQUESTS.bytes() - waitingBytes, LARGE_REQUEST_WAIT), router, results,
                 metrics,
                 settings.goAwayChance(), verbosity, deadlines,
@@ -268,7 +269,7 @@ public final class ApiServer implements AutoCloseable {
 
     private static ObjectNode version() {
         BuildInfo built = BuildInfo.read();
-        return JsonNodeFactory.instance.objectNode().put("major", BuildInfo.MAJOR).put("minor", BuildInfo.MINOR)
+        return Nodes.FACTORY.objectNode().put("major", BuildInfo.MAJOR).put("minor", BuildInfo.MINOR)
                 .put("emulationMajor", BuildInfo.MAJOR).put("emulationMinor", BuildInfo.MINOR)
                 .put("minCompatibilityMajor", "1").put("minCompatibilityMinor", "36")
                 .put("gitVersion", Schema.VERSION).put("gitCommit", built.commit())

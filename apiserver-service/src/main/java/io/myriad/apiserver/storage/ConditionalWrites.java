@@ -31,6 +31,7 @@ final class ConditionalWrites {
 
     private final KVGrpc.KVFutureStub store;
     private final StoreLeader leader;
+    private final WriteGroups groups = WriteGroups.ofVirtualThreads();
     private final long timeoutMillis;
     private final Map<SentCall, ListenableFuture<TxnResponse>> unanswered = new ConcurrentHashMap<>();
 
@@ -94,7 +95,8 @@ final class ConditionalWrites {
     /** Sends the transaction to one member. Fails with UNAVAILABLE if that member is lost before it responds. */
     private TxnResponse send(TxnRequest transaction, long deadlineNanos) {
         SentCall call = new SentCall(deadlineNanos, leader.id());
-        ListenableFuture<TxnResponse> answer = store.withOption(SentCall.OPTION, call).txn(transaction);
+        ListenableFuture<TxnResponse> answer = groups
+                .submit(() -> store.withOption(SentCall.OPTION, call).txn(transaction));
         unanswered.put(call, answer);
         try {
             TxnResponse response = answer.get();

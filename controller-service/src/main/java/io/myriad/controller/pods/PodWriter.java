@@ -3,16 +3,18 @@ package io.myriad.controller.pods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.Names;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
@@ -50,6 +52,10 @@ public final class PodWriter {
         }
     };
 
+    /** The limit of a controller's in-flight creations and deletions. It leaves the client room for status updates. */
+    private static final int IN_FLIGHT_MAX = 112;
+
+    private final Semaphore inFlight = new Semaphore(IN_FLIGHT_MAX, true);
     private final ApiClient client;
     private final EventRecorder recorder;
     private final EventMessages wording;
@@ -85,10 +91,11 @@ public final class PodWriter {
             Consumer<ObjectNode> created) {
         ApiPath path = ApiPath.of(Resources.PODS).in(owner.namespace());
         int done = 0;
-        for (int batch = Math.min(pods.size(), 1); batch > 0; batch = Math.min(2 * batch, pods.size() - done)) {
+        for (int batch = Math.min(pods.size(), 1); batch > 0; batch = Math.min(Math.min(2 * batch, IN_FLIGHT_MAX),
+                pods.size() - done)) {
             List<CompletableFuture<ObjectNode>> asked = new ArrayList<>(batch);
             for (ObjectNode pod : pods.subList(done, done + batch)) {
-                asked.add(before.apply(pod).thenCompose(ready -> client.createAsync(path, pod)));
+                asked.add(limited(() -> before.apply(pod).thenCompose(ready -> client.createAsync(path, pod))));
             }
             @Nullable
             RuntimeException failure = null;
@@ -122,6 +129,22 @@ public final class PodWriter {
         }
     }
 
+    /** Sends a request once the number of in-flight ones allows it. */
+    private CompletableFuture<ObjectNode> limited(Supplier<CompletableFuture<ObjectNode>> request) {
+        try {
+            inFlight.acquire();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return CompletableFuture.failedFuture(new TransportException("interrupted", false, null));
+        }
+        try {
+            return request.get().whenComplete((response, error) -> inFlight.release());
+        } catch (RuntimeException | Error e) {
+            inFlight.release();
+            throw e;
+        }
+    }
+
     private static String name(ObjectNode pod) {
         return pod.path("metadata").path("name").asString("");
     }
@@ -134,7 +157,7 @@ public final class PodWriter {
     public void delete(ObjectReference owner, List<Pod> pods, Consumer<Pod> deleted) {
         List<CompletableFuture<ObjectNode>> asked = new ArrayList<>(pods.size());
         for (Pod pod : pods) {
-            asked.add(client.deleteAsync(path(pod), DeleteOptions.ofUid(pod.meta().uid())));
+            asked.add(limited(() -> client.deleteAsync(path(pod), DeleteOptions.ofUid(pod.meta().uid()))));
         }
         @Nullable
         RuntimeException failure = null;
@@ -227,11 +250,11 @@ public final class PodWriter {
      * Returns patch metadata with the pod's UID, so that the patch cannot apply to a recreated pod of the same name.
      */
     private static ObjectNode metadata(Pod pod) {
-        return JsonNodeFactory.instance.objectNode().put("uid", pod.meta().uid());
+        return Nodes.FACTORY.objectNode().put("uid", pod.meta().uid());
     }
 
     private CompletableFuture<ObjectNode> patch(Pod pod, ObjectNode metadata) {
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        ObjectNode patch = Nodes.FACTORY.objectNode();
         patch.set("metadata", metadata);
         return client.patchAsync(path(pod), PatchType.STRATEGIC, patch);
     }
@@ -242,7 +265,7 @@ public final class PodWriter {
 
     /** Builds a pod from a template, with a controller reference to the owner and a {@code generateName}. */
     public static ObjectNode fromTemplate(ObjectReference owner, JsonNode template) {
-        ObjectNode pod = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Pod");
+        ObjectNode pod = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Pod");
         ObjectNode metadata = pod.putObject("metadata");
         String prefix = owner.name() + "-";
         metadata.put("generateName", Names.dns1123Subdomain(prefix + "a").isEmpty() ? prefix : owner.name());

@@ -7,9 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
@@ -59,6 +58,10 @@ public final class ReplicaSetController implements LoopController {
         }
     }
 
+    /** The interval of status updates during a sync that creates pods. It is shorter until the first one is ready. */
+    private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long FIRST_PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final Variant variant;
     private final ControllerContext context;
     private final Informer<CachedObject> workloads;
@@ -107,41 +110,7 @@ public final class ReplicaSetController implements LoopController {
         if (!writes.seen(key)) {
             return Requeue.RETRY;
         }
-        ObjectNode tree = workload.tree();
-        List<Pod> owned = claimer.claim(workload);
-        countDelays.counted(key, owned.size());
-        List<Pod> active = new ArrayList<>(owned.size());
-        int terminating = 0;
-        Set<String> gone = deleted.among(key, owned);
-        for (Pod pod : owned) {
-            if (pod.active() && !gone.contains(pod.meta().uid())) {
-                active.add(pod);
-            } else if (!pod.finished()) {
-                terminating++;
-            }
-        }
-        Instant now = context.clock().instant();
-        RuntimeException failure = null;
-        boolean acted = false;
-        if (!workload.meta().terminating()) {
-            ReplicaSetPlan plan = ReplicaSetPlan.of(tree.path("spec").path("replicas").asInt(1), active,
-                    related(workload, active), now);
-            acted = plan.create() > 0 || !plan.delete().isEmpty();
-            try {
-                carryOut(key, workload, tree, plan);
-            } catch (StatusException | TransportException e) {
-                failure = e;
-            }
-        }
-        report(key, workload, tree, active, terminating, failure == null ? "" : String.valueOf(failure.getMessage()),
-                now);
-        if (failure != null) {
-            throw failure;
-        }
-        if (acted) {
-            return Requeue.NONE; // the watch events of our writes requeue the key
-        }
-        return Requeue.after(Availability.nextMillis(active, tree.path("spec").path("minReadySeconds").asInt(0), now));
+        return new Sync(key, workload).run();
     }
 
     /** Returns the pods of all workloads with the same controller, used to rank pods by co-located replicas. */
@@ -159,29 +128,101 @@ public final class ReplicaSetController implements LoopController {
         return List.copyOf(related.values());
     }
 
-    private void carryOut(ObjectKey key, CachedObject workload, ObjectNode tree, ReplicaSetPlan plan) {
-        if (plan.create() > 0) {
-            ObjectNode pod = PodWriter.fromTemplate(workload.reference(), tree.path("spec").path("template"));
-            writer.create(workload.reference(), Collections.nCopies(plan.create(), pod),
-                    made -> writes.wrote(key, pods, made));
-        } else if (!plan.delete().isEmpty()) {
-            writer.delete(workload.reference(), plan.delete(), pod -> deleted.add(key, pod));
-        }
-    }
+    /** One sync of a workload. */
+    private final class Sync {
+        private final ObjectKey key;
+        private final CachedObject workload;
+        private final ObjectNode tree;
+        private List<Pod> active = List.of();
+        private int terminating;
+        private long countedNanos;
 
-    private void report(ObjectKey key, CachedObject workload, ObjectNode tree, List<Pod> active, int terminating,
-            String failure, Instant now) {
-        ObjectNode status = ReplicaSetPlan.status(tree, active, terminating, failure, now);
-        if (variant == Variant.REPLICATION_CONTROLLER) {
-            status.remove("terminatingReplicas"); // this kind has no such field
+        Sync(ObjectKey key, CachedObject workload) {
+            this.key = key;
+            this.workload = workload;
+            this.tree = workload.tree();
         }
-        @Nullable
-        JsonNode old = tree.get("status");
-        if (old != null && JsonValues.equal(old, status)) {
-            return;
+
+        Requeue run() {
+            countPods();
+            Instant now = context.clock().instant();
+            int replicas = tree.path("spec").path("replicas").asInt(1);
+            boolean acts = !workload.meta().terminating() && active.size() != replicas;
+            if (acts) {
+                try {
+                    carryOut(ReplicaSetPlan.of(replicas, active,
+                            active.size() > replicas ? related(workload, active) : active, now));
+                } catch (StatusException | TransportException e) {
+                    report(String.valueOf(e.getMessage()), context.clock().instant());
+                    throw e;
+                }
+            }
+            report("", acts ? context.clock().instant() : now);
+            // After a write, its watch event requeues the key.
+            return acts
+                    ? Requeue.NONE
+                    : Requeue.after(
+                            Availability.nextMillis(active, tree.path("spec").path("minReadySeconds").asInt(0), now));
         }
-        tree.set("status", status);
-        ApiPath path = ApiPath.of(variant.resource).in(key.namespace()).named(key.name()).sub("status");
-        writes.wrote(key, workloads, context.client().update(path, tree));
+
+        private void countPods() {
+            countedNanos = context.nanoTime().getAsLong();
+            List<Pod> owned = claimer.claim(workload);
+            countDelays.counted(key, owned.size());
+            active = new ArrayList<>(owned.size());
+            terminating = 0;
+            Set<String> gone = deleted.among(key, owned);
+            for (Pod pod : owned) {
+                if (pod.active() && !gone.contains(pod.meta().uid())) {
+                    active.add(pod);
+                } else if (!pod.finished()) {
+                    terminating++;
+                }
+            }
+        }
+
+        private void carryOut(ReplicaSetPlan plan) {
+            if (plan.create() > 0) {
+                ObjectNode pod = PodWriter.fromTemplate(workload.reference(), tree.path("spec").path("template"));
+                writer.create(workload.reference(), Collections.nCopies(plan.create(), pod), made -> {
+                    writes.wrote(key, pods, made);
+                    reportProgress();
+                });
+            } else {
+                writer.delete(workload.reference(), plan.delete(), pod -> deleted.add(key, pod));
+            }
+        }
+
+        /** Reports pods that have become ready while further ones are created, which takes long on a busy server. */
+        private void reportProgress() {
+            int reported = tree.path("status").path("readyReplicas").asInt(0);
+            if (context.nanoTime().getAsLong()
+                    - countedNanos < (reported == 0 ? FIRST_PROGRESS_NANOS : PROGRESS_NANOS)) {
+                return;
+            }
+            try {
+                countPods();
+                if (active.stream().filter(Pod::ready).count() > reported) {
+                    report("", context.clock().instant());
+                }
+            } catch (StatusException | TransportException e) {
+                // The update at the end of the sync repeats the write, and handles its failure.
+            }
+        }
+
+        private void report(String failure, Instant now) {
+            ObjectNode status = ReplicaSetPlan.status(tree, active, terminating, failure, now);
+            if (variant == Variant.REPLICATION_CONTROLLER) {
+                status.remove("terminatingReplicas"); // this kind has no such field
+            }
+            if (JsonValues.equal(tree.path("status"), status)) {
+                return;
+            }
+            ApiPath path = ApiPath.of(variant.resource).in(key.namespace()).named(key.name()).sub("status");
+            ObjectNode updated = context.client().update(path, tree.objectNode().setAll(tree).set("status", status));
+            writes.wrote(key, workloads, updated);
+            tree.set("status", status).withObjectProperty("metadata").set("resourceVersion",
+                    updated.path("metadata").path("resourceVersion"));
+        }
     }
 }

@@ -9,10 +9,16 @@ import java.util.Queue;
  * {@link NodeLoop} thread.
  */
 final class PodWriteQueue {
+    /** The number of new pods per second whose first status is written without a delay. */
+    static final int PROMPT_PODS_PER_SECOND = 100;
+
     private final int callsMax;
     private final Queue<PodWrites> waiting = new ArrayDeque<>();
     private volatile int calls;
     private volatile int length;
+    private long second;
+    private int newPods;
+    private int newPodsBefore;
 
     PodWriteQueue(int callsMax) {
         this.callsMax = callsMax;
@@ -22,6 +28,16 @@ final class PodWriteQueue {
     void add(PodWrites pod) {
         waiting.add(pod);
         send();
+    }
+
+    /** Counts a new pod, and returns whether it is part of a burst, in this second or the previous one. */
+    boolean isBurst(long nowMillis) {
+        if (nowMillis / 1_000 != second) {
+            newPodsBefore = nowMillis / 1_000 == second + 1 ? newPods : 0;
+            second = nowMillis / 1_000;
+            newPods = 0;
+        }
+        return Math.max(++newPods, newPodsBefore) > PROMPT_PODS_PER_SECOND;
     }
 
     /** Releases the slot of a completed write. */

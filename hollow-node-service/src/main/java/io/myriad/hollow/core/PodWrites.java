@@ -12,6 +12,10 @@ import tools.jackson.databind.node.ObjectNode;
 final class PodWrites {
     private static final long RETRY_MILLIS = 500;
     private static final double RETRY_JITTER = 0.5;
+    /**
+     * How long the first status of a pod waits during a burst. Most pods are running by then, and need one write instead of two.
+     */
+    static final long BURST_DELAY_MILLIS = 500;
 
     private final PodWorker pod;
     /** Whether a write is queued, in flight or waiting for a retry. */
@@ -19,6 +23,7 @@ final class PodWrites {
     /** Supplies the in-flight status patch; null if there is none or the deletion is in flight. */
     private @Nullable Supplier<ObjectNode> current;
     private @Nullable Supplier<ObjectNode> next;
+    private boolean hasPatched;
     private boolean deletes;
     private boolean closed;
     /** Whether the last written status has been observed. If so, any later difference is another client's change. */
@@ -63,7 +68,14 @@ final class PodWrites {
         next = patch;
         observed = false;
         inSync = false;
-        send();
+        boolean first = !hasPatched && pod.pod().startTimeMillis() == 0;
+        hasPatched = true;
+        KubeletContext context = pod.node().context;
+        if (first && context.podWrites().isBurst(context.clock().millis())) {
+            context.wheel().after(BURST_DELAY_MILLIS, this::send);
+        } else {
+            send();
+        }
     }
 
     /** Schedules a partial status patch, or a complete one if it would replace a pending patch. */

@@ -66,4 +66,22 @@ class PodWriteQueueTest {
         answer(0, 404);
         assertThat(node.api.take()).containsExactly("pod web-128 Running");
     }
+
+    @Test
+    void theFirstStatusInABurstIsReplacedByTheNextOrWrittenLate() {
+        node.api.take();
+        for (int i = 0; i < PodWriteQueue.PROMPT_PODS_PER_SECOND; i++) {
+            node.tell(new NodeInput.PodSeen(0, null, node.pod("web-" + i, "", CONTAINERS, "")));
+        }
+        node.tell(new NodeInput.PodSeen(0, null, node.pod("fast", "", CONTAINERS, "")));
+        node.tell(new NodeInput.PodSeen(0, null,
+                node.pod("stuck", "", "'containers':[{'name':'c','volumeMounts':[{'name':'v','mountPath':'/v'}]}]"
+                        + ",'volumes':[{'name':'v','secret':{'secretName':'s'}}]", "")));
+        assertThat(node.api.take()).filteredOn(call -> call.startsWith("pod "))
+                .hasSize(PodWriteQueue.PROMPT_PODS_PER_SECOND);
+
+        node.advance(PodWrites.BURST_DELAY_MILLIS + 100);
+        assertThat(node.api.take()).filteredOn(call -> call.startsWith("pod ")).containsExactly("pod fast Running",
+                "pod stuck Pending");
+    }
 }

@@ -33,6 +33,7 @@ import io.myriad.apiserver.http.endpoint.Verbosity;
 import io.myriad.apiserver.http.metrics.RequestMetrics;
 import io.myriad.apiserver.http.overload.LargeRequests;
 import io.myriad.apiserver.http.overload.RequestLimits;
+import io.myriad.apiserver.http.overload.WriteGate;
 import io.myriad.apiserver.http.stream.ChunkedBody;
 import io.myriad.process.LogMarkers;
 
@@ -61,6 +62,7 @@ public final class ApiFrontend implements CallHandler {
             Impersonation impersonation, CredentialHeaders credentials, Authorizer authorizer) {}
 
     private final Guards guards;
+    private final WriteGate gate;
     private final RequestLimits limits;
     private final LargeRequests bodies;
     private final Router router;
@@ -72,10 +74,12 @@ public final class ApiFrontend implements CallHandler {
     private final @Nullable RequestAuditor auditor;
     private final RandomGenerator random;
 
-    public ApiFrontend(Guards guards, RequestLimits limits, LargeRequests bodies, Router router, ResultWriter results,
+    public ApiFrontend(Guards guards, WriteGate gate, RequestLimits limits, LargeRequests bodies, Router router,
+            ResultWriter results,
             RequestMetrics metrics, double goAwayChance, Verbosity verbosity,
             RequestDeadlines deadlines, @Nullable RequestAuditor auditor, RandomGenerator random) {
         this.guards = guards;
+        this.gate = gate;
         this.limits = limits;
         this.bodies = bodies;
         this.router = router;
@@ -173,6 +177,18 @@ public final class ApiFrontend implements CallHandler {
         metrics.authenticated(call, user.name());
         guards.credentials().remove(call.headers());
         RequestInterceptor.INSTALLED.authenticated(call, info, user);
+        // Before flow control, so that a waiting write holds no seat that one of a higher priority needs.
+        boolean counted = gate.enter(info, user, call.body().length);
+        try {
+            serveAs(call, info, user);
+        } finally {
+            if (counted) {
+                gate.leave();
+            }
+        }
+    }
+
+    private void serveAs(HttpCall call, RequestInfo info, User user) {
         Authorizer.Attributes attributes = info.attributes(user);
         if (!limits.admit(call, info, attributes)) {
             metrics.terminated(call, info, 429);

@@ -1,0 +1,108 @@
+package io.myriad.apiserver.http.overload;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import org.jspecify.annotations.Nullable;
+
+import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.http.call.RequestInfo;
+
+/**
+ * Starts writes in the order of their {@link WritePriority}. It only delays them: a write that has waited too long, or
+ * finds its queue full, starts anyway. No priority starves, and slow webhooks cannot block the gate. Thread-safe.
+ */
+public final class WriteGate {
+    /** Below the one second from which a request is logged as slow. */
+    public static final Duration MAX_WAIT = Duration.ofMillis(750);
+    private static final int MAX_QUEUE_LENGTH = 1_024;
+    private static final WritePriority[] PRIORITIES = WritePriority.values();
+
+    private final long maxWaitNanos;
+    private final Map<WritePriority, ArrayDeque<CountDownLatch>> queues = new EnumMap<>(WritePriority.class);
+    private int inFlight;
+
+    public WriteGate(Duration maxWait, MeterRegistry registry) {
+        this.maxWaitNanos = maxWait.toNanos();
+        for (WritePriority priority : EnumSet.complementOf(EnumSet.of(WritePriority.HEARTBEAT))) {
+            Gauge.builder("myriad_waiting_writes", () -> waiting(priority))
+                    .tag("priority", priority.name().toLowerCase(Locale.ROOT)).register(registry);
+        }
+    }
+
+    /**
+     * Waits until a request may start. Large bodies never wait here, because no memory budget would cover them.
+     *
+     * @return whether the request is counted, so that {@link #leave} must follow
+     */
+    public boolean enter(RequestInfo info, User user, int bodyBytes) {
+        WritePriority priority = bodyBytes > LargeRequests.SMALL_BYTES ? null : WritePriority.of(info, user);
+        if (priority != null) {
+            enter(priority);
+        }
+        return priority != null;
+    }
+
+    void enter(WritePriority priority) {
+        CountDownLatch turn = enqueue(priority);
+        try {
+            if (turn == null || turn.await(maxWaitNanos, TimeUnit.NANOSECONDS)) {
+                return;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the request has timed out, which its next blocking call reports
+        }
+        synchronized (this) {
+            if (queue(priority).remove(turn)) {
+                inFlight++;
+            }
+        }
+    }
+
+    private synchronized @Nullable CountDownLatch enqueue(WritePriority priority) {
+        ArrayDeque<CountDownLatch> queue = queue(priority);
+        if (inFlight < priority.inFlightLimit() || queue.size() == MAX_QUEUE_LENGTH) {
+            inFlight++;
+            return null;
+        }
+        CountDownLatch turn = new CountDownLatch(1);
+        queue.add(turn);
+        return turn;
+    }
+
+    /** Ends a counted request, and starts the next one if its priority allows. */
+    public void leave() {
+        CountDownLatch turn = next();
+        if (turn != null) {
+            turn.countDown();
+        }
+    }
+
+    private synchronized @Nullable CountDownLatch next() {
+        inFlight--;
+        for (WritePriority priority : PRIORITIES) {
+            ArrayDeque<CountDownLatch> queue = queue(priority);
+            if (inFlight < priority.inFlightLimit() && !queue.isEmpty()) {
+                inFlight++;
+                return queue.remove();
+            }
+        }
+        return null;
+    }
+
+    synchronized int waiting(WritePriority priority) {
+        return queue(priority).size();
+    }
+
+    private ArrayDeque<CountDownLatch> queue(WritePriority priority) {
+        return queues.computeIfAbsent(priority, _ -> new ArrayDeque<>());
+    }
+}
