@@ -113,11 +113,12 @@ public final class JRaftLog implements ReplicatedLog {
      */
     public JRaftLog(String group, long self, Collection<Long> initial, Path directory,
             @Nullable PeerTransport transport,
-            ReplicationOptions replication, LongConsumer forceNanos, ReplicatedState state) throws IOException {
+            ReplicationOptions replication, long valueCacheBytes, LongConsumer forceNanos, ReplicatedState state)
+            throws IOException {
         this.transport = transport;
         this.self = self;
         this.state = state;
-        this.snapshots = new SnapshotPolicy(replication.snapshotEntries(), replication.keptEntries());
+        this.snapshots = new SnapshotPolicy(replication.snapshotEntries(), replication.keptEntries(), valueCacheBytes);
         // Create JRaft's directories first; it would use the default umask.
         OwnerOnly.create(directory.resolve(META_DIRECTORY));
         OwnerOnly.create(directory.resolve(SNAPSHOT_DIRECTORY));

@@ -21,6 +21,7 @@ import io.myriad.process.HeapShare;
 final class SnapshotPolicy {
 
     private static final long MAX_EVERY_BYTES = 256 << 20;
+    private static final long MIN_EVERY_BYTES = 32 << 20;
     /**
      * Number of snapshot intervals whose values can be in memory at once: values that no snapshot contains cannot be
      * evicted, and as many new ones can accumulate while one is written.
@@ -42,9 +43,14 @@ final class SnapshotPolicy {
     private volatile boolean followed;
     private volatile boolean wanted;
 
-    /** @param keptEntries minimum number of entries kept after a snapshot */
-    SnapshotPolicy(long everyEntries, long keptEntries) {
-        this(everyEntries, Math.min(MAX_EVERY_BYTES, HeapShare.STORE_UNSAVED.bytes() / SNAPSHOTS_IN_UNSAVED),
+    /**
+    * @param keptEntries minimum number of entries kept after a snapshot
+    * @param valueCacheBytes limit for cached values; a small one also keeps the values that cannot be evicted yet few
+    */
+    SnapshotPolicy(long everyEntries, long keptEntries, long valueCacheBytes) {
+        this(everyEntries,
+                Math.min(Math.clamp(valueCacheBytes, MIN_EVERY_BYTES, MAX_EVERY_BYTES),
+                        HeapShare.STORE_UNSAVED.bytes() / SNAPSHOTS_IN_UNSAVED),
                 keptEntries, MAX_KEPT_BYTES);
     }
 

@@ -144,7 +144,7 @@ public final class StoreMember implements AutoCloseable {
         try {
             this.log = new JRaftLog(bootstrap.group(), bootstrap.self().id(),
                     bootstrap.members().stream().map(Member::id).toList(), bootstrap.raftDirectory(),
-                    transport, options.raft(), forceNanos, state);
+                    transport, options.raft(), options.space().valueCacheBytes(), forceNanos, state);
         } catch (IOException | RuntimeException e) {
             checkpoint.close();
             throw e;
