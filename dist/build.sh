@@ -21,20 +21,10 @@ java_for() {
   "$jdk/bin/java" -cp "$build/$program.jar" @"$build/$program.jvmargs" -XX:TieredStopAtLevel=1 "$@"
 }
 
-# create_cache FILE JVM_FLAG...: creates a cache for the services from the recording, for the collector that the flags select.
+# create_cache: creates the cache of the services from the recording.
 create_cache() {
-  file=$recording/$1
-  shift
-  java_for services "$@" -XX:AOTMode=create "-XX:AOTConfiguration=$recording/services.aotconf" "-XX:AOTCache=$file" && [ -s "$file" ]
-}
-
-# create_caches: one for all collectors, and one that only G1 can load, which also has linked lambdas and starts faster.
-create_caches() {
-  create_cache services-g1.aot -XX:+UseG1GC -XX:-UseCompressedOops &
-  g1=$!
-  create_cache services.aot -XX:+UseZGC
-  created=$?
-  wait "$g1" && return "$created"
+  file=$recording/services.aot
+  java_for services -XX:+UseG1GC -XX:AOTMode=create "-XX:AOTConfiguration=$recording/services.aotconf" "-XX:AOTCache=$file" && [ -s "$file" ]
 }
 
 # write_texts: the output of commands that the launcher and the exported programs print without starting Java.
@@ -57,7 +47,7 @@ record() {
   mkdir "$recording" \
     && java_for cli "-XX:AOTCacheOutput=$recording/cli.aot" "-Dmyriad.build=$build" "-Dmyriad.aotconf=$recording/services.aotconf" \
       io.myriad.cli.Myriad train "$recording/home" \
-    && [ -s "$recording/cli.aot" ] && create_caches && mv "$recording"/*.aot "$build" && write_texts
+    && [ -s "$recording/cli.aot" ] && create_cache && mv "$recording"/*.aot "$build" && write_texts
   recorded=$?
   rm -rf "$recording"
   return "$recorded"

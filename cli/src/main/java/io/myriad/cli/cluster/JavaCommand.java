@@ -19,8 +19,8 @@ import com.sun.management.OperatingSystemMXBean;
  * cluster stores. The heap grows only as needed.
  *
  * <p>A small cluster is tuned for startup time and footprint: only the C1 compiler, which was measured to halve the
- * startup time, and G1, which then needs a quarter less memory than ZGC. A large cluster is tuned for throughput and
- * short pauses: tiered compilation with C2, and ZGC, which returns memory to the system ({@code HeapSizer}).
+ * startup time. A large cluster is tuned for throughput: tiered compilation with C2, and a young generation
+ * that grows with its nodes.
  *
  * @param java the java executable
  * @param build the directory with the jars, the JVM flags and, once they are recorded, the caches
@@ -31,9 +31,8 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     public static final int SMALL_CLUSTER_NODES = 200;
     /**
      * Up to this many nodes, services in separate processes use only the C1 compiler. C2 repeats the same work in each
-     * of them, which was measured to take half of all CPU time until tens of thousands of pods have started. Services
-     * that serve no other service also use G1, which needs less CPU time with C1-compiled code.
-     */
+     * of them, which was measured to take half of all CPU time until tens of thousands of pods have started.
+    */
     private static final int FIRST_COMPILER_NODES = 2_000;
     /**
      * C1 only, with less inlining: compilation is a third of the CPU time at startup, and this saves a fifth of that.
@@ -44,15 +43,30 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     /** The lower bound of a process's heap limit, even on the smallest machine. */
     private static final long MIN_HEAP_MEBIBYTES = 320;
     private static final String LOAD_HEAP = "-Xmx1g";
+    /** The largest heap with compressed references, for which the startup cache is recorded. */
+    private static final long COMPRESSED_HEAP_MEBIBYTES = 31 << 10;
+    /** A cluster with more data than this on disk gets a larger heap if the machine allows, and starts without the cache. */
+    private static final long COMPRESSED_HEAP_DATA_BYTES = 8L << 30;
     /**
-     * ZGC, with native heap trimming: its own tables take hundreds of megabytes under load, which the C library would
-     * otherwise retain.
+     * C2 with less inlining. The time of a request is spread over thousands of methods, which C2 otherwise compiles again
+     * and again as parts of each other, while they run as slow profiled code.
      */
-    private static final List<String> COLLECTOR = List.of("-XX:+UseZGC", "-XX:ZUncommitDelay=15",
+    private static final List<String> SECOND_COMPILER = List.of("-XX:FreqInlineSize=50", "-XX:InlineSmallCode=600",
+            "-XX:MaxInlineLevel=6");
+    /**
+     * G1 with a heap that grows only when it is full. The services start its marking ({@code MarkingTrigger}). Objects
+     * that survive one collection are cached for long, so they are promoted at the next.
+     */
+    private static final List<String> COLLECTOR = List.of("-XX:+UseG1GC", "-XX:+UnlockExperimentalVMOptions",
+            "-XX:G1ExpandByPercentOfAvailable=0", "-XX:MinHeapFreeRatio=5", "-XX:MaxHeapFreeRatio=30",
+            "-XX:-G1UseAdaptiveIHOP", "-XX:InitiatingHeapOccupancyPercent=100", "-XX:+ExplicitGCInvokesConcurrent",
+            "-XX:MaxTenuringThreshold=1", "-XX:MaxGCPauseMillis=50", "-XX:G1MixedGCLiveThresholdPercent=70");
+    /** Huge pages for the heap, and native memory that the C library would otherwise retain is returned. */
+    private static final List<String> LINUX_MEMORY = List.of("-XX:+UseTransparentHugePages",
             "-XX:TrimNativeHeapInterval=15000", "-Xlog:trimnative=off");
-    /** G1 without compressed oops, like ZGC, since both use the same ahead-of-time cache. */
-    private static final List<String> SMALL_COLLECTOR = List.of("-XX:+UseG1GC", "-XX:-UseCompressedOops",
-            "-XX:G1PeriodicGCInterval=20000");
+    /** The young generation has this size times the square root of the number of nodes. */
+    private static final int YOUNG_MEBIBYTES = 7;
+    private static final List<String> SMALL_COLLECTOR = List.of("-XX:+UseG1GC", "-XX:G1PeriodicGCInterval=20000");
     /**
      * Explicit heap sizes. The JVM's defaults depend on the machine, and either inflate a small cluster on a large
      * machine or cause constant collections during startup.
@@ -77,26 +91,44 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
 
     /** Returns the command line of a cluster's process. */
     public List<String> of(Cluster.ProcessSpec process, Cluster cluster) {
-        return of(process, cluster.size().nodes() + cluster.directory().importedNodes(), machineMebibytes());
+        return of(process, cluster.size().nodes() + cluster.directory().importedNodes(), machineMebibytes(),
+                bytesIn(cluster.directory().data().toFile()));
     }
 
-    List<String> of(Cluster.ProcessSpec process, int nodes, long machineMebibytes) {
-        boolean small = nodes <= SMALL_CLUSTER_NODES;
-        boolean firstCompiler = nodes <= FIRST_COMPILER_NODES && !process.name().equals(Cluster.ALL_IN_ONE);
-        boolean pausesMatter = process.components().stream().anyMatch(component -> component.kind().hasClients());
-        List<String> flags = new ArrayList<>(
-                small || firstCompiler && !pausesMatter ? smallCollector() : COLLECTOR);
-        if (small) {
-            flags.addAll(FIRST_COMPILER);
+    /** Returns the size of a file or directory. Files that a running store deletes meanwhile count as empty. */
+    private static long bytesIn(File file) {
+        File[] children = file.listFiles();
+        return children == null ? file.length() : Stream.of(children).mapToLong(JavaCommand::bytesIn).sum();
+    }
+
+    List<String> of(Cluster.ProcessSpec process, int nodes, long machineMebibytes, long dataBytes) {
+        boolean together = process.name().equals(Cluster.ALL_IN_ONE);
+        long heap = Math.min(heapMebibytes(process, machineMebibytes),
+                dataBytes > COMPRESSED_HEAP_DATA_BYTES ? Long.MAX_VALUE : COMPRESSED_HEAP_MEBIBYTES);
+        List<String> flags = new ArrayList<>();
+        if (nodes <= SMALL_CLUSTER_NODES) {
+            flags.addAll(smallProcessFlags());
             flags.addAll(SMALL_HEAP);
-        } else if (firstCompiler) {
-            flags.add(FIRST_COMPILER.getFirst());
+        } else {
+            flags.addAll(collector(together ? nodes : nodes / 4, heap));
+            flags.addAll(together || nodes > FIRST_COMPILER_NODES ? SECOND_COMPILER : FIRST_COMPILER.subList(0, 1));
+
         }
-        flags.add("-Xmx" + heapMebibytes(process, machineMebibytes) + "m");
-        List<String> command = new ArrayList<>(start(flags));
+        flags.add("-Xmx" + heap + "m");
+        List<String> command = new ArrayList<>(start(flags, heap <= COMPRESSED_HEAP_MEBIBYTES));
         command.add(process.mainClass());
         command.addAll(process.arguments());
         return command;
+    }
+
+    private static List<String> collector(int nodes, long heapMebibytes) {
+        long young = Math.min(heapMebibytes / 8, Math.round(YOUNG_MEBIBYTES * Math.sqrt(nodes)));
+        List<String> flags = new ArrayList<>(COLLECTOR);
+        flags.addAll(List.of("-Xmn" + young + "m", "-Xms" + 2 * young + "m"));
+        if (System.getProperty("os.name").equals("Linux")) {
+            flags.addAll(LINUX_MEMORY);
+        }
+        return flags;
     }
 
     /** Returns the {@code @argfile} argument, which identifies a command line's build. */
@@ -115,27 +147,32 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
 
     /** Returns the java command with this build's flags and the given ones, without a main class. */
     public List<String> start(List<String> jvmFlags) {
+        return start(jvmFlags, true);
+    }
+
+    /** @param cached whether the flags allow the startup cache, which needs compressed references */
+    private List<String> start(List<String> jvmFlags, boolean cached) {
         List<String> command = new ArrayList<>(
                 List.of(java.toString(), "-cp", build.resolve("services.jar").toString(), flagsFile()));
         recording.ifPresent(file -> command
                 .addAll(List.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + file, "-Dmyriad.recording=true")));
-        command.addAll(cache("services.aot"));
+        command.addAll(cached ? cache("services.aot") : List.of());
         command.addAll(jvmFlags);
         return command;
     }
 
     /**
-     * Returns the command line of the load generator, without arguments. The CLI's classes follow the services'
-     * libraries, because the cache requires that class path order.
-     *
-     * @param interactive whether its stderr is a terminal with cursor control
+     * Returns the command line of the load generator, without arguments. It uses ZGC, so that its own pauses do not
+    * count as latency.
+    *
+    * @param interactive whether its stderr is a terminal with cursor control
      */
     public List<String> ofLoad(boolean interactive) {
         String classPath = build.resolve("services.jar") + File.pathSeparator + build.resolve("cli.jar");
-        List<String> flags = new ArrayList<>(COLLECTOR);
+        List<String> flags = new ArrayList<>(List.of("-XX:+UseZGC"));
         flags.add(FIRST_COMPILER.getFirst()); // C2 would use half of its CPU time, on the cores that the server needs
         flags.addAll(List.of("-cp", classPath, LOAD_HEAP, "-Dmyriad.terminal=" + interactive));
-        List<String> command = new ArrayList<>(start(flags));
+        List<String> command = new ArrayList<>(start(flags, false));
         command.add("io.myriad.cli.bench.Bench");
         return command;
     }
@@ -147,7 +184,7 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
      */
     public List<String> ofImporter(boolean interactive) {
         String classPath = build.resolve("services.jar") + File.pathSeparator + build.resolve("importer.jar");
-        List<String> command = new ArrayList<>(start(List.of("-XX:+UseSerialGC", "-XX:-UseCompressedOops",
+        List<String> command = new ArrayList<>(start(List.of("-XX:+UseSerialGC", "-XX:+UseCompressedOops",
                 "-XX:MaxRAMPercentage=50", "-cp", classPath, "-Dmyriad.terminal=" + interactive)));
         command.add("io.myriad.importer.Importer");
         return command;
@@ -163,12 +200,7 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
 
     /** Returns the JVM flags of a small process, such as a standalone service, without a heap limit. */
     public List<String> smallProcessFlags() {
-        return Stream.concat(smallCollector().stream(), FIRST_COMPILER.stream()).toList();
-    }
-
-    /** Returns the flags for G1, with the startup cache for it in place of the general one if the build has both. */
-    private List<String> smallCollector() {
-        return Stream.concat(SMALL_COLLECTOR.stream(), cache("services-g1.aot").stream()).toList();
+        return Stream.concat(SMALL_COLLECTOR.stream(), FIRST_COMPILER.stream()).toList();
     }
 
     /** Returns the flag for a startup cache; none while it does not exist or is being recorded. */

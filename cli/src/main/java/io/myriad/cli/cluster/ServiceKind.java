@@ -197,11 +197,6 @@ public enum ServiceKind {
         return heapPercent;
     }
 
-    /** Whether it serves requests from other services. */
-    boolean hasClients() {
-        return this == STORE || this == APISERVER;
-    }
-
     /** Returns the ports that each instance listens on. */
     public List<Port> ports() {
         return ports;

@@ -297,10 +297,10 @@ final class ClusterTest {
         Cluster small = create("small", new ClusterSize(10, 1, 1, 1, 1, false)).cluster();
         Cluster large = create("large", new ClusterSize(1000, 1, 1, 1, 1, false)).cluster();
 
-        assertThat(java.of(small.processes().getFirst(), small.size().nodes(), 24 << 10)).containsExactly(
+        assertThat(java.of(small.processes().getFirst(), small.size().nodes(), 24 << 10, 0)).containsExactly(
                 "/jdk/bin/java",
                 "-cp", "/build/services.jar", "@/build/services.jvmargs",
-                "-XX:+UseG1GC", "-XX:-UseCompressedOops", "-XX:G1PeriodicGCInterval=20000",
+                "-XX:+UseG1GC", "-XX:G1PeriodicGCInterval=20000",
                 "-XX:TieredStopAtLevel=1", "-XX:C1MaxInlineSize=12", "-XX:InitialHeapSize=320m", "-XX:MinHeapSize=64m",
                 "-XX:+UnlockExperimentalVMOptions", "-XX:G1NewSizePercent=30", "-Xmx14745m",
                 "io.myriad.allinone.AllInOneApplication",
@@ -322,12 +322,14 @@ final class ClusterTest {
     }
 
     @Test
-    void servicesThatOthersWaitForHaveShortPauses() throws Exception {
+    void onlyTheLargestClustersGiveUpCompressedReferences() throws Exception {
         JavaCommand java = new JavaCommand(Path.of("java"), Path.of("build"));
-        Cluster apart = create("apart", new ClusterSize(2_000, 1, 1, 1, 1, true)).cluster();
+        Cluster.ProcessSpec process = create("one", new ClusterSize(3, 1, 1, 1, 1, false)).cluster().processes()
+                .getFirst();
 
-        assertThat(apart.processes()).filteredOn(process -> java.of(process, apart).contains("-XX:+UseZGC"))
-                .extracting(Cluster.ProcessSpec::name).containsExactly("store", "apiserver");
+        assertThat(java.of(process, 50_000, 100 << 10, 0)).contains("-Xmx31744m", "-Xmn1565m");
+        assertThat(java.of(process, 3, 100 << 10, 9L << 30)).contains("-Xmx61440m");
+        assertThat(java.of(process, 10_000, 4 << 10, 0)).contains("-Xmx2457m", "-Xmn307m");
     }
 
     @Test
@@ -345,7 +347,7 @@ final class ClusterTest {
         JavaCommand java = new JavaCommand(Path.of("java"), Path.of("build"));
         Cluster cluster = create(name, size).cluster();
         return cluster.processes().stream()
-                .flatMap(process -> java.of(process, size.nodes(), machineGibibytes << 10).stream())
+                .flatMap(process -> java.of(process, size.nodes(), machineGibibytes << 10, Long.MAX_VALUE).stream())
                 .filter(flag -> flag.startsWith("-Xmx"))
                 .map(flag -> Long.parseLong(flag.substring(4, flag.length() - 1))).toList();
     }

@@ -64,12 +64,14 @@ public final class HeapSizer implements Runnable {
         this.minors = minors;
     }
 
-    /** Starts adjusting the limit if the process uses ZGC. Must be called only once. */
+    /** Starts adjusting the limit if the process uses ZGC, and otherwise the {@link MarkingTrigger}. Must be called only once. */
     public static void start() {
         GarbageCollectorMXBean majors = collector("ZGC Major Cycles");
         GarbageCollectorMXBean minors = collector("ZGC Minor Cycles");
         if (majors != null && minors != null) {
             Thread.ofPlatform().daemon().name("heap-sizer").start(new HeapSizer(majors, minors));
+        } else {
+            MarkingTrigger.start();
         }
     }
 
