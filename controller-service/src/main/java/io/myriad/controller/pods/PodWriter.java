@@ -135,10 +135,12 @@ public final class PodWriter {
             inFlight.acquire();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return CompletableFuture.failedFuture(new TransportException("interrupted", false, null));
+            return CompletableFuture.failedFuture(new TransportException(
+                    "pod request not sent: interrupted while waiting for in-flight requests", false, null));
         }
         try {
-            return request.get().whenComplete((response, error) -> inFlight.release());
+            // The caller gets a copy, because cancelling the stage itself would skip the release.
+            return request.get().whenComplete((response, error) -> inFlight.release()).copy();
         } catch (RuntimeException | Error e) {
             inFlight.release();
             throw e;
