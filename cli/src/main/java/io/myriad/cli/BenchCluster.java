@@ -3,9 +3,8 @@ package io.myriad.cli;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.myriad.cli.cluster.Clusters;
@@ -17,25 +16,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /** The Myriad cluster of a comparison, with a home directory and a kubeconfig of its own. */
 final class BenchCluster {
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
-    private final Path kubeconfig;
     private final Session session;
 
     BenchCluster(Path directory, Session parent) {
-        kubeconfig = directory.resolve("kubeconfig");
-        Map<String, String> environment = new HashMap<>(parent.environment());
-        environment.keySet().removeIf(variable -> variable.startsWith("MYRIAD_"));
-        environment.put("MYRIAD_HOME", directory.resolve("home").toString());
-        environment.put("KUBECONFIG", kubeconfig.toString());
         PrintStream silent = new PrintStream(output, true, UTF_8);
-        session = new Session(new Terminal(silent, silent, false, false), environment, parent.java(), parent.clock(),
-                parent.random());
+        session = parent.isolatedIn(directory, new Terminal(silent, silent, false, false));
     }
 
     /** Creates the cluster with these flags of {@code create cluster}, and returns its kubeconfig. */
     Path create(List<String> flags, Undo undo) {
         undo.add(() -> Myriad.run(session, "delete", "cluster", "--all"));
         run("start", Stream.concat(Stream.of("create", "cluster"), flags.stream()).toArray(String[]::new));
-        return kubeconfig;
+        return session.kubeconfig(Optional.empty());
     }
 
     /** Deletes the cluster before the command ends. */

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -33,6 +34,15 @@ record Session(Terminal terminal, Map<String, String> environment, Supplier<Java
     static Session ofProcess() {
         return new Session(Terminal.ofProcess(System.getenv()), System.getenv(), JavaCommand::ofThisProcess,
                 InstantSource.system(), new SecureRandom());
+    }
+
+    /** Returns a session whose clusters and kubeconfig are in a directory, and which ignores the user's settings. */
+    Session isolatedIn(Path directory, Terminal output) {
+        Map<String, String> isolated = new HashMap<>(environment);
+        isolated.keySet().removeIf(variable -> variable.startsWith("MYRIAD_"));
+        isolated.put("MYRIAD_HOME", directory.resolve("home").toString());
+        isolated.put("KUBECONFIG", directory.resolve("kubeconfig").toString());
+        return new Session(output, isolated, java, clock, random);
     }
 
     Clusters clusters() {

@@ -6,8 +6,6 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 
 import picocli.CommandLine.ParseResult;
 
@@ -42,13 +40,9 @@ final class TrainCommand implements Action {
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
         Path directory = Path.of(Commands.argument(arguments)).toAbsolutePath();
-        Map<String, String> environment = new HashMap<>(session.environment());
-        environment.keySet().removeIf(variable -> variable.startsWith("MYRIAD_"));
-        environment.put("MYRIAD_HOME", directory.toString());
-        environment.put("KUBECONFIG", directory.resolve("kubeconfig").toString());
         Terminal silent = new Terminal(new PrintStream(OutputStream.nullOutputStream()), session.terminal().err(),
                 false, false);
-        Session training = new Session(silent, environment, session.java(), session.clock(), session.random());
+        Session training = session.isolatedIn(directory, silent);
         require(Myriad.run(training, "create", "cluster", "--name", NAME, "--nodes", Integer.toString(NODES)));
         ClusterState state = training.clusters().load(NAME);
         try (ApiClient client = AdminClients.of(state.cluster())) {

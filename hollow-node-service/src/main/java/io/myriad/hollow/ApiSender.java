@@ -2,7 +2,6 @@ package io.myriad.hollow;
 
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -21,6 +20,7 @@ import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ApiResponse;
+import io.myriad.control.client.Futures;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.hollow.core.EventType;
@@ -82,7 +82,7 @@ final class ApiSender {
             tell(told,
                     error == null
                             ? new Answer(response.code(), response, "")
-                            : new Answer(code(error), null, String.valueOf(cause(error).getMessage())));
+                            : new Answer(code(error), null, String.valueOf(Futures.cause(error).getMessage())));
             return response;
         });
     }
@@ -102,15 +102,7 @@ final class ApiSender {
     }
 
     static int code(Throwable error) {
-        return cause(error) instanceof StatusException status ? status.status().code() : 0;
-    }
-
-    private static Throwable cause(Throwable error) {
-        Throwable cause = error;
-        while (cause instanceof CompletionException && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause;
+        return Futures.cause(error) instanceof StatusException status ? status.status().code() : 0;
     }
 
     static ApiRequest json(String method, ApiPath path, ObjectNode body) {

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -23,6 +22,7 @@ import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.DeleteOptions;
+import io.myriad.control.client.Futures;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.TransportException;
@@ -107,7 +107,7 @@ final class ApiPodWriter implements PodWriter {
                 : extenders.bind(pod, () -> bindItself(pod));
         bound.whenComplete((answer, error) -> {
             bindings.decrementAndGet();
-            Throwable cause = cause(error);
+            Throwable cause = Futures.unwrap(error);
             loop.accept(new Input.Bound(pod, outcome(cause), cause == null ? "" : text(cause)));
         });
     }
@@ -134,7 +134,7 @@ final class ApiPodWriter implements PodWriter {
 
     private void supply(Pod pod, ApiPath path, ObjectNode patch) {
         client.patchAsync(path, PatchType.MERGE, patch).whenComplete((done, error) -> {
-            Throwable cause = cause(error);
+            Throwable cause = Futures.unwrap(error);
             if (cause != null) {
                 loop.accept(new Input.Bound(pod, outcome(cause), "binding volumes: " + text(cause)));
             }
@@ -163,7 +163,7 @@ final class ApiPodWriter implements PodWriter {
         bindings.incrementAndGet();
         claims.reserve(pod, grants).whenComplete((written, error) -> {
             bindings.decrementAndGet();
-            Throwable cause = cause(error);
+            Throwable cause = Futures.unwrap(error);
             loop.accept(cause == null
                     ? new Input.Reserved(pod, written)
                     : new Input.Bound(pod, outcome(cause),
@@ -175,13 +175,13 @@ final class ApiPodWriter implements PodWriter {
     public void unreserve(Pod pod, DeviceClaim claim) {
         claims.unreserve(pod, claim).whenComplete(
                 (done, error) -> report("release resource claim " + claim.key() + " from pod " + pod.key(),
-                        cause(error)));
+                        Futures.unwrap(error)));
     }
 
     @Override
     public void deallocate(DeviceClaim claim) {
         claims.deallocate(claim).whenComplete(
-                (done, error) -> report("deallocate resource claim " + claim.key(), cause(error)));
+                (done, error) -> report("deallocate resource claim " + claim.key(), Futures.unwrap(error)));
     }
 
     private static Input.Bound.Outcome outcome(@Nullable Throwable cause) {
@@ -222,7 +222,7 @@ final class ApiPodWriter implements PodWriter {
         }
         client.patchAsync(path(next.pod).sub("status"), PatchType.STRATEGIC, patch(next))
                 .whenComplete((done, error) -> {
-                    Throwable cause = cause(error);
+                    Throwable cause = Futures.unwrap(error);
                     synchronized (waiting) {
                         explaining--;
                         if (cause instanceof TransportException transport && !transport.mayHaveBeenSent()) {
@@ -292,7 +292,7 @@ final class ApiPodWriter implements PodWriter {
         client.patchAsync(path(victim).sub("status"), PatchType.STRATEGIC, patch)
                 .thenCompose(done -> client.deleteAsync(path(victim), DeleteOptions.ofUid(victim.uid())))
                 .whenComplete((done, error) -> {
-                    Throwable cause = cause(error);
+                    Throwable cause = Futures.unwrap(error);
                     report("preempt pod " + victim.key(), cause);
                     if (cause == null) {
                         record(preemptor, new Event(reference(victim), reference(preemptor), false, "Preempted",
@@ -312,14 +312,6 @@ final class ApiPodWriter implements PodWriter {
         } else if (cause != null) {
             log.error("Failed to {}", action, cause);
         }
-    }
-
-    private static @Nullable Throwable cause(@Nullable Throwable error) {
-        Throwable cause = error;
-        while (cause instanceof CompletionException && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause;
     }
 
     private static String text(Throwable cause) {

@@ -4,7 +4,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -17,6 +16,7 @@ import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.DeleteOptions;
+import io.myriad.control.client.Futures;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.scheduler.device.DeviceClaim;
@@ -79,7 +79,7 @@ final class ClaimWriter {
     private CompletableFuture<DeviceClaim> reserve(Pod pod, DeviceGrant grant, int attempt) {
         return protect(grant).thenCompose(claim -> client.patchAsync(path(claim).sub("status"), PatchType.STRATEGIC,
                 reservation(pod, claim, grant))).thenApply(DeviceClaim::read).exceptionallyCompose(failure -> {
-                    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                    Throwable cause = Futures.cause(failure);
                     if (attempt < ATTEMPTS_MAX && cause instanceof StatusException status
                             && status.status().reason() == StatusReason.CONFLICT) {
                         return again(pod, grant, attempt + 1);

@@ -32,7 +32,7 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     /**
      * Up to this many nodes, services in separate processes use only the C1 compiler. C2 repeats the same work in each
      * of them, which was measured to take half of all CPU time until tens of thousands of pods have started.
-    */
+     */
     private static final int FIRST_COMPILER_NODES = 2_000;
     /**
      * C1 only, with less inlining: compilation is a third of the CPU time at startup, and this saves a fifth of that.
@@ -91,8 +91,10 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
 
     /** Returns the command line of a cluster's process. */
     public List<String> of(Cluster.ProcessSpec process, Cluster cluster) {
-        return of(process, cluster.size().nodes() + cluster.directory().importedNodes(), machineMebibytes(),
-                bytesIn(cluster.directory().data().toFile()));
+        long machine = machineMebibytes();
+        boolean largeHeap = heapMebibytes(process, machine) > COMPRESSED_HEAP_MEBIBYTES;
+        return of(process, cluster.size().nodes() + cluster.directory().importedNodes(), machine,
+                largeHeap ? bytesIn(cluster.directory().data().toFile()) : 0);
     }
 
     /** Returns the size of a file or directory. Files that a running store deletes meanwhile count as empty. */
@@ -112,7 +114,6 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
         } else {
             flags.addAll(collector(together ? nodes : nodes / 4, heap));
             flags.addAll(together || nodes > FIRST_COMPILER_NODES ? SECOND_COMPILER : FIRST_COMPILER.subList(0, 1));
-
         }
         flags.add("-Xmx" + heap + "m");
         List<String> command = new ArrayList<>(start(flags, heap <= COMPRESSED_HEAP_MEBIBYTES));
@@ -163,9 +164,9 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
 
     /**
      * Returns the command line of the load generator, without arguments. It uses ZGC, so that its own pauses do not
-    * count as latency.
-    *
-    * @param interactive whether its stderr is a terminal with cursor control
+     * count as latency.
+     *
+     * @param interactive whether its stderr is a terminal with cursor control
      */
     public List<String> ofLoad(boolean interactive) {
         String classPath = build.resolve("services.jar") + File.pathSeparator + build.resolve("cli.jar");

@@ -53,7 +53,7 @@ public final class PodWriter {
     };
 
     /** The limit of a controller's in-flight creations and deletions. It leaves the client room for status updates. */
-    private static final int IN_FLIGHT_MAX = 112;
+    static final int IN_FLIGHT_MAX = 112;
 
     private final Semaphore inFlight = new Semaphore(IN_FLIGHT_MAX, true);
     private final ApiClient client;

@@ -142,10 +142,10 @@ final class PodContainers {
     // ---- running
 
     /**
-    * Takes the steps that are due.
-    *
-    * @param mayStart whether the pod has a sandbox in which containers can start
-    */
+     * Takes the steps that are due.
+     *
+     * @param mayStart whether the pod has a sandbox in which containers can start
+     */
     void sync(boolean mayStart, PodSync sync) {
         if (mode == Mode.RUNNING) {
             addEphemeral(sync.spec());

@@ -12,12 +12,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.quota.PodResources;
 import io.myriad.api.tree.Nodes;
+import io.myriad.api.value.Names;
 import io.myriad.api.value.Quantity;
 
 /** Reads a {@link PodSpec} from a Pod, omitting fields that differ between the pods of one controller. */
 final class PodSpecReader {
-    /** Name prefix of the service account token volume. A random suffix follows. */
-    static final String TOKEN_VOLUME = "kube-api-access-";
 
     private static final long DEFAULT_GRACE_SECONDS = 30;
 
@@ -94,7 +93,7 @@ final class PodSpecReader {
         for (JsonNode mount : mounts) {
             String name = mount.path("name").asString("");
             ObjectNode status = statuses.addObject()
-                    .put("name", name.startsWith(TOKEN_VOLUME) ? TOKEN_VOLUME : name)
+                    .put("name", name.startsWith(Names.TOKEN_VOLUME_PREFIX) ? Names.TOKEN_VOLUME_PREFIX : name)
                     .put("mountPath", mount.path("mountPath").asString(""));
             if (mount.path("readOnly").asBoolean(false)) {
                 String recursive = mount.path("recursiveReadOnly").asString("Disabled");

@@ -8,6 +8,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.tree.Nodes;
+import io.myriad.api.value.Names;
 import io.myriad.api.value.Timestamps;
 
 /** Builds pod statuses as strategic merge patches. Reasons and messages match the kubelet's. */
@@ -156,8 +157,8 @@ final class PodStatuses {
         }
         ArrayNode mounts = status.putArray("volumeMounts");
         for (JsonNode mount : container.volumeMounts()) {
-            if (mount.path("name").asString("").equals(PodSpecReader.TOKEN_VOLUME)) {
-                mounts.add(((ObjectNode) mount).deepCopy().put("name", PodSpecReader.TOKEN_VOLUME + pod.tokenVolume()));
+            if (mount.path("name").asString("").equals(Names.TOKEN_VOLUME_PREFIX)) {
+                mounts.add(((ObjectNode) mount).deepCopy().put("name", Names.TOKEN_VOLUME_PREFIX + pod.tokenVolume()));
             } else {
                 mounts.add(mount);
             }

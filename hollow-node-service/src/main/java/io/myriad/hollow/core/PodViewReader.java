@@ -19,6 +19,7 @@ import io.myriad.api.codec.ObjectView;
 import io.myriad.api.codec.SharedParts;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.value.Names;
 import io.myriad.model.simulation.Assumption;
 
 /**
@@ -37,10 +38,10 @@ public final class PodViewReader {
             "spec.hostNetwork", "spec.activeDeadlineSeconds", "spec.resources", "spec.overhead",
             "spec.securityContext", "spec.os", "spec.priority", "spec.terminationGracePeriodSeconds",
             "spec.shareProcessNamespace", "spec.hostPID"),
-            Map.of("spec.volumes.name", PodSpecReader.TOKEN_VOLUME,
-                    "spec.containers.volumeMounts.name", PodSpecReader.TOKEN_VOLUME,
-                    "spec.initContainers.volumeMounts.name", PodSpecReader.TOKEN_VOLUME,
-                    "spec.ephemeralContainers.volumeMounts.name", PodSpecReader.TOKEN_VOLUME));
+            Map.of("spec.volumes.name", Names.TOKEN_VOLUME_PREFIX,
+                    "spec.containers.volumeMounts.name", Names.TOKEN_VOLUME_PREFIX,
+                    "spec.initContainers.volumeMounts.name", Names.TOKEN_VOLUME_PREFIX,
+                    "spec.ephemeralContainers.volumeMounts.name", Names.TOKEN_VOLUME_PREFIX));
 
     /** The fields that {@link PodRequirements} reads. The node affinity differs between the pods of a DaemonSet. */
     private static final FieldMask REQUIREMENTS = new FieldMask(POD,
@@ -149,8 +150,8 @@ public final class PodViewReader {
     private static String tokenVolume(ObjectView volumes) {
         for (ObjectView volume : volumes) {
             String name = volume.at("name").text();
-            if (name.startsWith(PodSpecReader.TOKEN_VOLUME)) {
-                return name.substring(PodSpecReader.TOKEN_VOLUME.length());
+            if (name.startsWith(Names.TOKEN_VOLUME_PREFIX)) {
+                return name.substring(Names.TOKEN_VOLUME_PREFIX.length());
             }
         }
         return "";

@@ -7,6 +7,8 @@ import java.util.Set;
 
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.value.Names;
+
 /**
  * Collects the objects that must exist before a pod can start. Skips the service account token volume, which every pod
  * has and whose sources exist in every namespace.
@@ -31,7 +33,7 @@ final class ReferenceReader {
         }
         for (JsonNode volume : spec.path("volumes")) {
             String name = volume.path("name").asString("");
-            if (mounted.contains(name) && !name.startsWith(PodSpecReader.TOKEN_VOLUME)) {
+            if (mounted.contains(name) && !name.startsWith(Names.TOKEN_VOLUME_PREFIX)) {
                 reader.volume(name, volume);
             }
         }

@@ -9,6 +9,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.tree.Nodes;
+import io.myriad.api.value.Names;
 import io.myriad.hollow.shell.ContainerOutcome.Handler;
 
 /** Selects the parts of a pod's spec that determine what its commands do. */
@@ -23,8 +24,6 @@ public final class PodInputs {
             "envFrom", "stdin", "tty", "restartPolicy", "restartPolicyRules", "securityContext",
             "terminationMessagePath",
             "terminationMessagePolicy", "startupProbe", "livenessProbe", "readinessProbe", "lifecycle");
-    /** The name prefix of the service account's volume, whose random suffix differs between pods. */
-    private static final String TOKEN_VOLUME = "kube-api-access-";
 
     private PodInputs() {}
 
@@ -82,9 +81,10 @@ public final class PodInputs {
     private static void copyVolumes(JsonNode from, String field, ObjectNode to) {
         ArrayNode copies = to.putArray(field);
         for (JsonNode volume : from.path(field)) {
-            copies.add(volume instanceof ObjectNode object && volume.path("name").asString("").startsWith(TOKEN_VOLUME)
-                    ? object.deepCopy().put("name", TOKEN_VOLUME)
-                    : volume);
+            copies.add(volume instanceof ObjectNode object
+                    && volume.path("name").asString("").startsWith(Names.TOKEN_VOLUME_PREFIX)
+                            ? object.deepCopy().put("name", Names.TOKEN_VOLUME_PREFIX)
+                            : volume);
         }
     }
 }

@@ -43,9 +43,9 @@ public interface ReplicatedState {
     /** A state captured for a snapshot. */
     interface Snapshot extends AutoCloseable {
         /**
-        * Writes the state, synced to disk, and returns the names of all files of the snapshot, including those that
+         * Writes the state, synced to disk, and returns the names of all files of the snapshot, including those that
          * {@link #addFullState} adds later. May be called from any thread.
-        */
+         */
         String[] write(Path directory) throws IOException;
 
         @Override

@@ -44,9 +44,9 @@ final class SnapshotPolicy {
     private volatile boolean wanted;
 
     /**
-    * @param keptEntries minimum number of entries kept after a snapshot
-    * @param valueCacheBytes limit for cached values; a small one also keeps the values that cannot be evicted yet few
-    */
+     * @param keptEntries minimum number of entries kept after a snapshot
+     * @param valueCacheBytes limit for cached values; a small one also keeps the values that cannot be evicted yet few
+     */
     SnapshotPolicy(long everyEntries, long keptEntries, long valueCacheBytes) {
         this(everyEntries,
                 Math.min(Math.clamp(valueCacheBytes, MIN_EVERY_BYTES, MAX_EVERY_BYTES),

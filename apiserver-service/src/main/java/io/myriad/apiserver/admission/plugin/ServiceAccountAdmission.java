@@ -10,6 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.api.value.Names;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.authorization.PodReferences;
 import io.myriad.apiserver.storage.ObjectLookup;
@@ -22,7 +23,6 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
     private static final GroupVersionResource ACCOUNTS = new GroupVersionResource("", "v1", "serviceaccounts");
     private static final String DEFAULT_ACCOUNT = "default";
     private static final String MOUNT_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
-    private static final String VOLUME_PREFIX = "kube-api-access-";
     /** One hour plus seven seconds: upstream's marker for the expiration of automatically mounted tokens. */
     private static final long TOKEN_SECONDS = 3607;
     private static final int SUFFIX_LENGTH = 5;
@@ -80,7 +80,7 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
     private void mountToken(ObjectNode spec) {
         String volume = existingVolume(spec);
         boolean needed = false;
-        String name = volume == null ? VOLUME_PREFIX + suffix() : volume;
+        String name = volume == null ? Names.TOKEN_VOLUME_PREFIX + suffix() : volume;
         for (String list : new String[]{"initContainers", "containers"}) {
             for (JsonNode container : spec.path(list)) {
                 needed |= mount((ObjectNode) container, name);
@@ -95,7 +95,7 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
     private static @Nullable String existingVolume(JsonNode spec) {
         for (JsonNode volume : spec.path("volumes")) {
             String name = volume.path("name").stringValue("");
-            if (name.startsWith(VOLUME_PREFIX)) {
+            if (name.startsWith(Names.TOKEN_VOLUME_PREFIX)) {
                 return name;
             }
         }

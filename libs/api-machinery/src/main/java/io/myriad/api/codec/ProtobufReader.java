@@ -78,9 +78,9 @@ public final class ProtobufReader {
     }
 
     /**
-    * Like {@link #read}, but nested objects are {@linkplain Nodes#lazy lazy}. It is meant for messages that an API server
-    * has encoded: a malformed part fails only when it is accessed, and unmodified parts keep any unknown fields.
-    */
+     * Like {@link #read}, but nested objects are {@linkplain Nodes#lazy lazy}. It is meant for messages that an API server
+     * has encoded: a malformed part fails only when it is accessed, and unmodified parts keep any unknown fields.
+     */
     public static ObjectNode readLazily(byte[] message, int offset, int length, ObjectType type) {
         return readLevel(message, offset, length, type, 0);
     }

@@ -9,6 +9,9 @@ import java.util.List;
  * appear only in the messages, because a backtracking matcher could overflow the stack on a long name.
  */
 public final class Names {
+    /** The start of the name of a pod's service account token volume, to which admission adds a random suffix. */
+    public static final String TOKEN_VOLUME_PREFIX = "kube-api-access-";
+
     private static final int MAX_LABEL = 63;
     private static final int MAX_SUBDOMAIN = 253;
     private static final int MAX_PORT_NAME = 15;

@@ -102,7 +102,7 @@ public final class ApiClient implements AutoCloseable {
         } catch (CancellationException e) {
             throw new TransportException("cancelled", true, null);
         } catch (ExecutionException e) {
-            Throwable cause = Transport.unwrap(e.getCause());
+            Throwable cause = Futures.unwrap(e.getCause());
             if (cause instanceof StatusException || cause instanceof TransportException) {
                 throw (RuntimeException) cause;
             }

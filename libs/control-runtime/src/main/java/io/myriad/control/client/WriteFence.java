@@ -141,7 +141,7 @@ public final class WriteFence {
         lock.lock();
         try {
             inFlight.remove(write);
-            Throwable cause = Transport.unwrap(error);
+            Throwable cause = Futures.unwrap(error);
             outcomeUnknown |= cause instanceof CancellationException
                     || cause instanceof TransportException broken && broken.mayHaveBeenSent();
             if (closing != null && inFlight.isEmpty()) {

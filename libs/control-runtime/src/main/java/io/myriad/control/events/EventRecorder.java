@@ -5,7 +5,6 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
@@ -25,6 +24,7 @@ import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ApiResponse;
+import io.myriad.control.client.Futures;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.TransportException;
@@ -151,13 +151,9 @@ public final class EventRecorder implements AutoCloseable {
             if (error == null) {
                 written.increment();
             } else {
-                failed(observation.event(), cause(error));
+                failed(observation.event(), Futures.cause(error));
             }
         });
-    }
-
-    private static Throwable cause(Throwable error) {
-        return error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
     }
 
     private CompletableFuture<ApiResponse> create(EventCorrelator.Observation observation) {
@@ -189,7 +185,7 @@ public final class EventRecorder implements AutoCloseable {
         }
         // An Event that has expired, by default after an hour, is created again with its count, as by client-go.
         return request("PATCH", path(observation), PatchType.STRATEGIC.mediaType(), patch)
-                .exceptionallyCompose(error -> cause(error) instanceof StatusException refused
+                .exceptionallyCompose(error -> Futures.cause(error) instanceof StatusException refused
                         && refused.status().reason() == StatusReason.NOT_FOUND
                                 ? create(observation)
                                 : CompletableFuture.failedFuture(error));

@@ -17,7 +17,6 @@ import io.myriad.apiserver.kind.validation.Check;
 final class ValidSpecs {
     /** The limit for the encoded size of the cached specs. Their trees take about ten times as much. */
     private static final int MAX_ENCODED_BYTES = 512 << 10;
-    private static final String TOKEN_VOLUME = "kube-api-access-";
 
     private record Valid(JsonNode spec, String tokenVolume, int bytes) {}
 
@@ -44,7 +43,7 @@ final class ValidSpecs {
     private static String tokenVolume(JsonNode spec) {
         JsonNode volumes = spec.path("volumes");
         String name = volumes.path(volumes.size() - 1).path("name").stringValue("");
-        return name.startsWith(TOKEN_VOLUME) && Names.dns1123Label(name).isEmpty() ? name : "";
+        return name.startsWith(Names.TOKEN_VOLUME_PREFIX) && Names.dns1123Label(name).isEmpty() ? name : "";
     }
 
     /** Replaces a name in all fields called {@code name}. Neither name may occur anywhere else. */
