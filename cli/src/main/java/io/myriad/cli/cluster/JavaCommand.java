@@ -54,7 +54,7 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     private static final List<String> SECOND_COMPILER = List.of("-XX:FreqInlineSize=50", "-XX:InlineSmallCode=600",
             "-XX:MaxInlineLevel=6");
     /**
-     * G1 with a heap that grows only when it is full. The services start its marking ({@code MarkingTrigger}). Objects
+     * G1 with a heap close to its contents. The services start its marking and resize it ({@code MarkingTrigger}). Objects
      * that survive one collection are cached for long, so they are promoted at the next.
      */
     private static final List<String> COLLECTOR = List.of("-XX:+UseG1GC", "-XX:+UnlockExperimentalVMOptions",

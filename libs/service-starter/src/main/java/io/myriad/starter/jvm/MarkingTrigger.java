@@ -11,6 +11,9 @@ import com.sun.management.HotSpotDiagnosticMXBean;
  *
  * <p>G1's own trigger is a fraction of the committed heap. It marks continuously if that is kept small, and otherwise
  * lets the heap grow to several times the live objects.
+ *
+ * <p>G1 resizes the heap at the end of marking, by ratios that ignore the young generation, and then confines that to the
+ * free regions. The ratios are therefore set before each marking, so that the young generation keeps its size.
  */
 final class MarkingTrigger implements Runnable {
     private static final long INTERVAL_MILLIS = 250;
@@ -20,10 +23,16 @@ final class MarkingTrigger implements Runnable {
     /** Marking starts early enough to finish before the heap is full: after this share of the remaining room. */
     private static final double ROOM_SHARE = 0.25;
 
+    /** The heap is not shrunk for fewer percentage points of excess than this. */
+    private static final int FREE_PERCENT_TOLERANCE = 3;
+    private static final int MAX_FREE_PERCENT = 90;
+
+    private final HotSpotDiagnosticMXBean vm;
     private final MemoryPoolMXBean old;
     private final long youngBytes;
 
-    private MarkingTrigger(MemoryPoolMXBean old, long youngBytes) {
+    private MarkingTrigger(HotSpotDiagnosticMXBean vm, MemoryPoolMXBean old, long youngBytes) {
+        this.vm = vm;
         this.old = old;
         this.youngBytes = youngBytes;
     }
@@ -38,7 +47,7 @@ final class MarkingTrigger implements Runnable {
         ManagementFactory.getMemoryPoolMXBeans().stream().filter(pool -> pool.getName().equals("G1 Old Gen"))
                 .findFirst()
                 .ifPresent(pool -> Thread.ofPlatform().daemon().name("marking-trigger")
-                        .start(new MarkingTrigger(pool, youngBytes)));
+                        .start(new MarkingTrigger(vm, pool, youngBytes)));
     }
 
     @Override
@@ -52,8 +61,11 @@ final class MarkingTrigger implements Runnable {
                 Thread.sleep(INTERVAL_MILLIS);
                 long used = old.getUsage().getUsed();
                 liveBytes = Math.min(liveBytes, used);
-                if (used > threshold(liveBytes, youngBytes, maxBytes) || System.nanoTime() - markedNanos > IDLE_NANOS) {
-                    System.gc(); // concurrent with -XX:+ExplicitGCInvokesConcurrent; returns when marking is complete
+                boolean grown = used > threshold(liveBytes, youngBytes, maxBytes);
+                if (grown || System.nanoTime() - markedNanos > IDLE_NANOS) {
+                    // The garbage that marking finds makes room for the other half of the next growth.
+                    long growth = grown ? (threshold(used, youngBytes, maxBytes) - used) / 2 : 0;
+                    mark(vm, youngBytes + growth, used);
                     liveBytes = old.getUsage().getUsed();
                     markedNanos = System.nanoTime();
                 }
@@ -61,6 +73,15 @@ final class MarkingTrigger implements Runnable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Runs concurrent marking, after which the heap has about this much free space. */
+    static void mark(HotSpotDiagnosticMXBean vm, long freeBytes, long usedBytes) {
+        long percent = Math.min(MAX_FREE_PERCENT, 100 * freeBytes / (usedBytes + freeBytes));
+        vm.setVMOption("MinHeapFreeRatio", "0"); // the JVM rejects a maximum below the current minimum
+        vm.setVMOption("MaxHeapFreeRatio", Long.toString(percent + FREE_PERCENT_TOLERANCE));
+        vm.setVMOption("MinHeapFreeRatio", Long.toString(percent));
+        System.gc(); // concurrent with -XX:+ExplicitGCInvokesConcurrent; returns when marking is complete
     }
 
     /** Returns the usage of the old generation at which marking starts. */

@@ -1,5 +1,14 @@
 package io.myriad.starter.jvm;
 
+import java.lang.management.ManagementFactory;
+import java.lang.ref.Reference;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -10,5 +19,37 @@ class MarkingTriggerTest {
     @CsvSource({"50,150", "1000,1300", "9000,9250"})
     void garbageIsLimitedByLiveObjectsAndByTheRemainingHeap(long live, long threshold) {
         assertThat(MarkingTrigger.threshold(live, 100, 10_000)).isEqualTo(threshold);
+    }
+
+    @Test
+    void markingLeavesRoomForTheYoungGeneration(@TempDir Path directory) throws Exception {
+        Path output = directory.resolve("output");
+        Process jvm = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseG1GC", "-XX:+ExplicitGCInvokesConcurrent", "-XX:MinHeapFreeRatio=5", "-XX:MaxHeapFreeRatio=30",
+                "-Xms16m", "-Xmx1g", "-cp", System.getProperty("java.class.path"), Marking.class.getName())
+                .redirectOutput(output.toFile()).start();
+        try {
+            assertThat(jvm.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            jvm.destroyForcibly();
+        }
+
+        assertThat(Files.readAllLines(output)).map(Integer::valueOf).satisfiesExactly(
+                grown -> assertThat(grown).isBetween(190, 300), shrunk -> assertThat(shrunk).isBetween(45, 80));
+    }
+
+    /** Prints the free mebibytes after asking for 200, and then for 50. */
+    static final class Marking {
+        private Marking() {}
+
+        static void main() {
+            byte[] live = new byte[100 << 20];
+            for (long free : new long[]{200, 50}) {
+                MarkingTrigger.mark(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class), free << 20,
+                        live.length);
+                System.out.println(Runtime.getRuntime().freeMemory() >> 20);
+            }
+            Reference.reachabilityFence(live);
+        }
     }
 }
