@@ -229,7 +229,7 @@ final class Http2ClientHandler extends Http2ConnectionHandler {
 
     private void closed(Http2Stream stream) {
         HttpExchange exchange = stream.getProperty(streamKey);
-        if (exchange != null) {
+        if (exchange != null && !exchange.ended()) {
             boolean seen = !connection().goAwayReceived()
                     || stream.id() <= connection().local().lastStreamKnownByPeer();
             exchange.fail(seen
