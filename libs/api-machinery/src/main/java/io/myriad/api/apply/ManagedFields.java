@@ -73,7 +73,7 @@ public final class ManagedFields {
                 errors.add(FieldError.invalid(field, fieldManager,
                         "invalid character U+%04X (at position %d)".formatted(c, position)));
             }
-            position += Names.utf8Length(Character.toString(c));
+            position += c < 0x80 ? 1 : Names.utf8Length(Character.toString(c));
         }
         return errors;
     }

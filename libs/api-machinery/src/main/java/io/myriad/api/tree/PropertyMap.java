@@ -1,9 +1,11 @@
 package io.myriad.api.tree;
 
+import java.util.AbstractCollection;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -251,7 +253,7 @@ final class PropertyMap extends AbstractMap<String, JsonNode> {
             @Override
             public Iterator<Map.Entry<String, JsonNode>> iterator() {
                 ensureDecoded();
-                return table != null ? table.entrySet().iterator() : new Cursor();
+                return table != null ? table.entrySet().iterator() : new Cursor<>(PropertyMap::propertyAt);
             }
 
             @Override
@@ -261,8 +263,39 @@ final class PropertyMap extends AbstractMap<String, JsonNode> {
         };
     }
 
-    private final class Cursor implements Iterator<Map.Entry<String, JsonNode>> {
+    @Override
+    public Collection<JsonNode> values() {
+        return new AbstractCollection<>() {
+            @Override
+            public Iterator<JsonNode> iterator() {
+                ensureDecoded();
+                return table != null
+                        ? table.values().iterator()
+                        : new Cursor<>((map, index) -> (JsonNode) map.slots[index + 1]);
+            }
+
+            @Override
+            public int size() {
+                return PropertyMap.this.size();
+            }
+        };
+    }
+
+    private Map.Entry<String, JsonNode> propertyAt(int index) {
+        return new Property((String) slots[index], (JsonNode) slots[index + 1]);
+    }
+
+    private interface SlotReader<T> {
+        T read(PropertyMap map, int index);
+    }
+
+    private final class Cursor<T> implements Iterator<T> {
+        private final SlotReader<T> reader;
         private int next;
+
+        Cursor(SlotReader<T> reader) {
+            this.reader = reader;
+        }
 
         @Override
         public boolean hasNext() {
@@ -270,12 +303,12 @@ final class PropertyMap extends AbstractMap<String, JsonNode> {
         }
 
         @Override
-        public Map.Entry<String, JsonNode> next() {
+        public T next() {
             if (!hasNext()) {
                 throw new NoSuchElementException();
             }
             next += 2;
-            return new Property((String) slots[next - 2], (JsonNode) slots[next - 1]);
+            return reader.read(PropertyMap.this, next - 2);
         }
 
         @Override
