@@ -1,7 +1,6 @@
 package io.myriad.starter.jvm;
 
 import java.lang.management.ManagementFactory;
-import java.lang.ref.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -40,16 +39,16 @@ class MarkingTriggerTest {
 
     /** Prints the free mebibytes after asking for 200, and then for 50. */
     static final class Marking {
+        private static final byte[] LIVE = new byte[100 << 20];
+
         private Marking() {}
 
         static void main() {
-            byte[] live = new byte[100 << 20];
             for (long free : new long[]{200, 50}) {
                 MarkingTrigger.mark(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class), free << 20,
-                        live.length);
+                        LIVE.length);
                 System.out.println(Runtime.getRuntime().freeMemory() >> 20);
             }
-            Reference.reachabilityFence(live);
         }
     }
 }
