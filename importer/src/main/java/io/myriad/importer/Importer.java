@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 
 import io.myriad.cli.cluster.ClusterDirectory;
 import io.myriad.cli.cluster.Clusters;
@@ -17,7 +17,10 @@ import io.myriad.cli.terminal.Terminal;
 import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;
 import io.myriad.importer.copy.ClusterCopy;
+import io.myriad.importer.copy.CopiedObjects;
+import io.myriad.importer.copy.Copy;
 import io.myriad.importer.copy.Notes;
+import io.myriad.importer.copy.StoreValues;
 import io.myriad.importer.source.Dump;
 import io.myriad.importer.source.EtcdSnapshot;
 import io.myriad.importer.source.LiveCluster;
@@ -34,8 +37,14 @@ public final class Importer {
         Terminal terminal = Terminal.ofProcess(System.getenv());
         String failure = "";
         try {
-            run(ImportSource.ofArguments(List.of(arguments).subList(1, arguments.length)),
-                    new ClusterDirectory(Path.of(arguments[0])), new Progress(terminal));
+            ClusterDirectory cluster = new ClusterDirectory(Path.of(arguments[0]));
+            Progress progress = new Progress(terminal);
+            Copy copy = read(ImportSource.ofArguments(List.of(arguments).subList(1, arguments.length)), progress);
+            progress.step("Writing the copy", step -> {
+                write(copy.objects(), cluster);
+                copy.report().write(cluster.importReport());
+                return "";
+            });
         } catch (UserError e) {
             failure = String.valueOf(e.getMessage());
         } catch (IOException e) {
@@ -45,33 +54,40 @@ public final class Importer {
         System.exit(failure.isEmpty() ? 0 : 1);
     }
 
-    private static void run(ImportSource source, ClusterDirectory cluster, Progress progress)
-            throws IOException, InterruptedException {
+    /**
+     * Reads a cluster into memory.
+     *
+     * @throws UserError if the source cannot be read, or has no objects
+     */
+    public static Copy read(ImportSource source, Progress progress) throws IOException, InterruptedException {
         String name = source.arguments().getFirst();
-        Notes notes = new Notes();
-        ClusterCopy copy = new ClusterCopy(notes, InstantSource.system(), new SecureRandom());
-        progress.step("Reading " + name, step -> {
+        return progress.step("Reading " + name, step -> {
+            Notes notes = new Notes();
+            ClusterCopy builder = new ClusterCopy(notes, InstantSource.system(), new SecureRandom());
             AtomicInteger count = new AtomicInteger();
             read(source, notes, (object, place) -> {
-                copy.add(object, place);
+                builder.add(object, place);
                 if (count.incrementAndGet() % PROGRESS_OBJECTS == 0) {
                     step.detail("(" + count + " objects)");
                 }
             });
-            return "";
-        });
-        progress.step("Writing the copy", step -> {
-            ClusterCopy.Result result = copy.finish();
-            if (result.report().taken().isEmpty()) {
-                throw new UserError(name + " has no objects that can be imported"
-                        + result.report().text().lines().skip(1).map(line -> " " + line.strip())
-                                .collect(Collectors.joining("", ".", "")));
+            Copy copy = builder.finish();
+            if (copy.report().taken().isEmpty()) {
+                throw new UserError(name + " has no objects that can be imported" + copy.report().commonestCauses());
             }
-            requireSpace(cluster, result.values().values().stream().mapToLong(value -> value.length).sum());
-            EtcdKeyValues.write(cluster.initialSnapshot(), result.values());
-            result.report().write(cluster.importReport());
-            return "";
+            return copy;
         });
+    }
+
+    /**
+     * Writes the initial snapshot of a cluster's store. The objects are not changed.
+     *
+     * @throws UserError if the disk is too full
+     */
+    public static void write(CopiedObjects objects, ClusterDirectory cluster) throws IOException {
+        SortedMap<String, byte[]> values = StoreValues.of(objects);
+        requireSpace(cluster, values.values().stream().mapToLong(value -> value.length).sum());
+        EtcdKeyValues.write(cluster.initialSnapshot(), values);
     }
 
     private static void read(ImportSource source, Notes notes, ObjectSink sink) throws IOException {

@@ -3,11 +3,13 @@ package io.myriad.cli.imports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import tools.jackson.databind.json.JsonMapper;
 
@@ -24,6 +26,7 @@ public record ImportReport(SortedMap<String, Integer> taken, List<Note> changed,
         List<Note> forbidden) {
     private static final int KINDS_SHOWN = 8;
     private static final int EXAMPLES_SHOWN = 2;
+    private static final int CAUSES_SHOWN = 2;
 
     /**
      * A remark about a number of objects.
@@ -52,6 +55,16 @@ public record ImportReport(SortedMap<String, Integer> taken, List<Note> changed,
         append(text, "Left out", leftOut, EXAMPLES_SHOWN);
         append(text, "No permission to read", forbidden, Integer.MAX_VALUE);
         return ControlCharacters.escapeWithinLines(text.toString());
+    }
+
+    /** Returns the end of a sentence with the commonest reasons for which objects are missing; empty if none is. */
+    public String commonestCauses() {
+        String causes = Stream.concat(forbidden.stream(), leftOut.stream())
+                .sorted(Comparator.comparingInt(Note::count).reversed()).limit(CAUSES_SHOWN)
+                .map(note -> note.count + " " + note.message
+                        + (note.examples.isEmpty() ? "" : " (" + note.examples.getFirst() + ")"))
+                .collect(Collectors.joining("; "));
+        return causes.isEmpty() ? "" : "; left out: " + ControlCharacters.escape(causes);
     }
 
     private static void append(StringBuilder text, String title, List<Note> notes, int examples) {

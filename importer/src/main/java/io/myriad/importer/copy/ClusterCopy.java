@@ -2,8 +2,9 @@ package io.myriad.importer.copy;
 
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -18,8 +19,7 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.value.Timestamps;
-import io.myriad.apiserver.storage.StoredKind;
-import io.myriad.cli.imports.ImportReport;
+import io.myriad.cli.imports.RemoteServers;
 
 /** Builds the copy: adapts each object as it arrives, and repairs the references between them at the end. */
 public final class ClusterCopy {
@@ -27,15 +27,13 @@ public final class ClusterCopy {
     private static final ObjectType POD = Schema.builtin().type("io.k8s.api.core.v1.Pod");
     private static final String INVALID = "objects with missing or invalid fields";
 
-    /** The keys and values of the new store, and the report. */
-    public record Result(SortedMap<String, byte[]> values, ImportReport report) {}
-
     private final Notes notes;
     private final CopiedObjects objects;
     private final Adaptations adaptations;
     /** The resource versions in the source, which decide between duplicates. */
     private final Map<Key, Long> versions = new HashMap<>();
     private final Map<String, Key> byUid = new HashMap<>();
+    private final Map<Key, ObjectNode> registrations = new LinkedHashMap<>();
 
     public ClusterCopy(Notes notes, InstantSource clock, RandomGenerator random) {
         this.notes = notes;
@@ -45,16 +43,22 @@ public final class ClusterCopy {
 
     /** Adds an object of the source, or notes why it is left out. The object is modified. */
     public void add(ObjectNode object, String place) {
+        Key key = new Key("", "", "");
         try {
+            key = Key.of(object);
+            notes.coverage().read(key.kind());
+            if (!object.path("metadata").path("resourceVersion").asString("").isEmpty()) {
+                notes.coverage().exported();
+            }
             if (Exclusions.isRegenerated(Key.kindOf(object))) {
                 notes.leftOut(Exclusions.REGENERATED, "");
-            } else if (!Key.of(object).isValid() || !object.hasNonNull("apiVersion")) {
-                notes.leftOut(Notes.NOT_OBJECTS, place);
+            } else if (!key.isValid() || !object.hasNonNull("apiVersion")) {
+                notes.lost(Notes.NOT_OBJECTS, place, key);
             } else {
                 convert(object, place);
             }
         } catch (StatusException | JacksonException | IllegalArgumentException | ClassCastException e) {
-            notes.leftOut(INVALID, place); // without the message, which may quote a confidential value
+            notes.lost(INVALID, place, key); // without the message, which may quote a confidential value
         }
     }
 
@@ -64,7 +68,7 @@ public final class ClusterCopy {
                 ? given.set("metadata", JsonReader.read(given.withObjectProperty("metadata"), METADATA).object())
                 : kind.convert(given);
         if (object == null) {
-            notes.leftOut("objects of the unsupported version " + Key.kindOf(given).apiVersion(), place);
+            notes.lost("objects of the unsupported version " + Key.kindOf(given).apiVersion(), place, Key.of(given));
             return;
         }
         if (kind != null) {
@@ -72,10 +76,16 @@ public final class ClusterCopy {
         }
         Key key = Key.of(object);
         String exclusion = Exclusions.reason(key, object);
+        if (RemoteServers.isRegistration(object)) {
+            object.findParents("caBundle").forEach(parent -> parent.asObject().remove("caBundle"));
+            // The last applied configuration repeats the bundles.
+            Adaptations.annotations(object).remove("kubectl.kubernetes.io/last-applied-configuration");
+            registrations.put(key, object);
+        }
         if (!exclusion.isEmpty()) {
             notes.leftOut(exclusion, exclusion.equals(Exclusions.REGENERATED) ? "" : key.toString());
         } else if (!isComplete(key, object.path("spec"))) {
-            notes.leftOut(INVALID, place);
+            notes.lost(INVALID, place, key);
         } else if (isNewest(key, object, place)) {
             requireUniqueUid(key, object.withObjectProperty("metadata"));
             if ((kind == null || key.kind().equals(SecretValues.KIND)) && SecretValues.replaceIn(object)) {
@@ -135,21 +145,15 @@ public final class ClusterCopy {
     }
 
     /** Completes the copy. No object can be added afterwards. */
-    public Result finish() {
-        Map<String, StoredKind> custom = new CustomKinds(objects, notes).resolve();
+    public Copy finish() {
+        new CustomKinds(objects, notes).resolve();
         removePodsWithoutNode();
         SortedMap<String, Integer> taken = new TreeMap<>();
         objects.forEach((key, value) -> taken.merge(key.kind(), 1, Integer::sum));
         new WorkloadRevisions(objects, notes).complete();
         new DanglingOwners(objects, notes).remove();
         new Placeholders(objects, notes).add();
-        SortedMap<String, byte[]> values = new TreeMap<>(ServiceAllocations.reserve(objects));
-        objects.forEach((key, value) -> {
-            BuiltinKind builtin = objects.builtin(key.kind());
-            StoredKind stored = builtin == null ? Objects.requireNonNull(custom.get(key.kind())) : builtin.stored();
-            values.put(stored.key(key.namespace(), key.name()), value.bytes());
-        });
-        return new Result(values, notes.report(taken));
+        return new Copy(objects, notes.report(taken), notes.coverage().gaps(), List.copyOf(registrations.values()));
     }
 
     private void removePodsWithoutNode() {
@@ -157,7 +161,7 @@ public final class ClusterCopy {
             String node = pod.view(POD).at("spec").at("nodeName").text();
             if (!node.isEmpty() && !objects.has(new Key(Key.NODE, "", node))) {
                 objects.remove(key);
-                notes.leftOut("pods whose Node is missing; their controllers replace them", key.toString());
+                notes.lost("pods whose Node is missing; their controllers replace them", key.toString(), key);
             }
         });
     }

@@ -24,16 +24,27 @@ import io.myriad.api.value.Uuids;
 import io.myriad.model.simulation.Imported;
 
 /** The objects of the copy. They are kept as the store's values, which need a tenth of the memory of trees. */
-final class CopiedObjects {
+public final class CopiedObjects {
     private final Map<String, BuiltinKind> builtin;
     private final InstantSource clock;
     private final RandomGenerator random;
     private final SortedMap<String, Map<Key, ObjectBytes>> byKind = new TreeMap<>();
 
     CopiedObjects(InstantSource clock, RandomGenerator random) {
-        this.builtin = BuiltinKind.all(clock);
+        this(BuiltinKind.all(clock), clock, random);
+    }
+
+    private CopiedObjects(Map<String, BuiltinKind> builtin, InstantSource clock, RandomGenerator random) {
+        this.builtin = builtin;
         this.clock = clock;
         this.random = random;
+    }
+
+    /** Returns an independent copy. It is cheap, since both share the encoded objects. */
+    public CopiedObjects fork() {
+        CopiedObjects fork = new CopiedObjects(builtin, clock, random);
+        byKind.keySet().forEach(kind -> fork.byKind.put(kind, ofKind(kind)));
+        return fork;
     }
 
     @Nullable
@@ -41,12 +52,12 @@ final class CopiedObjects {
         return builtin.get(kind);
     }
 
-    List<String> kinds() {
+    public List<String> kinds() {
         return List.copyOf(byKind.keySet());
     }
 
     /** Returns the objects of a kind. Later changes do not affect the result. */
-    Map<Key, ObjectBytes> ofKind(String kind) {
+    public Map<Key, ObjectBytes> ofKind(String kind) {
         return new LinkedHashMap<>(byKind.getOrDefault(kind, Map.of()));
     }
 
@@ -55,28 +66,27 @@ final class CopiedObjects {
     }
 
     /** Decodes each object of a kind. Changes of a tree take effect only with {@link #put}. */
-    void forEachTree(String kind, BiConsumer<Key, ObjectNode> visitor) {
+    public void forEachTree(String kind, BiConsumer<Key, ObjectNode> visitor) {
         ofKind(kind).keySet().forEach(key -> visitor.accept(key, tree(key)));
     }
 
-    @Nullable
-    ObjectBytes get(Key key) {
+    public @Nullable ObjectBytes get(Key key) {
         return byKind.getOrDefault(key.kind(), Map.of()).get(key);
     }
 
-    boolean has(Key key) {
+    public boolean has(Key key) {
         return get(key) != null;
     }
 
     /** Decodes an existing object. */
-    ObjectNode tree(Key key) {
+    public ObjectNode tree(Key key) {
         ObjectBytes value = Objects.requireNonNull(get(key));
         BuiltinKind kind = builtin(key.kind());
         return kind == null ? JsonReader.read(value.bytes(), null).object() : kind.decode(value);
     }
 
     /** Adds or replaces an object, and completes the metadata that the API server sets on creation. */
-    void put(ObjectNode object) {
+    public void put(ObjectNode object) {
         Key key = Key.of(object);
         BuiltinKind kind = builtin(key.kind());
         ObjectNode metadata = object.withObjectProperty("metadata").remove(List.of("resourceVersion", "selfLink"));
@@ -93,13 +103,13 @@ final class CopiedObjects {
         byKind.computeIfAbsent(key.kind(), first -> new LinkedHashMap<>()).put(key, value);
     }
 
-    void edit(Key key, Consumer<ObjectNode> change) {
+    public void edit(Key key, Consumer<ObjectNode> change) {
         ObjectNode object = tree(key);
         change.accept(object);
         put(object);
     }
 
-    void remove(Key key) {
+    public void remove(Key key) {
         byKind.computeIfPresent(key.kind(), (kind, objects) -> {
             objects.remove(key);
             return objects.isEmpty() ? null : objects;

@@ -1,7 +1,9 @@
 package io.myriad.importer.copy;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 import tools.jackson.databind.JsonNode;
@@ -14,18 +16,35 @@ import io.myriad.cli.imports.RemoteServers;
 
 /** Matches custom resources with their definitions. */
 record CustomKinds(CopiedObjects objects, Notes notes) {
-    /** Removes the objects of undefined kinds, and returns how each defined kind is stored. */
-    Map<String, StoredKind> resolve() {
+    /** Returns how each defined kind is stored. */
+    static Map<String, StoredKind> stored(CopiedObjects objects) {
         Map<String, StoredKind> kinds = new HashMap<>();
         objects.forEachTree(Key.DEFINITION, (key, definition) -> {
             JsonNode spec = definition.path("spec");
-            String group = spec.path("group").asString("");
-            GroupVersionKind kind = new GroupVersionKind(group, "", spec.path("names").path("kind").asString(""));
-            boolean namespaced = spec.path("scope").asString("").equals("Namespaced");
+            GroupVersionKind kind = kindOf(spec);
             kinds.put(Key.kindName(kind), BuiltinKind.KEYS.custom(
-                    new GroupVersionResource(group, "", spec.path("names").path("plural").asString("")), namespaced,
-                    kind));
-            Map<String, Integer> versions = conform(Key.kindName(kind), namespaced, spec.path("versions"));
+                    new GroupVersionResource(kind.group(), "", spec.path("names").path("plural").asString("")),
+                    isNamespaced(spec), kind));
+        });
+        return kinds;
+    }
+
+    private static GroupVersionKind kindOf(JsonNode spec) {
+        return new GroupVersionKind(spec.path("group").asString(""), "", spec.path("names").path("kind").asString(""));
+    }
+
+    private static boolean isNamespaced(JsonNode spec) {
+        return spec.path("scope").asString("").equals("Namespaced");
+    }
+
+    /** Removes the objects of undefined kinds, and makes the others agree with their definitions. */
+    void resolve() {
+        Set<String> kinds = new HashSet<>();
+        objects.forEachTree(Key.DEFINITION, (key, definition) -> {
+            JsonNode spec = definition.path("spec");
+            String kind = Key.kindName(kindOf(spec));
+            kinds.add(kind);
+            Map<String, Integer> versions = conform(kind, isNamespaced(spec), spec.path("versions"));
             if (RemoteServers.removeConversionWebhook(definition)) {
                 versions.entrySet().stream().max(Map.Entry.comparingByValue())
                         .ifPresent(commonest -> storeAs(definition, commonest.getKey()));
@@ -34,11 +53,10 @@ record CustomKinds(CopiedObjects objects, Notes notes) {
             }
         });
         for (String kind : objects.kinds()) {
-            if (objects.builtin(kind) == null && !kinds.containsKey(kind)) {
+            if (objects.builtin(kind) == null && !kinds.contains(kind)) {
                 objects.ofKind(kind).keySet().forEach(key -> leaveOut(key, "objects of the unknown kind " + kind));
             }
         }
-        return kinds;
     }
 
     /** Corrects the scope of a kind's objects, and returns their number by version. */
@@ -69,6 +87,6 @@ record CustomKinds(CopiedObjects objects, Notes notes) {
 
     private void leaveOut(Key key, String reason) {
         objects.remove(key);
-        notes.leftOut(reason, key.toString());
+        notes.lost(reason, key.toString(), key);
     }
 }

@@ -10,32 +10,32 @@ import io.myriad.api.value.Names;
  *
  * @param kind its kind and group, such as {@code Pod} or {@code Deployment.apps}
  */
-record Key(String kind, String namespace, String name) {
-    static final String POD = "Pod";
-    static final String NODE = "Node";
-    static final String CLAIM = "PersistentVolumeClaim";
-    static final String VOLUME = "PersistentVolume";
-    static final String STORAGE_CLASS = "StorageClass.storage.k8s.io";
-    static final String DEPLOYMENT = "Deployment.apps";
-    static final String REPLICA_SET = "ReplicaSet.apps";
-    static final String STATEFUL_SET = "StatefulSet.apps";
-    static final String DAEMON_SET = "DaemonSet.apps";
-    static final String JOB = "Job.batch";
-    static final String CRON_JOB = "CronJob.batch";
-    static final String DEFINITION = "CustomResourceDefinition.apiextensions.k8s.io";
+public record Key(String kind, String namespace, String name) {
+    public static final String POD = "Pod";
+    public static final String NODE = "Node";
+    public static final String CLAIM = "PersistentVolumeClaim";
+    public static final String VOLUME = "PersistentVolume";
+    public static final String STORAGE_CLASS = "StorageClass.storage.k8s.io";
+    public static final String DEPLOYMENT = "Deployment.apps";
+    public static final String REPLICA_SET = "ReplicaSet.apps";
+    public static final String STATEFUL_SET = "StatefulSet.apps";
+    public static final String DAEMON_SET = "DaemonSet.apps";
+    public static final String JOB = "Job.batch";
+    public static final String CRON_JOB = "CronJob.batch";
+    public static final String DEFINITION = "CustomResourceDefinition.apiextensions.k8s.io";
 
-    static Key of(JsonNode object) {
+    public static Key of(JsonNode object) {
         JsonNode metadata = object.path("metadata");
         return new Key(kindName(kindOf(object)), metadata.path("namespace").stringValue(""),
                 metadata.path("name").stringValue(""));
     }
 
     /** Returns the kind of an object or of an owner reference. */
-    static GroupVersionKind kindOf(JsonNode object) {
+    public static GroupVersionKind kindOf(JsonNode object) {
         return GroupVersionKind.of(object.path("apiVersion").stringValue(""), object.path("kind").stringValue(""));
     }
 
-    static String kindName(GroupVersionKind kind) {
+    public static String kindName(GroupVersionKind kind) {
         return kind.group().isEmpty() ? kind.kind() : kind.kind() + "." + kind.group();
     }
 
@@ -46,7 +46,7 @@ record Key(String kind, String namespace, String name) {
     }
 
     /** Returns the kind without its group. */
-    String shortKind() {
+    public String shortKind() {
         int dot = kind.indexOf('.');
         return dot < 0 ? kind : kind.substring(0, dot);
     }

@@ -18,6 +18,7 @@ public final class Notes {
     private final Section changed = new Section();
     private final Section leftOut = new Section();
     private final Section forbidden = new Section();
+    private final Coverage coverage = new Coverage();
 
     private static final class Section {
         private final Map<String, Integer> counts = new TreeMap<>();
@@ -33,6 +34,17 @@ public final class Notes {
             return counts.entrySet().stream().map(note -> new ImportReport.Note(note.getKey(), note.getValue(),
                     examples.getOrDefault(note.getKey(), List.of()))).toList();
         }
+    }
+
+    public Coverage coverage() {
+        return coverage;
+    }
+
+    /** Notes an object that the copy should have had. The parts of the key are empty as far as they are unknown. */
+    public void lost(String message, String example, Key object) {
+        leftOut.add(message, example);
+        coverage.add(new Gaps.Gap(Gaps.Cause.LEFT_OUT, object.kind(), object.namespace(), object.name(),
+                message + " (" + example + ")"));
     }
 
     void changed(String message, Key object) {

@@ -40,6 +40,8 @@ public final class EtcdSnapshot {
     }
 
     public static void read(Path path, ObjectSink sink, Notes notes) {
+        notes.coverage().exported();
+        notes.coverage().readAll(kind -> true);
         try {
             EtcdKeyValues.read(path, (key, value) -> {
                 ObjectNode object = decode(value);

@@ -28,6 +28,8 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.control.client.TransportException;
 import io.myriad.importer.copy.Exclusions;
+import io.myriad.importer.copy.Gaps;
+import io.myriad.importer.copy.Key;
 import io.myriad.importer.copy.Notes;
 
 /** Lists the objects of a running cluster. It sends only GET requests, and none for Secrets. */
@@ -71,6 +73,8 @@ public final class LiveCluster {
                     + OLDEST_MINOR_VERSION + " or later");
         }
         Discovery.Snapshot discovery = new Discovery(client, System::nanoTime).known();
+        notes.coverage().exported();
+        notes.coverage().readAll(kind -> true);
         discovery.missing().forEach(api -> notes.leftOut("APIs that are unavailable in the source", api));
         discovery.preferred().stream().filter(resource -> resource.verbs().contains("list"))
                 .sorted(Comparator.comparingInt(LiveCluster::rank)).forEachOrdered(this::readResource);
@@ -96,6 +100,8 @@ public final class LiveCluster {
             } catch (StatusException e) {
                 if (e.status().reason() == StatusReason.FORBIDDEN) {
                     notes.forbidden("resources that cannot be listed in all namespaces", name);
+                    notes.coverage().add(new Gaps.Gap(Gaps.Cause.FORBIDDEN, Key.kindName(resource.kind()), "", "",
+ "no permission to list " + name + " in all namespaces"));
                 } else if (builtin) {
                     throw e;
                 } else {

@@ -24,7 +24,8 @@ class ClusterCopyTest {
              spec: {group: example.com, scope: Namespaced, names: {kind: Bundle, plural: bundles},
                     versions: [{name: v1, served: true, storage: true}]}}""";
 
-    private ClusterCopy.Result result;
+    private Copy result;
+    private Map<String, byte[]> values;
 
     private void copy(String... objects) {
         ClusterCopy copy = new ClusterCopy(new Notes(), InstantSource.system(), new Random(1));
@@ -32,11 +33,12 @@ class ClusterCopyTest {
             copy.add(YamlReader.read(objects[i].getBytes(UTF_8)), "dump:" + (i + 1));
         }
         result = copy.finish();
+        values = StoreValues.of(result.objects());
     }
 
     private JsonNode stored(String key) {
-        assertThat(result.values()).containsKey("/registry/" + key);
-        return ApiObject.of(result.values().get("/registry/" + key)).tree();
+        assertThat(values).containsKey("/registry/" + key);
+        return ApiObject.of(values.get("/registry/" + key)).tree();
     }
 
     private static String pod(String name, String metadata, String spec, String phase) {
@@ -69,8 +71,8 @@ class ClusterCopyTest {
         assertThat(stored("secrets/default/s").path("data").propertyNames()).containsExactly("a", "b");
         assertThat(stored("example.com/bundles/default/b").at("/spec/0/data/a").asString())
                 .isEqualTo("cGxhY2Vob2xkZXI=");
-        assertThat(result.values()).doesNotContainKey("/registry/secrets/default/token");
-        assertThat(result.report() + result.values().values().stream().map(value -> new String(value, UTF_8))
+        assertThat(values).doesNotContainKey("/registry/secrets/default/token");
+        assertThat(result.report() + values.values().stream().map(value -> new String(value, UTF_8))
                 .collect(Collectors.joining()))
                 .doesNotContain("confidential", "Y29uZmlkZW50aWFs");
     }
@@ -111,7 +113,7 @@ class ClusterCopyTest {
         JsonNode claim = stored("persistentvolumeclaims/default/used");
         assertThat(stored("persistentvolumes/" + claim.at("/spec/volumeName").asString()).at("/spec/claimRef/uid"))
                 .isEqualTo(claim.at("/metadata/uid"));
-        assertThat(result.values()).doesNotContainKey("/registry/persistentvolumeclaims/default/awaited");
+        assertThat(values).doesNotContainKey("/registry/persistentvolumeclaims/default/awaited");
         assertThat(stored("priorityclasses/high").path("value").asInt()).isEqualTo(7);
         assertThat(stored("secrets/default/s").path("data").propertyNames()).containsExactly("k");
     }
@@ -144,7 +146,7 @@ class ClusterCopyTest {
         copy("{apiVersion: v1, kind: Service, metadata: {name: s}, spec: {type: NodePort, clusterIPs: [10.96.0.9], ports: [{port: 1, nodePort: 30002}]}}");
 
         assertThat(stored("ipaddresses/10.96.0.9").at("/spec/parentRef/name").asString()).isEqualTo("s");
-        assertThat(result.values().get("/registry/ranges/servicenodeports"))
+        assertThat(values.get("/registry/ranges/servicenodeports"))
                 .isEqualTo(PortBitmap.encode(30_000, 2_768, BigInteger.valueOf(4)));
     }
 }

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.importer.copy.ClusterCopy;
+import io.myriad.importer.copy.Copy;
 import io.myriad.importer.copy.Notes;
+import io.myriad.importer.copy.StoreValues;
 import io.myriad.store.state.EtcdKeyValues;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -28,7 +30,7 @@ class EtcdSnapshotTest {
     void readsTheObjectsAndRefusesATruncatedFile() throws IOException {
         ClusterCopy copy = new ClusterCopy(new Notes(), InstantSource.system(), new Random(1));
         Dump.read("dump", new ByteArrayInputStream(DumpTest.YAML.getBytes(UTF_8)), copy::add, new Notes());
-        SortedMap<String, byte[]> values = copy.finish().values();
+        SortedMap<String, byte[]> values = StoreValues.of(copy.finish().objects());
         values.put("/registry/secrets/c/key", "k8s:enc:aescbc:v1:key:".getBytes(UTF_8));
         values.put("compact_rev_key", "12".getBytes(UTF_8));
         values.put("empty", new byte[0]);
@@ -38,10 +40,10 @@ class EtcdSnapshotTest {
         Notes notes = new Notes();
         ClusterCopy second = new ClusterCopy(notes, InstantSource.system(), new Random(2));
         EtcdSnapshot.read(file, second::add, notes);
-        ClusterCopy.Result result = second.finish();
+        Copy result = second.finish();
 
         assertThat(EtcdSnapshot.isOne(file)).isTrue();
-        assertThat(result.values().get("/registry/minions/a")).isEqualTo(values.get("/registry/minions/a"));
+        assertThat(StoreValues.of(result.objects()).get("/registry/minions/a")).isEqualTo(values.get("/registry/minions/a"));
         assertThat(result.report().text()).contains("encrypted at rest (/registry/secrets/c/key)",
                 "(compact_rev_key, empty)");
         Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 9_000));

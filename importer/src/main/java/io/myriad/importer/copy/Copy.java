@@ -1,0 +1,15 @@
+package io.myriad.importer.copy;
+
+import java.util.List;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.cli.imports.ImportReport;
+
+/**
+ * A cluster that has been read.
+ *
+ * @param registrations the webhook configurations and the APIServices of extension servers, without their CA bundles.
+ *            They are not among the objects, so the copy never calls them
+ */
+public record Copy(CopiedObjects objects, ImportReport report, Gaps gaps, List<ObjectNode> registrations) {}
