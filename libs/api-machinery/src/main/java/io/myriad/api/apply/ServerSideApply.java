@@ -1,6 +1,5 @@
 package io.myriad.api.apply;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +16,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.patch.ClientSideApply;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.value.JsonValues;
 import io.myriad.api.value.Timestamps;
@@ -29,7 +28,6 @@ import io.myriad.api.value.Timestamps;
 public final class ServerSideApply {
     private static final String BEFORE_FIRST_APPLY = "before-first-apply";
     private static final String KUBECTL = "kubectl";
-    private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
     /** The limit on the total size of an object's annotations. */
     private static final int MAX_ANNOTATION_CHARACTERS = 256 * 1024;
 
@@ -181,7 +179,7 @@ public final class ServerSideApply {
      * client that migrates to server-side apply may take them over without force.
      */
     private static FieldSet lastAppliedFields(ObjectNode live, ObjectType type, String apiVersion) {
-        String text = live.path("metadata").path("annotations").path(LAST_APPLIED).asString("");
+        String text = live.path("metadata").path("annotations").path(ClientSideApply.ANNOTATION).asString("");
         try {
             if (text.isEmpty() || !(JsonMapper.shared().readTree(text) instanceof ObjectNode lastApplied)
                     || !lastApplied.path("apiVersion").asString("").equals(apiVersion)) {
@@ -201,43 +199,22 @@ public final class ServerSideApply {
      */
     private static void updateLastApplied(ObjectNode result, ObjectNode configuration) {
         if (!(result.path("metadata").get("annotations") instanceof ObjectNode annotations)
-                || annotations.path(LAST_APPLIED).asString("").isEmpty()) {
+                || annotations.path(ClientSideApply.ANNOTATION).asString("").isEmpty()) {
             return;
         }
         ObjectNode applied = configuration.deepCopy();
         if (applied.path("metadata").get("annotations") instanceof ObjectNode own) {
-            own.remove(LAST_APPLIED);
+            own.remove(ClientSideApply.ANNOTATION);
         }
         ObjectNode changed = annotations.deepCopy();
-        changed.put(LAST_APPLIED, new String(JsonWriter.write(sorted(applied)), StandardCharsets.UTF_8) + "\n");
+        changed.put(ClientSideApply.ANNOTATION, ClientSideApply.annotationValue(applied));
         int characters = 0;
         for (Map.Entry<String, JsonNode> annotation : changed.properties()) {
             characters += annotation.getKey().length() + annotation.getValue().asString("").length();
         }
         if (characters > MAX_ANNOTATION_CHARACTERS) {
-            changed.remove(LAST_APPLIED);
+            changed.remove(ClientSideApply.ANNOTATION);
         }
         ((ObjectNode) result.get("metadata")).set("annotations", changed);
-    }
-
-    /** Returns a copy with the fields of all nested objects sorted by name. */
-    private static JsonNode sorted(JsonNode value) {
-        if (value instanceof ObjectNode object) {
-            ObjectNode sorted = object.objectNode();
-            new TreeMap<>(asMap(object)).forEach((name, inner) -> sorted.set(name, sorted(inner)));
-            return sorted;
-        }
-        if (value.isArray()) {
-            var sorted = JsonMapper.shared().createArrayNode();
-            value.forEach(element -> sorted.add(sorted(element)));
-            return sorted;
-        }
-        return value;
-    }
-
-    private static Map<String, JsonNode> asMap(ObjectNode object) {
-        Map<String, JsonNode> map = new LinkedHashMap<>();
-        object.forEachEntry(map::put);
-        return map;
     }
 }

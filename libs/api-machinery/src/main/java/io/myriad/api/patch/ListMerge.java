@@ -222,7 +222,7 @@ final class ListMerge {
     }
 
     /** Returns the identity of an element. Equal integers have the same identity regardless of their node type. */
-    private static Object identity(JsonNode element, @Nullable String mergeKey) {
+    static Object identity(JsonNode element, @Nullable String mergeKey) {
         JsonNode key = element;
         if (mergeKey != null) {
             key = element.get(mergeKey);

@@ -42,9 +42,9 @@ import io.myriad.api.schema.Shape;
  */
 public final class StrategicMergePatch {
     static final String DIRECTIVE = "$patch";
-    private static final String RETAIN_KEYS = "$retainKeys";
-    private static final String DELETE_FROM_LIST = "$deleteFromPrimitiveList";
-    private static final String ELEMENT_ORDER = "$setElementOrder";
+    static final String RETAIN_KEYS = "$retainKeys";
+    static final String DELETE_FROM_LIST = "$deleteFromPrimitiveList";
+    static final String ELEMENT_ORDER = "$setElementOrder";
 
     private StrategicMergePatch() {}
 
@@ -222,31 +222,32 @@ public final class StrategicMergePatch {
     }
 
     /** The shape, patch strategy and merge key of a field, from the schema. */
-    private record Strategy(Shape shape, boolean merge, boolean replace, @Nullable String mergeKey) {
+    record Strategy(Shape shape, boolean merge, boolean replace, boolean retainKeys, @Nullable String mergeKey) {
         Shape element() {
             return shape instanceof Shape.ListOf list ? list.element() : new Shape.Any();
         }
     }
 
-    private static Strategy strategy(Shape shape, String name) {
+    static Strategy strategy(Shape shape, String name) {
         return switch (shape) {
             case Shape.Structure structure -> {
                 Field field = structure.type().field(name);
                 if (field != null) {
                     List<PatchStrategy> strategies = field.patchStrategy();
                     yield new Strategy(field.shape(), strategies.contains(PatchStrategy.MERGE),
-                            strategies.contains(PatchStrategy.REPLACE), field.patchMergeKey());
+                            strategies.contains(PatchStrategy.REPLACE), strategies.contains(PatchStrategy.RETAIN_KEYS),
+                            field.patchMergeKey());
                 }
                 if (structure.type().form() == ObjectType.Form.OBJECT) {
                     throw PatchFailures.malformed("unable to find api field in struct " + structure.type().name()
                             + " for the json field \"" + name + "\"");
                 }
-                yield new Strategy(new Shape.Any(), false, false, null);
+                yield new Strategy(new Shape.Any(), false, false, false, null);
             }
-            case Shape.MapOf map -> new Strategy(map.value(), false, false, null);
-            case Shape.ListOf list -> new Strategy(list.element(), false, false, null);
-            case Shape.Scalar scalar -> new Strategy(scalar, false, false, null);
-            case Shape.Any any -> new Strategy(any, false, false, null);
+            case Shape.MapOf map -> new Strategy(map.value(), false, false, false, null);
+            case Shape.ListOf list -> new Strategy(list.element(), false, false, false, null);
+            case Shape.Scalar scalar -> new Strategy(scalar, false, false, false, null);
+            case Shape.Any any -> new Strategy(any, false, false, false, null);
         };
     }
 

@@ -1,4 +1,4 @@
-/** JSON patch, JSON merge patch, and strategic merge patch. */
+/** JSON patch, JSON merge patch, strategic merge patch, and kubectl's client-side apply. */
 @NullMarked
 package io.myriad.api.patch;
 
