@@ -86,6 +86,27 @@ final class ListMerge {
         return interleave(elements, order, current == null ? listOf(List.of()) : current, mergeKey);
     }
 
+    /**
+     * Returns {@code current} without the elements that the patch deletes, followed by as many of those that it adds.
+     * Upstream merges in place, so these count as existing elements when it orders the list.
+     */
+    static ArrayNode refilled(ArrayNode current, ArrayNode patch, String mergeKey) {
+        if (patch.valueStream()
+                .anyMatch(one -> one.path(StrategicMergePatch.DIRECTIVE).asString("").equals("replace"))) {
+            return current;
+        }
+        List<JsonNode> elements = new ArrayList<>(current.size());
+        current.forEach(elements::add);
+        List<JsonNode> changes = takeDirectives(elements, patch, mergeKey);
+        Set<Object> present = identities(listOf(elements), mergeKey);
+        for (JsonNode change : changes) {
+            if (elements.size() < current.size() && present.add(identity(change, mergeKey))) {
+                elements.add(change);
+            }
+        }
+        return listOf(elements);
+    }
+
     /** Whether the lists contain objects rather than primitives. Throws for mixed lists and lists of lists. */
     private static boolean checkElements(ArrayNode current, ArrayNode patch) {
         JsonNode first = current.isEmpty() ? patch.get(0) : current.get(0);

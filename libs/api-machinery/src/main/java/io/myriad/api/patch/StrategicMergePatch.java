@@ -157,13 +157,17 @@ public final class StrategicMergePatch {
                 ListMerge.checkOrder(change, orderList, strategy.mergeKey);
             }
             ArrayNode merged = current;
+            ArrayNode currentOrder = current;
             if (change != null) {
                 patch.remove(name);
                 dropDirectivesOfElements(current, change);
                 merged = current == null ? change : mergeList(current, change, strategy, false);
+                if (current != null && strategy.merge && strategy.mergeKey != null) {
+                    currentOrder = ListMerge.refilled(current, change, strategy.mergeKey);
+                }
             }
             if (merged != null) {
-                target.set(name, ListMerge.order(merged, orderList, current, strategy.mergeKey));
+                target.set(name, ListMerge.order(merged, orderList, currentOrder, strategy.mergeKey));
             }
         }
     }
