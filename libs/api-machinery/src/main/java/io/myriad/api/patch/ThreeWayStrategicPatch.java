@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -102,23 +103,27 @@ final class ThreeWayStrategicPatch {
                 deletions.add(key(previous.get(i), mergeKey).put(StrategicMergePatch.DIRECTIVE, "delete"));
             }
         }
-        ArrayNode patches = manifest.arrayNode();
+        // Of the patches for one key kubectl sends the first one last, so it prevails.
+        Map<Object, Deque<JsonNode>> byKey = new LinkedHashMap<>();
         for (int i = 0; i < manifest.size(); i++) {
             JsonNode element = manifest.get(i);
-            if (deleted.contains(ListMerge.identity(element, mergeKey))) {
-                continue; // Removing one of several elements with the same key removes them all.
-            }
+            Deque<JsonNode> patches = byKey.computeIfAbsent(ListMerge.identity(element, mergeKey),
+                    key -> new ArrayDeque<>());
             if (element instanceof ObjectNode object && liveElements.get(i) instanceof ObjectNode liveObject) {
                 ObjectNode patch = objectPatch(previousElements.get(i), object, liveObject, strategy.element(),
                         strategy.retainKeys());
                 if (!patch.isEmpty()) {
-                    patches.add(patch.set(mergeKey, object.get(mergeKey)));
+                    patches.addFirst(patch.set(mergeKey, object.get(mergeKey)));
                 }
             } else {
-                patches.add(element);
+                patches.addFirst(element);
             }
         }
-        return patches.addAll(deletions);
+        // Removing one of several elements with the same key removes them all.
+        byKey.keySet().removeAll(deleted);
+        ArrayNode all = manifest.arrayNode();
+        byKey.values().forEach(all::addAll);
+        return all.addAll(deletions);
     }
 
     /**
