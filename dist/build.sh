@@ -4,14 +4,15 @@
 # No file of a build contains its path, so it can be moved. The startup caches are valid as long as the jars keep their times.
 
 # write_flags: the JVM flags of the services and of the command.
+# Netty puts a hardware address into the IDs of channels, and warns if there is none. The IDs never leave the process.
 write_flags() {
   printf '%s\n' -XX:+UseCompactObjectHeaders -XX:+ExitOnOutOfMemoryError -XX:-UsePerfData --enable-native-access=ALL-UNNAMED \
-    --sun-misc-unsafe-memory-access=allow -Dspring.cloud.kubernetes.leader.enabled=false \
+    --sun-misc-unsafe-memory-access=allow -Dspring.cloud.kubernetes.leader.enabled=false -Dio.netty.machineId=02:00:00:00:00:01 \
     "-Dmyriad.commit=$(git -C "$root" describe --always --dirty --abbrev=40 --exclude='*' 2> /dev/null)" "-Dmyriad.built=$(date -u +%Y-%m-%dT%H:%M:%SZ)" \
     -Dspring.backgroundpreinitializer.ignore=true -Dio.netty.leakDetection.level=disabled '-Xlog:aot*=error' -XX:ReservedCodeCacheSize=240m \
     > "$build/services.jvmargs" \
     && printf '%s\n' -XX:+UseCompactObjectHeaders -XX:+UseSerialGC -Xmx128m -XX:-UsePerfData --sun-misc-unsafe-memory-access=allow '-Xlog:aot*=error' \
-      > "$build/cli.jvmargs"
+      -Dio.netty.machineId=02:00:00:00:00:01 > "$build/cli.jvmargs"
 }
 
 # java_for services|cli ARGUMENT...
