@@ -86,6 +86,7 @@
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <roaringbitmap.version>1.6.14</roaringbitmap.version>
     <cel.version>0.13.1</cel.version>
     <guava.version>33.6.0-jre</guava.version>
@@ -331,6 +332,11 @@
             <artifactId>netty-codec-native-quic</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
       </dependency>
       <dependency>
         <groupId>org.roaringbitmap</groupId>

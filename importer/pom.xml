@@ -23,6 +23,10 @@
       <artifactId>cli</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.myriad</groupId>
       <artifactId>fixtures</artifactId>
       <scope>test</scope>

@@ -6,6 +6,7 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.myriad.cli.cluster.ClusterDirectory;
@@ -21,6 +22,7 @@ import io.myriad.importer.copy.CopiedObjects;
 import io.myriad.importer.copy.Copy;
 import io.myriad.importer.copy.Notes;
 import io.myriad.importer.copy.StoreValues;
+import io.myriad.importer.source.BackgroundSink;
 import io.myriad.importer.source.Dump;
 import io.myriad.importer.source.EtcdSnapshot;
 import io.myriad.importer.source.LiveCluster;
@@ -90,16 +92,26 @@ public final class Importer {
         EtcdKeyValues.write(cluster.initialSnapshot(), values);
     }
 
-    private static void read(ImportSource source, Notes notes, ObjectSink sink) throws IOException {
-        switch (source) {
-            case ImportSource.Live live -> LiveCluster.read(live, sink, notes);
-            case ImportSource.Stored(Path path) -> {
-                if (EtcdSnapshot.isOne(path)) {
-                    EtcdSnapshot.read(path, sink, notes);
-                } else {
-                    Dump.read(path, sink, notes);
+    private static void read(ImportSource source, Notes notes, ObjectSink target)
+            throws IOException, InterruptedException {
+        try (BackgroundSink sink = new BackgroundSink(target)) {
+            switch (source) {
+                case ImportSource.Live live -> LiveCluster.read(live, sink, notes);
+                case ImportSource.Stored(Path path) -> {
+                    if (EtcdSnapshot.isOne(path)) {
+                        EtcdSnapshot.read(path, sink, notes);
+                    } else {
+                        Dump.read(path, sink, notes);
+                    }
                 }
             }
+            sink.flush();
+        } catch (CancellationException | UserError e) {
+            // An interrupt closes the file, which would be reported as damaged.
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            throw e;
         }
     }
 

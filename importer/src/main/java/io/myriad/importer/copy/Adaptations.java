@@ -1,6 +1,7 @@
 package io.myriad.importer.copy;
 
 import java.util.List;
+import java.util.Set;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,8 +19,10 @@ import io.myriad.model.simulation.SimulatedNodes;
  */
 record Adaptations(Notes notes, String now) {
     static final String PROVISIONER = "simulated.myriad.io";
+    static final String CLAIM_PROVISIONER = "volume.kubernetes.io/storage-provisioner";
     private static final String PROVISIONED_BY = "pv.kubernetes.io/provisioned-by";
     private static final String UNRESOLVABLE = "external-name.invalid";
+    private static final Set<String> PRESSURES = Set.of("MemoryPressure", "DiskPressure", "PIDPressure");
 
     void apply(Key key, ObjectNode object) {
         switch (key.kind()) {
@@ -38,7 +41,6 @@ record Adaptations(Notes notes, String now) {
     }
 
     private void pod(Key key, ObjectNode pod) {
-        pod.withObjectProperty("metadata").remove("managedFields"); // half of a pod's size
         ObjectNode status = pod.withObjectProperty("status");
         String phase = status.path("phase").asString("");
         if (phase.isEmpty()) {
@@ -76,17 +78,25 @@ record Adaptations(Notes notes, String now) {
         // Otherwise the tolerations of the node's pods would have expired since the dump was taken.
         node.path("spec").path("taints").valueStream().filter(taint -> taint.hasNonNull("timeAdded"))
                 .forEach(taint -> taint.asObject().put("timeAdded", now));
-        for (JsonNode condition : status.path("conditions")) {
+        outage(key, node, status.path("conditions"));
+    }
+
+    private void outage(Key key, ObjectNode node, JsonNode conditions) {
+        String ready = "True";
+        for (JsonNode condition : conditions) {
             String type = condition.path("type").asString("");
             String value = condition.path("status").asString("");
-            if (type.equals("Ready") && !value.equals("True")) {
-                annotations(node).put(NodeOutage.ANNOTATION,
-                        (value.equals("False") ? NodeOutage.NOT_READY : NodeOutage.UNREACHABLE).text());
-                notes.changed("Nodes that were not ready have an outage; 'myriad nodes recover' ends it", key);
-            } else if (type.matches("(Memory|Disk|PID)Pressure") && value.equals("True")) {
+            if (type.equals("Ready")) {
+                ready = value;
+            } else if (PRESSURES.contains(type) && value.equals("True")) {
                 annotations(node).remove(NodeOutage.ANNOTATION);
                 notes.changed("pressure conditions of Nodes end, so that no pod is evicted", key);
             }
+        }
+        if (!ready.equals("True")) {
+            annotations(node).put(NodeOutage.ANNOTATION,
+                    (ready.equals("False") ? NodeOutage.NOT_READY : NodeOutage.UNREACHABLE).text());
+            notes.changed("Nodes that were not ready have an outage; 'myriad nodes recover' ends it", key);
         }
     }
 
@@ -137,9 +147,7 @@ record Adaptations(Notes notes, String now) {
 
     private static void claim(ObjectNode claim) {
         if (claim.path("spec").path("volumeName").asString("").isEmpty()) {
-            annotations(claim).remove(
-                    List.of("volume.kubernetes.io/storage-provisioner",
-                            "volume.beta.kubernetes.io/storage-provisioner"));
+            annotations(claim).remove(List.of(CLAIM_PROVISIONER, "volume.beta.kubernetes.io/storage-provisioner"));
         }
     }
 

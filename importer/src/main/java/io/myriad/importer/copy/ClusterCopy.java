@@ -5,10 +5,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,9 +19,9 @@ import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.value.Timestamps;
 import io.myriad.cli.imports.RemoteServers;
+import io.myriad.model.simulation.Imported;
 
 /** Builds the copy: adapts each object as it arrives, and repairs the references between them at the end. */
 public final class ClusterCopy {
@@ -30,6 +32,7 @@ public final class ClusterCopy {
     private final Notes notes;
     private final CopiedObjects objects;
     private final Adaptations adaptations;
+    private final RedactedAddresses addresses = new RedactedAddresses();
     /** The resource versions in the source, which decide between duplicates. */
     private final Map<Key, Long> versions = new HashMap<>();
     private final Map<String, Key> byUid = new HashMap<>();
@@ -46,54 +49,116 @@ public final class ClusterCopy {
         Key key = new Key("", "", "");
         try {
             key = Key.of(object);
-            notes.coverage().read(key.kind());
             if (!object.path("metadata").path("resourceVersion").asString("").isEmpty()) {
                 notes.coverage().exported();
             }
-            if (Exclusions.isRegenerated(Key.kindOf(object))) {
+            if (Exclusions.isRegenerated(key.kind())) {
+                notes.coverage().read(key.kind());
                 notes.leftOut(Exclusions.REGENERATED, "");
-            } else if (!key.isValid() || !object.hasNonNull("apiVersion")) {
-                notes.lost(Notes.NOT_OBJECTS, place, key);
+            } else if (key.isValid() && !object.path("apiVersion").stringValue("").isEmpty()) {
+                notes.coverage().read(key.kind());
+                take(key, object, place);
             } else {
-                convert(object, place);
+                leaveOutUnidentified(key, object, place);
             }
         } catch (StatusException | JacksonException | IllegalArgumentException | ClassCastException e) {
             notes.lost(INVALID, place, key); // without the message, which may quote a confidential value
         }
     }
 
-    private void convert(ObjectNode given, String place) {
-        BuiltinKind kind = objects.builtin(Key.of(given).kind());
-        ObjectNode object = kind == null
-                ? given.set("metadata", JsonReader.read(given.withObjectProperty("metadata"), METADATA).object())
-                : kind.convert(given);
+    private void leaveOutUnidentified(Key key, JsonNode document, String place) {
+        if (document.path("metadata").isObject() || (document.has("kind") && document.has("spec"))) {
+            boolean typed = !key.shortKind().isEmpty() && !document.path("apiVersion").stringValue("").isEmpty();
+            notes.lost(Notes.NOT_OBJECTS, place, new Key(typed ? key.kind() : "", key.namespace(), key.name()));
+        } else {
+            notes.leftOut(Notes.NOT_OBJECTS, place);
+        }
+    }
+
+    private void take(Key givenKey, ObjectNode given, String place) {
+        BuiltinKind kind = objects.builtin(givenKey.kind());
+        // This comes first, since masked values are not Base64.
+        boolean hadSecrets = (kind == null || givenKey.kind().equals(SecretValues.KIND))
+                && SecretValues.replaceIn(given);
+        if (givenKey.kind().equals(Key.POD)) {
+            given.withObjectProperty("metadata").remove("managedFields"); // half of a pod's size
+        }
+        List<String> removedFields = List.of();
+        ObjectNode object;
+        try {
+            object = convert(kind, given);
+        } catch (StatusException e) {
+            InvalidFields invalid = invalidFields(kind, given);
+            if (!invalid.remaining().isEmpty()) {
+                notes.lost(INVALID, place + ": " + invalid.remaining().getFirst(), givenKey);
+                return;
+            }
+            removedFields = invalid.removed();
+            object = convert(kind, given);
+        }
         if (object == null) {
-            notes.lost("objects of the unsupported version " + Key.kindOf(given).apiVersion(), place, Key.of(given));
+            notes.lost("objects of the unsupported version " + Key.kindOf(given).apiVersion(), place, givenKey);
             return;
         }
-        if (kind != null) {
+        Key key = Key.of(object);
+        if (!isWanted(key, object, place)) {
+            return;
+        }
+        requireUniqueUid(key, object.withObjectProperty("metadata"));
+        if (hadSecrets) {
+            notes.changed("Secrets have placeholders instead of their values and annotations", key);
+        }
+        if (key.kind().equals(SecretValues.KIND)) {
+            Adaptations.labels(object).put(Imported.PLACEHOLDER_LABEL, "true");
+        }
+        for (String field : removedFields) {
+            notes.changed("objects lost the invalid field " + field.replaceAll("\\[\\d+]", "[]"), key);
+        }
+        if (addresses.repair(key, object)) {
+            notes.changed("objects have other IP addresses or none, since theirs were masked", key);
+        }
+        adaptations.apply(key, object);
+        objects.put(object);
+    }
+
+    /** Returns null if the object's version is not supported. */
+    private static @Nullable ObjectNode convert(@Nullable BuiltinKind kind, ObjectNode given) {
+        if (kind == null) {
+            return given.set("metadata", JsonReader.read(given.withObjectProperty("metadata"), METADATA).object());
+        }
+        ObjectNode object = kind.convert(given);
+        if (object != null) {
             setScope(object, kind.resource().namespaced());
         }
-        Key key = Key.of(object);
-        String exclusion = Exclusions.reason(key, object);
+        return object;
+    }
+
+    private static InvalidFields invalidFields(@Nullable BuiltinKind kind, ObjectNode given) {
+        return kind == null
+                ? new InvalidFields("metadata", given.withObjectProperty("metadata"), METADATA)
+                : new InvalidFields("", given,
+                        Objects.requireNonNullElse(Schema.builtin().kind(Key.kindOf(given)), kind.resource().type()));
+    }
+
+    /** Returns whether a converted object belongs into the copy, and otherwise notes why not. */
+    private boolean isWanted(Key key, ObjectNode object, String place) {
         if (RemoteServers.isRegistration(object)) {
             object.findParents("caBundle").forEach(parent -> parent.asObject().remove("caBundle"));
             // The last applied configuration repeats the bundles.
             Adaptations.annotations(object).remove("kubectl.kubernetes.io/last-applied-configuration");
             registrations.put(key, object);
         }
+        String exclusion = Exclusions.reason(key, object);
         if (!exclusion.isEmpty()) {
             notes.leftOut(exclusion, exclusion.equals(Exclusions.REGENERATED) ? "" : key.toString());
-        } else if (!isComplete(key, object.path("spec"))) {
-            notes.lost(INVALID, place, key);
-        } else if (isNewest(key, object, place)) {
-            requireUniqueUid(key, object.withObjectProperty("metadata"));
-            if ((kind == null || key.kind().equals(SecretValues.KIND)) && SecretValues.replaceIn(object)) {
-                notes.changed("Secrets have placeholders instead of their values and annotations", key);
-            }
-            adaptations.apply(key, object);
-            objects.put(object);
+            return false;
         }
+        String missing = RequiredFields.missing(key, object.path("spec"));
+        if (!missing.isEmpty()) {
+            notes.lost(INVALID, place + ": " + missing, key);
+            return false;
+        }
+        return isNewest(key, object, place);
     }
 
     static void setScope(ObjectNode object, boolean namespaced) {
@@ -103,27 +168,6 @@ public final class ClusterCopy {
         } else if (metadata.path("namespace").stringValue("").isEmpty()) {
             metadata.put("namespace", "default");
         }
-    }
-
-    /** Stored objects need not pass today's validation, so only what controllers depend on is required. */
-    private static boolean isComplete(Key key, JsonNode spec) {
-        boolean hasTemplate = !spec.path("template").path("spec").path("containers").isEmpty();
-        return switch (key.kind()) {
-            case Key.POD -> !spec.path("containers").isEmpty();
-            case Key.DEPLOYMENT, Key.REPLICA_SET, Key.STATEFUL_SET, Key.DAEMON_SET, Key.JOB -> hasTemplate
-                    && selectsTemplate(spec);
-            case Key.DEFINITION -> !spec.path("versions").isEmpty() && key.name()
-                    .equals(spec.path("names").path("plural").asString("") + "." + spec.path("group").asString(""));
-            default -> true;
-        };
-    }
-
-    /** A controller whose selector misses its own pods would create them without end. */
-    private static boolean selectsTemplate(JsonNode spec) {
-        Map<String, String> labels = new HashMap<>();
-        spec.path("template").path("metadata").path("labels")
-                .forEachEntry((name, value) -> labels.put(name, value.asString("")));
-        return LabelSelector.of(spec.get("selector")).matches(labels);
     }
 
     private boolean isNewest(Key key, JsonNode object, String place) {
@@ -146,14 +190,16 @@ public final class ClusterCopy {
 
     /** Completes the copy. No object can be added afterwards. */
     public Copy finish() {
-        new CustomKinds(objects, notes).resolve();
+        Map<String, String> customKinds = new CustomKinds(objects, notes).resolve();
         removePodsWithoutNode();
         SortedMap<String, Integer> taken = new TreeMap<>();
         objects.forEach((key, value) -> taken.merge(key.kind(), 1, Integer::sum));
         new WorkloadRevisions(objects, notes).complete();
         new DanglingOwners(objects, notes).remove();
-        new Placeholders(objects, notes).add();
-        return new Copy(objects, notes.report(taken), notes.coverage().gaps(), List.copyOf(registrations.values()));
+        new ExclusiveVolumes(objects, notes).mark();
+        Gaps gaps = notes.coverage().gaps(customKinds);
+        new Placeholders(objects, notes, gaps).add();
+        return new Copy(objects, notes.report(taken), gaps, List.copyOf(registrations.values()));
     }
 
     private void removePodsWithoutNode() {
@@ -161,7 +207,7 @@ public final class ClusterCopy {
             String node = pod.view(POD).at("spec").at("nodeName").text();
             if (!node.isEmpty() && !objects.has(new Key(Key.NODE, "", node))) {
                 objects.remove(key);
-                notes.lost("pods whose Node is missing; their controllers replace them", key.toString(), key);
+                notes.removed("pods whose Node is missing; their controllers replace them", key);
             }
         });
     }

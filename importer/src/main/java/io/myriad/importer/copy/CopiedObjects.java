@@ -19,6 +19,8 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.ObjectBytes;
+import io.myriad.api.codec.ObjectView;
+import io.myriad.api.schema.ObjectType;
 import io.myriad.api.value.Timestamps;
 import io.myriad.api.value.Uuids;
 import io.myriad.model.simulation.Imported;
@@ -68,6 +70,12 @@ public final class CopiedObjects {
     /** Decodes each object of a kind. Changes of a tree take effect only with {@link #put}. */
     public void forEachTree(String kind, BiConsumer<Key, ObjectNode> visitor) {
         ofKind(kind).keySet().forEach(key -> visitor.accept(key, tree(key)));
+    }
+
+    /** Visits each object of a built-in kind without decoding it. */
+    void forEachView(String kind, BiConsumer<Key, ObjectView> visitor) {
+        ObjectType type = Objects.requireNonNull(builtin(kind)).resource().type();
+        ofKind(kind).forEach((key, value) -> visitor.accept(key, value.view(type)));
     }
 
     public @Nullable ObjectBytes get(Key key) {

@@ -1,9 +1,7 @@
 package io.myriad.importer.copy;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 import tools.jackson.databind.JsonNode;
@@ -37,13 +35,16 @@ record CustomKinds(CopiedObjects objects, Notes notes) {
         return spec.path("scope").asString("").equals("Namespaced");
     }
 
-    /** Removes the objects of undefined kinds, and makes the others agree with their definitions. */
-    void resolve() {
-        Set<String> kinds = new HashSet<>();
+    /**
+     * Removes the objects of undefined kinds, and makes the others agree with their definitions. Returns the kinds by the
+     * names of their definitions.
+     */
+    Map<String, String> resolve() {
+        Map<String, String> kinds = new HashMap<>();
         objects.forEachTree(Key.DEFINITION, (key, definition) -> {
             JsonNode spec = definition.path("spec");
             String kind = Key.kindName(kindOf(spec));
-            kinds.add(kind);
+            kinds.put(key.name(), kind);
             Map<String, Integer> versions = conform(kind, isNamespaced(spec), spec.path("versions"));
             if (RemoteServers.removeConversionWebhook(definition)) {
                 versions.entrySet().stream().max(Map.Entry.comparingByValue())
@@ -53,10 +54,11 @@ record CustomKinds(CopiedObjects objects, Notes notes) {
             }
         });
         for (String kind : objects.kinds()) {
-            if (objects.builtin(kind) == null && !kinds.contains(kind)) {
+            if (objects.builtin(kind) == null && !kinds.containsValue(kind)) {
                 objects.ofKind(kind).keySet().forEach(key -> leaveOut(key, "objects of the unknown kind " + kind));
             }
         }
+        return kinds;
     }
 
     /** Corrects the scope of a kind's objects, and returns their number by version. */
@@ -87,6 +89,6 @@ record CustomKinds(CopiedObjects objects, Notes notes) {
 
     private void leaveOut(Key key, String reason) {
         objects.remove(key);
-        notes.lost(reason, key.toString(), key);
+        notes.removed(reason, key);
     }
 }

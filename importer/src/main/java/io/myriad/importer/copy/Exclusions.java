@@ -14,7 +14,7 @@ public final class Exclusions {
 
     private static final Set<String> REGENERATED_GROUPS = Set.of("events.k8s.io", "coordination.k8s.io",
             "discovery.k8s.io", "flowcontrol.apiserver.k8s.io", "internal.apiserver.k8s.io", "storagemigration.k8s.io",
-            "metrics.k8s.io");
+            "metrics.k8s.io", "custom.metrics.k8s.io", "external.metrics.k8s.io");
     private static final Set<String> REGENERATED_KINDS = Set.of("Event", "Endpoints", "ComponentStatus",
             "RangeAllocation", "IPAddress.networking.k8s.io", "ServiceCIDR.networking.k8s.io",
             "VolumeAttachment.storage.k8s.io", "CertificateSigningRequest.certificates.k8s.io",
@@ -29,7 +29,11 @@ public final class Exclusions {
 
     /** Whether the objects of a kind describe the state of a control plane, rather than what its users asked for. */
     public static boolean isRegenerated(GroupVersionKind kind) {
-        return REGENERATED_GROUPS.contains(kind.group()) || REGENERATED_KINDS.contains(Key.kindName(kind));
+        return isRegenerated(Key.kindName(kind));
+    }
+
+    static boolean isRegenerated(String kind) {
+        return REGENERATED_GROUPS.contains(Key.groupOf(kind)) || REGENERATED_KINDS.contains(kind);
     }
 
     /** Returns why an object of any other kind is left out, or empty if it is copied. */

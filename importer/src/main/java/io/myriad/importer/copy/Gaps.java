@@ -53,7 +53,9 @@ public final class Gaps {
     }
 
     /** Whether the source was written by hand rather than exported, and so is the whole cluster. */
-    public boolean isModel() { return model; }
+    public boolean isModel() {
+        return model;
+    }
 
     /** Returns a sentence for each limit to namespaces or labels that the source records. */
     public List<String> limitedTo() {

@@ -16,6 +16,7 @@ public record Key(String kind, String namespace, String name) {
     public static final String CLAIM = "PersistentVolumeClaim";
     public static final String VOLUME = "PersistentVolume";
     public static final String STORAGE_CLASS = "StorageClass.storage.k8s.io";
+    public static final String CSI_DRIVER = "CSIDriver.storage.k8s.io";
     public static final String DEPLOYMENT = "Deployment.apps";
     public static final String REPLICA_SET = "ReplicaSet.apps";
     public static final String STATEFUL_SET = "StatefulSet.apps";
@@ -37,6 +38,12 @@ public record Key(String kind, String namespace, String name) {
 
     public static String kindName(GroupVersionKind kind) {
         return kind.group().isEmpty() ? kind.kind() : kind.kind() + "." + kind.group();
+    }
+
+    /** Returns the group of a kind in the form of {@link #kind}. */
+    public static String groupOf(String kind) {
+        int dot = kind.indexOf('.');
+        return dot < 0 ? "" : kind.substring(dot + 1);
     }
 
     /** Whether the namespace and the name can be parts of a key in the store. */

@@ -2,20 +2,23 @@ package io.myriad.importer.copy;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 import io.myriad.cli.imports.ImportReport;
 
-/** Collects the remarks for the report. Each call counts one object. */
+/** Collects the remarks for the report. Each call counts one object. It is thread-safe. */
 public final class Notes {
     public static final String NOT_OBJECTS = "documents without apiVersion, kind or a valid name";
     /** The limit on the objects that one remark names. */
     private static final int EXAMPLES_MAX = 1_000;
 
-    private final Section changed = new Section();
+    /** Sets, so that an object counts once although it is a duplicate, and not at all if it is removed later. */
+    private final Map<String, Set<Key>> changed = new TreeMap<>();
     private final Section leftOut = new Section();
     private final Section forbidden = new Section();
     private final Coverage coverage = new Coverage();
@@ -41,25 +44,35 @@ public final class Notes {
     }
 
     /** Notes an object that the copy should have had. The parts of the key are empty as far as they are unknown. */
-    public void lost(String message, String example, Key object) {
+    synchronized void lost(String message, String example, Key object) {
         leftOut.add(message, example);
         coverage.add(new Gaps.Gap(Gaps.Cause.LEFT_OUT, object.kind(), object.namespace(), object.name(),
                 message + " (" + example + ")"));
     }
 
-    void changed(String message, Key object) {
-        changed.add(message, object.toString());
+    /** Notes an object that had been taken, and withdraws the remarks about its changes. */
+    synchronized void removed(String message, Key object) {
+        changed.values().forEach(objects -> objects.remove(object));
+        lost(message, object.toString(), object);
     }
 
-    public void leftOut(String message, String example) {
+    synchronized void changed(String message, Key object) {
+        changed.computeIfAbsent(message, first -> new LinkedHashSet<>()).add(object);
+    }
+
+    public synchronized void leftOut(String message, String example) {
         leftOut.add(message, example);
     }
 
-    public void forbidden(String message, String example) {
+    public synchronized void forbidden(String message, String example) {
         forbidden.add(message, example);
     }
 
-    ImportReport report(SortedMap<String, Integer> taken) {
-        return new ImportReport(taken, changed.notes(), leftOut.notes(), forbidden.notes());
+    synchronized ImportReport report(SortedMap<String, Integer> taken) {
+        List<ImportReport.Note> changes = changed.entrySet().stream().filter(note -> !note.getValue().isEmpty())
+                .map(note -> new ImportReport.Note(note.getKey(), note.getValue().size(),
+                        note.getValue().stream().limit(EXAMPLES_MAX).map(Key::toString).toList()))
+                .toList();
+        return new ImportReport(taken, changes, leftOut.notes(), forbidden.notes());
     }
 }

@@ -12,18 +12,17 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
-import io.myriad.cli.error.UserError;
-import io.myriad.files.FileErrors;
 import io.myriad.files.TextFile;
 
 /**
  * The text of a dump, decompressed and decoded. The container logs that {@code kubectl cluster-info dump} writes
- * between its lists are replaced by empty lines, so line numbers are those of the file. Failures are {@link UserError}s.
+ * between its lists are replaced by empty lines, so line numbers are those of the file. Failures are {@link UnusableFile}s.
  */
 final class DumpText extends Reader {
     private static final int BUFFER_SIZE = 1 << 16;
     private static final byte[] GZIP = {0x1f, (byte) 0x8b};
-    private static final String ZIP = "PK\3\4";
+    /** What troubleshoot.sh writes over confidential text. In YAML it would begin an alias. */
+    private static final String MASK = "***HIDDEN***";
     private static final String LOG_START = "==== START logs for container ";
     private static final String LOG_END = "==== END logs for container ";
     /** Unlike a flow mapping of YAML, a JSON object begins with a quoted name. */
@@ -42,36 +41,31 @@ final class DumpText extends Reader {
     DumpText(String file, InputStream bytes) {
         this.file = file;
         try {
-            InputStream in = new BufferedInputStream(bytes, BUFFER_SIZE);
-            if (Arrays.equals(peek(in, GZIP.length), GZIP)) {
-                in = new BufferedInputStream(new GZIPInputStream(in, BUFFER_SIZE), BUFFER_SIZE);
-            }
+            InputStream in = decompressed(new BufferedInputStream(bytes, BUFFER_SIZE));
             byte[] head = peek(in, BUFFER_SIZE);
             Charset charset = TextFile.charset(ByteBuffer.wrap(head));
             String start = new String(head, charset);
-            if (start.startsWith(ZIP)) {
-                throw new UserError(
-                        file + " is a ZIP archive; unpack it, or use --from-snapshot for a snapshot of Myriad");
-            }
             int mark = start.startsWith("\uFEFF") ? 1 : 0;
             this.json = JSON.matcher(start.substring(mark)).lookingAt();
             this.lines = new BufferedReader(new InputStreamReader(in, charset), BUFFER_SIZE);
             lines.skip(mark);
         } catch (IOException e) {
-            throw unreadable(file + ":1", e);
+            throw new UnusableFile(file + ":1", e);
         }
     }
 
-    private static byte[] peek(InputStream in, int length) throws IOException {
+    /** Returns the content of a stream that may be compressed with gzip. Both streams support marks. */
+    static InputStream decompressed(InputStream in) throws IOException {
+        return Arrays.equals(peek(in, GZIP.length), GZIP)
+                ? new BufferedInputStream(new GZIPInputStream(in, BUFFER_SIZE), BUFFER_SIZE)
+                : in;
+    }
+
+    static byte[] peek(InputStream in, int length) throws IOException {
         in.mark(length);
         byte[] head = in.readNBytes(length);
         in.reset();
         return head;
-    }
-
-    private static UserError unreadable(String place, IOException cause) {
-        return new UserError(place + ": cannot be read (" + FileErrors.describe(cause) + "); create the dump again",
-                cause);
     }
 
     boolean isJson() { return json; }
@@ -103,20 +97,29 @@ final class DumpText extends Reader {
         try {
             next = lines.readLine();
         } catch (IOException e) {
-            throw unreadable(file + ":" + (line + 1), e);
+            throw new UnusableFile(file + ":" + (line + 1), e);
         }
         if (next == null && inLog) {
-            throw new UserError(file + ":" + line + ": truncated within a container's log; create the dump again");
+            throw new UnusableFile(file + ":" + line, "truncated within a container's log");
         }
         if (next == null) {
             return false;
         }
         line++;
         inLog |= next.startsWith(LOG_START);
-        current = inLog ? "" : next;
+        current = inLog ? "" : unmasked(next);
         position = 0;
         inLog = inLog && !next.contains(LOG_END);
         return true;
+    }
+
+    /** Makes masked YAML valid. Masked keys get the number of their line, since they would be duplicates. */
+    private String unmasked(String text) {
+        if (json || !text.contains(MASK)) {
+            return text;
+        }
+        boolean inKey = text.endsWith(":") || text.indexOf(MASK) < text.indexOf(": ");
+        return text.replace(MASK, inKey ? "HIDDEN-" + line : "HIDDEN");
     }
 
     @Override

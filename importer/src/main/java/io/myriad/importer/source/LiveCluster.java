@@ -8,9 +8,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
+import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.schema.Schema;
@@ -74,8 +76,18 @@ public final class LiveCluster {
         }
         Discovery.Snapshot discovery = new Discovery(client, System::nanoTime).known();
         notes.coverage().exported();
-        notes.coverage().readAll(kind -> true);
-        discovery.missing().forEach(api -> notes.leftOut("APIs that are unavailable in the source", api));
+        Set<String> unavailableGroups = new HashSet<>();
+        for (String api : discovery.missing()) {
+            String group = api.substring(0, api.indexOf('/'));
+            unavailableGroups.add(group);
+            notes.leftOut("APIs that are unavailable in the source", api);
+            if (!Exclusions.isRegenerated(new GroupVersionKind(group, "", ""))) {
+                notes.coverage().add(new Gaps.Gap(Gaps.Cause.UNAVAILABLE, "", "", "", api + " is unavailable"));
+            }
+        }
+        Set<String> served = discovery.preferred().stream().map(resource -> Key.kindName(resource.kind()))
+                .collect(Collectors.toSet());
+        notes.coverage().readAll(kind -> !served.contains(kind) && !unavailableGroups.contains(Key.groupOf(kind)));
         discovery.preferred().stream().filter(resource -> resource.verbs().contains("list"))
                 .sorted(Comparator.comparingInt(LiveCluster::rank)).forEachOrdered(this::readResource);
     }
@@ -97,18 +109,23 @@ public final class LiveCluster {
         } else {
             try {
                 list(resource);
-            } catch (StatusException e) {
-                if (e.status().reason() == StatusReason.FORBIDDEN) {
+                notes.coverage().read(Key.kindName(resource.kind()));
+            } catch (StatusException | TransportException e) {
+                if (e instanceof StatusException refusal && refusal.status().reason() == StatusReason.FORBIDDEN) {
                     notes.forbidden("resources that cannot be listed in all namespaces", name);
-                    notes.coverage().add(new Gaps.Gap(Gaps.Cause.FORBIDDEN, Key.kindName(resource.kind()), "", "",
- "no permission to list " + name + " in all namespaces"));
+                    noteGap(Gaps.Cause.FORBIDDEN, resource, "no permission to list " + name + " in all namespaces");
                 } else if (builtin) {
                     throw e;
                 } else {
                     notes.leftOut("resources that the source fails to list", name + ": " + e.getMessage());
+                    noteGap(Gaps.Cause.UNAVAILABLE, resource, "the source fails to list " + name);
                 }
             }
         }
+    }
+
+    private void noteGap(Gaps.Cause cause, Discovery.ApiResource resource, String detail) {
+        notes.coverage().add(new Gaps.Gap(cause, Key.kindName(resource.kind()), "", "", detail));
     }
 
     private void list(Discovery.ApiResource resource) {

@@ -7,12 +7,15 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.codec.YamlReader;
 import io.myriad.apiserver.allocation.PortBitmap;
 import io.myriad.control.client.ApiObject;
 import io.myriad.model.simulation.Imported;
+import io.myriad.model.simulation.NodeOutage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -69,6 +72,7 @@ class ClusterCopyTest {
                         + secret + "]}");
 
         assertThat(stored("secrets/default/s").path("data").propertyNames()).containsExactly("a", "b");
+        assertThat(stored("secrets/default/s").at("/metadata/labels").has(Imported.PLACEHOLDER_LABEL)).isTrue();
         assertThat(stored("example.com/bundles/default/b").at("/spec/0/data/a").asString())
                 .isEqualTo("cGxhY2Vob2xkZXI=");
         assertThat(values).doesNotContainKey("/registry/secrets/default/token");
@@ -90,8 +94,89 @@ class ClusterCopyTest {
         assertThat(result.report().taken()).isEqualTo(Map.of("ConfigMap", 1));
         assertThat(stored("configmaps/default/c").at("/data/age").asString()).isEqualTo("new");
         assertThat(result.report().text()).contains("(ConfigMap default/c at dump:2)", "a valid name (dump:3)",
-                "invalid fields (dump:4)", "unknown kind Bundle.example.com", "batch/v1beta1 (dump:6)",
-                "(Pod default/p)");
+                "invalid fields (dump:4: status.capacity)", "unknown kind Bundle.example.com", "batch/v1beta1 (dump:6)",
+                "(Pod default/p)").doesNotContain("pods without a complete status", "many");
+        assertThat(result.gaps().all()).extracting(Gaps.Gap::kind).containsExactlyInAnyOrder("ConfigMap", "Node",
+                "Bundle.example.com", "CronJob.batch", "Pod");
+        assertThat(result.report().commonestCauses()).hasSizeLessThan(250);
+    }
+
+    @Test
+    void keepsEveryKindAndNamespaceOfGapsBeyondTheLimit() {
+        Coverage coverage = new Coverage();
+        for (int i = 0; i < 2 * Coverage.NAMED_GAPS_MAX; i++) {
+            coverage.add(new Gaps.Gap(Gaps.Cause.LEFT_OUT, Key.POD, "a", "pod-" + i, ""));
+        }
+        coverage.add(new Gaps.Gap(Gaps.Cause.LEFT_OUT, Key.POD, "b", "last", ""));
+
+        assertThat(coverage.gaps(Map.of()).all()).hasSize(Coverage.NAMED_GAPS_MAX + 2).last()
+                .extracting(Gaps.Gap::namespace).isEqualTo("b");
+    }
+
+    @Test
+    void registrationsAreKeptOutOfTheStore() {
+        copy(NODE, """
+                {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: w},
+                 webhooks: [{name: a, clientConfig: {caBundle: Y2E=}}, {name: b, clientConfig: {caBundle: masked}}]}""",
+                "{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.a}, spec: {service: {name: s}}}",
+                "{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.apps}, spec: {}}");
+
+        assertThat(result.registrations()).hasSize(2).asString().doesNotContain("caBundle");
+        assertThat(result.report().taken()).containsOnlyKeys("Node");
+        assertThat(result.gaps().all()).isEmpty();
+    }
+
+    @Test
+    void aForkIsIndependent() {
+        copy(NODE);
+        Key node = new Key(Key.NODE, "", "a");
+        result.objects().fork().remove(node);
+
+        assertThat(result.objects().has(node)).isTrue();
+    }
+
+    @Test
+    void pressureDoesNotReviveAFailedNode() {
+        copy("""
+                {apiVersion: v1, kind: Node, metadata: {name: a},
+                 status: {conditions: [{type: Ready, status: 'False'}, {type: DiskPressure, status: 'True'}]}}""");
+
+        assertThat(stored("minions/a").at("/metadata/annotations").path(NodeOutage.ANNOTATION).asString())
+                .isEqualTo(NodeOutage.NOT_READY.text());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', ConfigMap, true", "'', ServiceAccount, false", "1, ConfigMap, true", "1, ServiceAccount, false"})
+    void aTemplateGetsItsAccountOnlyIfTheSourceIsSilentAboutAccounts(String version, String otherKind, boolean added) {
+        copy(workload("Deployment").replace("containers:", "serviceAccountName: w, priorityClassName: p, containers:"),
+                "{apiVersion: v1, kind: %s, metadata: {name: other, resourceVersion: '%s'}}".formatted(otherKind,
+                        version));
+
+        assertThat(result.gaps().isModel()).isEqualTo(version.isEmpty());
+        assertThat(values.containsKey("/registry/serviceaccounts/default/w")).isEqualTo(added);
+        assertThat(stored("priorityclasses/p").at("/metadata/labels").has(Imported.PLACEHOLDER_LABEL)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            csi: {driver: ebs.csi.aws.com}  | ReadWriteOnce | ''                                      | true
+            csi: {driver: ebs.csi.aws.com}  | ReadWriteMany | ''                                      | false
+            csi: {driver: efs.csi.aws.com}  | ReadWriteOnce | ''                                      | false
+            csi: {driver: efs.csi.aws.com}  | ReadWriteOnce | name: other}, spec: {                   | true
+            csi: {driver: disk}             | ReadWriteOnce | name: disk}, spec: {attachRequired: false | false
+            gcePersistentDisk: {pdName: a}  | ReadWriteOnce | ''                                      | true
+            local: {path: /a}               | ReadWriteOnce | ''                                      | false
+            """)
+    void anAttachableVolumeIsUsedOnOneNode(String source, String mode, String driver, boolean exclusive) {
+        copy("{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {volumeName: v}}",
+                "{apiVersion: v1, kind: PersistentVolume, metadata: {name: v}, spec: {accessModes: [%s], %s}}"
+                        .formatted(mode, source),
+                driver.isEmpty()
+                        ? NODE
+                        : "{apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {" + driver + "}}");
+
+        assertThat(stored("persistentvolumeclaims/default/c").at("/metadata/annotations")
+                .has(Adaptations.CLAIM_PROVISIONER)).isEqualTo(exclusive);
     }
 
     @Test

@@ -1,23 +1,17 @@
 package io.myriad.importer.source;
 
-import java.io.ByteArrayInputStream;
-import java.time.InstantSource;
+import java.io.IOException;
 import java.util.List;
-import java.util.Random;
 
 import io.myriad.cli.error.UserError;
-import io.myriad.importer.copy.ClusterCopy;
-import io.myriad.importer.copy.Notes;
+import io.myriad.importer.copy.StoreValues;
 import io.myriad.testing.FuzzTarget;
 
 final class DumpFuzzTest extends FuzzTarget {
     @Override
-    protected void accept(byte[] input) {
-        Notes notes = new Notes();
-        ClusterCopy copy = new ClusterCopy(notes, InstantSource.system(), new Random(1));
+    protected void accept(byte[] input) throws IOException {
         try {
-            Dump.read("dump", new ByteArrayInputStream(input), copy::add, notes);
-            copy.finish();
+            StoreValues.of(Bundles.read(input).objects());
         } catch (UserError expected) {
             // The documented error.
         }

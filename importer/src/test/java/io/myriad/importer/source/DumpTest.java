@@ -1,14 +1,11 @@
 package io.myriad.importer.source;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.GZIPOutputStream;
 
+import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,9 +42,9 @@ class DumpTest {
             [{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "c"}}]
             """;
 
-    private static List<String> read(byte[] bytes) {
+    private static List<String> read(byte[] bytes) throws IOException {
         List<String> found = new ArrayList<>();
-        Dump.read("dump", new ByteArrayInputStream(bytes),
+        Dump.read("dump", () -> new SeekableInMemoryByteChannel(bytes),
                 (object, place) -> found.add(ApiObject.of(object) + " at " + place), new Notes());
         return found;
     }
@@ -55,12 +52,8 @@ class DumpTest {
     @ParameterizedTest
     @ValueSource(strings = {YAML, JSON})
     void readsClusterInfoDumpsHoweverTheyWereSaved(String text) throws IOException {
-        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
-        try (OutputStream out = new GZIPOutputStream(compressed)) {
-            out.write(text.getBytes(UTF_8));
-        }
         String windows = "\uFEFF" + text.replace("\n", "\r\n");
-        for (byte[] bytes : List.of(text.getBytes(UTF_8), compressed.toByteArray(), windows.getBytes(UTF_8),
+        for (byte[] bytes : List.of(text.getBytes(UTF_8), Bundles.gzip(text.getBytes(UTF_8)), windows.getBytes(UTF_8),
                 windows.getBytes(StandardCharsets.UTF_16LE), windows.getBytes(StandardCharsets.UTF_16BE))) {
             assertThat(read(bytes)).containsExactly("Node a at dump:3", "Node b at dump:4", "Namespace c at dump:10");
         }

@@ -1,6 +1,5 @@
 package io.myriad.importer.source;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.importer.copy.ClusterCopy;
 import io.myriad.importer.copy.Copy;
+import io.myriad.importer.copy.Key;
 import io.myriad.importer.copy.Notes;
 import io.myriad.importer.copy.StoreValues;
 import io.myriad.store.state.EtcdKeyValues;
@@ -28,10 +28,9 @@ class EtcdSnapshotTest {
 
     @Test
     void readsTheObjectsAndRefusesATruncatedFile() throws IOException {
-        ClusterCopy copy = new ClusterCopy(new Notes(), InstantSource.system(), new Random(1));
-        Dump.read("dump", new ByteArrayInputStream(DumpTest.YAML.getBytes(UTF_8)), copy::add, new Notes());
-        SortedMap<String, byte[]> values = StoreValues.of(copy.finish().objects());
+        SortedMap<String, byte[]> values = StoreValues.of(Bundles.read(DumpTest.YAML.getBytes(UTF_8)).objects());
         values.put("/registry/secrets/c/key", "k8s:enc:aescbc:v1:key:".getBytes(UTF_8));
+        values.put("/registry/configmaps/c/key", "k8s:enc:aescbc:v1:key:".getBytes(UTF_8));
         values.put("compact_rev_key", "12".getBytes(UTF_8));
         values.put("empty", new byte[0]);
         Path file = directory.resolve("snapshot.db");
@@ -43,9 +42,13 @@ class EtcdSnapshotTest {
         Copy result = second.finish();
 
         assertThat(EtcdSnapshot.isOne(file)).isTrue();
-        assertThat(StoreValues.of(result.objects()).get("/registry/minions/a")).isEqualTo(values.get("/registry/minions/a"));
-        assertThat(result.report().text()).contains("encrypted at rest (/registry/secrets/c/key)",
+        assertThat(StoreValues.of(result.objects()).get("/registry/minions/a"))
+                .isEqualTo(values.get("/registry/minions/a"));
+        assertThat(result.report().text()).contains(
+                "encrypted at rest (/registry/configmaps/c/key, /registry/secrets/c/key)",
                 "(compact_rev_key, empty)");
+        assertThat(Bundles.gaps(result)).containsExactly("LEFT_OUT ConfigMap c");
+        assertThat(result.gaps().wasRead(Key.CLAIM)).isTrue();
         Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 9_000));
         assertThatThrownBy(() -> EtcdSnapshot.read(file, second::add, notes)).hasMessageContaining("truncated");
     }

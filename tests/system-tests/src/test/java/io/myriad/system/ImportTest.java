@@ -61,4 +61,49 @@ class ImportTest {
                     () -> client.batch().v1().jobs().inNamespace("shop").list().getItems().size() > 1);
         }
     }
+
+    @Test
+    void anImportedDiskIsAttachedToOneNodeAtATime() throws Exception {
+        Path dump = Files.writeString(home.resolve("disk.yaml"),
+                """
+                        - {apiVersion: v1, kind: Node, metadata: {name: a}}
+                        - {apiVersion: v1, kind: Node, metadata: {name: b}}
+                        - apiVersion: v1
+                          kind: PersistentVolume
+                          metadata: {name: disk}
+                          spec:
+                            accessModes: [ReadWriteOnce]
+                            capacity: {storage: 1Gi}
+                            csi: {driver: disk.example.com, volumeHandle: disk}
+                            claimRef: {namespace: default, name: data, uid: data}
+                          status: {phase: Bound}
+                        - apiVersion: v1
+                          kind: PersistentVolumeClaim
+                          metadata: {name: data, uid: data, annotations: {pv.kubernetes.io/bind-completed: "yes"}}
+                          spec: {accessModes: [ReadWriteOnce], volumeName: disk, resources: {requests: {storage: 1Gi}}}
+                          status: {phase: Bound}
+                        - apiVersion: v1
+                          kind: Pod
+                          metadata: {name: old}
+                          spec: {nodeName: a, containers: [{name: c, image: app}], volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]}
+                          status:
+                            phase: Running
+                            podIP: 192.0.2.1
+                            conditions: [{type: Ready, status: "True"}]
+                            containerStatuses: [{name: c, ready: true, state: {running: {startedAt: "2025-01-01T00:00:00Z"}}}]
+                        - apiVersion: v1
+                          kind: Pod
+                          metadata: {name: new}
+                          spec: {nodeName: b, containers: [{name: c, image: app}], volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]}
+                        """);
+        try (TestCluster cluster = TestCluster.create(home, "disk", "--from", dump.toString());
+                KubernetesClient client = cluster.client()) {
+            Await.until("the new pod waits for the volume", TestCluster.PATIENCE,
+                    () -> client.raw("/api/v1/events").contains("Volume is already used by pod(s) old"));
+
+            client.pods().inNamespace("default").withName("old").withGracePeriod(0).delete();
+            Await.until("the new pod runs", TestCluster.PATIENCE, () -> client.pods().inNamespace("default")
+                    .withName("new").get().getStatus().getPhase().equals("Running"));
+        }
+    }
 }
