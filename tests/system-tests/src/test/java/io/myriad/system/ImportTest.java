@@ -85,7 +85,10 @@ class ImportTest {
                         - apiVersion: v1
                           kind: Pod
                           metadata: {name: old}
-                          spec: {nodeName: a, containers: [{name: c, image: app}], volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]}
+                          spec:
+                            nodeName: a
+                            containers: [{name: c, image: app, volumeMounts: [{name: v, mountPath: /data}]}]
+                            volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]
                           status:
                             phase: Running
                             podIP: 192.0.2.1
@@ -94,12 +97,17 @@ class ImportTest {
                         - apiVersion: v1
                           kind: Pod
                           metadata: {name: new}
-                          spec: {nodeName: b, containers: [{name: c, image: app}], volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]}
+                          spec:
+                            nodeName: b
+                            containers: [{name: c, image: app, volumeMounts: [{name: v, mountPath: /data}]}]
+                            volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]
                         """);
         try (TestCluster cluster = TestCluster.create(home, "disk", "--from", dump.toString());
                 KubernetesClient client = cluster.client()) {
             Await.until("the new pod waits for the volume", TestCluster.PATIENCE,
                     () -> client.raw("/api/v1/events").contains("Volume is already used by pod(s) old"));
+            assertThat(client.pods().inNamespace("default").withName("new").get().getStatus().getPhase())
+                    .isEqualTo("Pending");
 
             client.pods().inNamespace("default").withName("old").withGracePeriod(0).delete();
             Await.until("the new pod runs", TestCluster.PATIENCE, () -> client.pods().inNamespace("default")
