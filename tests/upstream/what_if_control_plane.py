@@ -23,11 +23,12 @@ LIMIT_SECONDS = 300
 # A round takes more than a second, which is the scheduler's longest backoff here.
 QUIET_ROUNDS = 3
 # Upstream's delays are shortened, not skipped. A node has to miss ten renewals of its Lease to become unreachable.
+# A much higher eviction rate would taint the nodes of a zone before the controller has counted them and suspends evictions.
 ENVIRONMENT = {
     "ETCD_FLAGS": "--unsafe-no-fsync",
     "APISERVER_FLAGS": "--default-unreachable-toleration-seconds=4",
     "KCM_FLAGS": "--leader-elect=false --secure-port=0 --kube-api-qps=500 --kube-api-burst=500 --node-monitor-period=1s"
-                 " --node-monitor-grace-period=20s --node-startup-grace-period=5m --node-eviction-rate=100"
+                 " --node-monitor-grace-period=20s --node-startup-grace-period=5m --node-eviction-rate=0.2"
                  " --resource-quota-sync-period=3s",
     "SCHEDULER_FLAGS": "--config=scheduler.json --secure-port=0",
     "GOGC": "400",
