@@ -131,7 +131,8 @@ final class Topics {
             case OBJECT -> byObject;
             case FIELD -> byField;
         };
-        if (registry.get(topic.key()) == topic) {
+        // A topic is queued before its subscriber has registered it. Unlike get, this waits for the subscriber.
+        if (registry.computeIfPresent(topic.key(), (key, registered) -> registered) == topic) {
             if (map.put(topic.key().value(), topic) != topic) {
                 topic.coverFrom(nextSequence);
             }
