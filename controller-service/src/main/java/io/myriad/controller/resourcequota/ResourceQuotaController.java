@@ -1,9 +1,11 @@
 package io.myriad.controller.resourcequota;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
@@ -33,7 +35,7 @@ import io.myriad.controller.model.Service;
  */
 public final class ResourceQuotaController implements LoopController {
     private static final GroupVersionResource QUOTAS = new GroupVersionResource("", "v1", "resourcequotas");
-    private static final Index<ObjectKey> BY_NAMESPACE = Index.byNamespace();
+    private static final Index<Wanted> BY_NAMESPACE = Index.byNamespace();
     private static final Set<String> WHOLE = Set.of("pods", "services", "persistentvolumeclaims");
     private static final int WORKERS = 5;
     private static final int PAGE = 500;
@@ -41,16 +43,22 @@ public final class ResourceQuotaController implements LoopController {
     private static final long GATHER_MILLIS = 200;
     private static final long PERIOD_MILLIS = 30_000;
 
+    /** The parts of a quota whose change causes a recalculation. Admission changes its status with every charge. */
+    private record Wanted(ObjectKey key, JsonNode spec, Map<String, String> annotations) {}
+
     private final ControllerContext context;
     private final Discovery discovery;
-    private final Informer<ObjectKey> quotas;
+    private final Informer<Wanted> quotas;
     private final ControlLoop<ObjectKey> loop;
 
     public ResourceQuotaController(Discovery discovery, ControllerContext context) {
         this.context = context;
         this.discovery = discovery;
         this.quotas = context.informers().own(InformerSpec
-                .<ObjectKey>of(QUOTAS, quota -> new ObjectKey(quota.namespace(), quota.name())).indexed(BY_NAMESPACE));
+                .of(QUOTAS,
+                        quota -> new Wanted(new ObjectKey(quota.namespace(), quota.name()), quota.tree().path("spec"),
+                                quota.annotations()))
+                .indexed(BY_NAMESPACE));
         this.loop = ControlLoop.over(quotas, context, WORKERS, this::reconcile);
         quotas.addHandler(ControlLoop.enqueueing(loop));
         context.informers().pods().addHandler(new InformerHandler<>() {
@@ -81,8 +89,8 @@ public final class ResourceQuotaController implements LoopController {
     }
 
     private void recount(String namespace) {
-        for (ObjectKey quota : quotas.byIndex(BY_NAMESPACE, namespace)) {
-            loop.enqueueAfter(quota, GATHER_MILLIS);
+        for (Wanted quota : quotas.byIndex(BY_NAMESPACE, namespace)) {
+            loop.enqueueAfter(quota.key, GATHER_MILLIS);
         }
     }
 
@@ -124,7 +132,7 @@ public final class ResourceQuotaController implements LoopController {
     }
 
     private ObjectNode count(String namespace, ObjectNode quota) {
-        Usage usage = new Usage(quota.path("spec"));
+        Usage usage = new Usage(quota.path("spec"), context.clock().instant());
         for (String counted : Usage.counted(quota.path("spec"))) {
             GroupVersionResource resource = resource(counted);
             if (resource != null) {

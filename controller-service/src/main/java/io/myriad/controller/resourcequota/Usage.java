@@ -1,5 +1,6 @@
 package io.myriad.controller.resourcequota;
 
+import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -12,6 +13,7 @@ import io.myriad.api.quota.ObjectUsage;
 import io.myriad.api.quota.QuotaScopes;
 import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.Quantity;
+import io.myriad.api.value.Timestamps;
 
 /** Accumulates the usage of a quota's objects. Each instance is used for one recalculation. Not thread-safe. */
 final class Usage {
@@ -20,11 +22,13 @@ final class Usage {
             "replicationcontrollers", "persistentvolumeclaims");
 
     private final JsonNode spec;
+    private final Instant now;
     private final Map<String, Quantity> used = new TreeMap<>();
 
     /** @param spec the quota's {@code spec} */
-    Usage(JsonNode spec) {
+    Usage(JsonNode spec, Instant now) {
         this.spec = spec;
+        this.now = now;
     }
 
     /** Returns the resources whose objects a quota counts, such as {@code pods} or {@code deployments.apps}. */
@@ -54,8 +58,20 @@ final class Usage {
     /** Adds an object's usage if it matches the quota's scopes. */
     void add(String groupResource, JsonNode object) {
         if (QuotaScopes.match(spec, groupResource, object)) {
-            ObjectUsage.of(groupResource, object).forEach((name, amount) -> used.merge(name, amount, Quantity::plus));
+            boolean stuck = groupResource.equals("pods") && isPastGracePeriod(object.path("metadata"));
+            ObjectUsage.of(groupResource, object).forEach((name, amount) -> {
+                if (!stuck || name.startsWith(COUNT)) {
+                    used.merge(name, amount, Quantity::plus);
+                }
+            });
         }
+    }
+
+    /** A pod that stays terminating, as on a lost node, must not keep its replacement from being created. */
+    private boolean isPastGracePeriod(JsonNode metadata) {
+        return metadata.hasNonNull("deletionTimestamp") && metadata.hasNonNull("deletionGracePeriodSeconds")
+                && now.isAfter(Timestamps.parse(metadata.path("deletionTimestamp").asString())
+                        .plusSeconds(Timestamps.boundedSeconds(metadata.path("deletionGracePeriodSeconds").asLong())));
     }
 
     /** Returns the quota's computed status. */

@@ -1,5 +1,6 @@
 package io.myriad.controller.resourcequota;
 
+import java.time.Instant;
 import java.util.Set;
 
 import org.junit.jupiter.api.Test;
@@ -9,6 +10,8 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class UsageTest {
+    private static final Instant NOW = Instant.parse("2026-01-01T00:01:00Z");
+
     private static JsonNode json(String text) {
         return JsonMapper.shared().readTree(text);
     }
@@ -25,7 +28,7 @@ class UsageTest {
     @Test
     void whatIsNotThereIsUsedByNobody() {
         Usage usage = new Usage(json("""
-                {"hard": {"requests.cpu": "1", "pods": "2", "configmaps": "5"}, "scopes": ["NotTerminating"]}"""));
+                {"hard": {"requests.cpu": "1", "pods": "2", "configmaps": "5"}, "scopes": ["NotTerminating"]}"""), NOW);
         usage.add("pods", json("""
                 {"spec": {"containers": [{"name": "a", "resources": {"requests": {"cpu": "250m"}}}]}}"""));
         usage.add("pods", json("""
@@ -38,8 +41,19 @@ class UsageTest {
     }
 
     @Test
+    void aTerminatingPodUsesNoResourcesAfterItsGracePeriod() {
+        Usage usage = new Usage(json("{\"hard\": {\"pods\": \"9\", \"count/pods\": \"9\"}}"), NOW);
+        for (int graceSeconds : new int[]{59, 60}) {
+            usage.add("pods", json("""
+                    {"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z", "deletionGracePeriodSeconds": %d}}"""
+                    .formatted(graceSeconds)));
+        }
+        assertThat(usage.status().path("used")).isEqualTo(json("{\"pods\": \"1\", \"count/pods\": \"2\"}"));
+    }
+
+    @Test
     void amountsAreComparedNotTexts() {
-        Usage usage = new Usage(json("{\"hard\": {\"cpu\": \"1\"}}"));
+        Usage usage = new Usage(json("{\"hard\": {\"cpu\": \"1\"}}"), NOW);
         assertThat(Usage.same(json("{\"hard\": {\"cpu\": \"1000m\"}, \"used\": {\"cpu\": \"0\"}}"), usage.status()))
                 .isTrue();
         assertThat(Usage.same(json("{}"), usage.status())).isFalse();
