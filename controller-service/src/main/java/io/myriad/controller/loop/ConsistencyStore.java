@@ -33,7 +33,7 @@ public final class ConsistencyStore<K> {
     /** Whether the informers have observed all writes for a key. Drops the observed ones. */
     public boolean seen(K key) {
         Map<Informer<?>, Informer.Write> left = writes.computeIfPresent(key, (any, versions) -> {
-            versions.entrySet().removeIf(entry -> entry.getKey().hasSeen(entry.getValue()));
+            versions.entrySet().removeIf(entry -> entry.getKey().hasCached(entry.getValue()));
             return versions.isEmpty() ? null : versions;
         });
         return left == null;

@@ -62,6 +62,8 @@ public final class Informer<T> {
     private final LongAdder faults = new LongAdder();
     private @Nullable Set<ObjectKey> unlisted;
     private volatile long seenVersion;
+    /** The version of the last event in the cache. It is ahead of {@link #seenVersion} while the handlers run. */
+    private volatile long cachedVersion;
     private final AtomicInteger requestedLists = new AtomicInteger();
     /** The value of {@link #requestedLists} for the last list that was completed. */
     private volatile int completedList;
@@ -152,6 +154,14 @@ public final class Informer<T> {
         return hasSeen(write.version) || completedList > write.lists;
     }
 
+    /**
+     * Like {@link #hasSeen(Write)}, but true before the handlers are told of the write. A worker that a handler wakes
+     * must not find the cache stale, since no further event may follow.
+     */
+    public boolean hasCached(Write write) {
+        return cachedVersion >= write.version || hasSeen(write);
+    }
+
     /** Returns a future that completes when the cache reflects all changes up to this resourceVersion. */
     CompletableFuture<Void> seen(long resourceVersion) {
         Awaited one = new Awaited(resourceVersion, new CompletableFuture<>());
@@ -214,13 +224,15 @@ public final class Informer<T> {
 
     // ---- writing, one thread at a time
 
-    private void put(ObjectKey key, T now, boolean initial) {
+    /** @param version that of the watch event; 0 for an item of a list, which is not in the order of versions */
+    private void put(ObjectKey key, T now, boolean initial, long version) {
         T before = store.get(key);
         if (now.equals(before)) {
             return;
         }
         store.put(key, now);
         indexes.forEach((index, buckets) -> reindex(index, buckets, key, before, now));
+        cachedVersion = Math.max(cachedVersion, version);
         for (InformerHandler<T> handler : handlers) {
             try {
                 if (before == null) {
@@ -304,7 +316,7 @@ public final class Informer<T> {
 
         @Override
         public void listed(ObjectKey key, ApiObject object) {
-            apply(key, object, !synced.isDone());
+            apply(key, object, !synced.isDone(), 0);
         }
 
         @Override
@@ -319,6 +331,7 @@ public final class Informer<T> {
                 // Set unconditionally: a list is older than the last observed version only after a restore of the
                 // store.
                 seenVersion = number(resourceVersion);
+                cachedVersion = 0;
                 completedList = requestedLists.get();
                 completeAwaited();
             } finally {
@@ -329,7 +342,7 @@ public final class Informer<T> {
 
         @Override
         public void changed(ObjectKey key, ApiObject object) {
-            apply(key, object, false);
+            apply(key, object, false, number(object.resourceVersion()));
             progressed(object.resourceVersion());
         }
 
@@ -351,7 +364,7 @@ public final class Informer<T> {
             completeAwaited();
         }
 
-        private void apply(ObjectKey key, ApiObject object, boolean initial) {
+        private void apply(ObjectKey key, ApiObject object, boolean initial, long version) {
             events.increment();
             T value;
             try {
@@ -368,7 +381,7 @@ public final class Informer<T> {
                 if (value == null) {
                     remove(key);
                 } else {
-                    put(key, value, initial);
+                    put(key, value, initial, version);
                 }
             } finally {
                 writer.unlock();

@@ -196,6 +196,20 @@ class InformerBehaviourTest {
     }
 
     @Test
+    void aWriteIsCachedWhenItsHandlerRuns() throws Exception {
+        Call call = begin();
+        CompletableFuture<List<Boolean>> cached = new CompletableFuture<>();
+        informer.addHandler(InformerHandler.ofKey(key -> {
+            if (key.name().equals("c")) {
+                cached.complete(
+                        List.of(informer.hasCached(informer.write(12)), informer.hasCached(informer.write(13))));
+            }
+        }));
+        call.event("ADDED", object("c", 12));
+        assertThat(cached.get(30, TimeUnit.SECONDS)).containsExactly(true, false);
+    }
+
+    @Test
     void tellsWhenItHasSeenWhatAnotherClientWrote() throws Exception {
         Call call = begin();
         assertThat(factory.seen(Map.of("configmaps", 10L, "pods", 99L))).as("seen, and not watched").isCompleted();
