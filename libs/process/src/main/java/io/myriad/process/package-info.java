@@ -1,4 +1,4 @@
-/** Conventions that all services of a process follow: the division of the heap, and markers for log messages. */
+/** What all services of a process share: the heap, the carrier threads, and markers for log messages. */
 @NullMarked
 package io.myriad.process;
 

@@ -10,6 +10,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 
+import io.myriad.process.CarrierWatchdog;
 import io.myriad.starter.flags.ServiceFlags;
 import io.myriad.starter.jvm.DnsCacheTtl;
 import io.myriad.starter.jvm.HeapSizer;
@@ -44,6 +45,7 @@ public final class ServiceApplication {
         }
         DnsCacheTtl.shorten();
         HeapSizer.start();
+        CarrierWatchdog.start();
         try {
             runUntilClosed(application, flags, arguments);
         } catch (InterruptedException e) {
