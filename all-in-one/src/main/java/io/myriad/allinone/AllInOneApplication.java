@@ -2,6 +2,7 @@ package io.myriad.allinone;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +57,7 @@ public final class AllInOneApplication {
         FlagValues.require(!file.isEmpty(), "--arguments", "must be specified");
         boolean exitOnFailure = context.getEnvironment().getProperty("myriad.all-in-one.exit-on-failure", Boolean.class,
                 false);
-        ServiceHost host = new ServiceHost(context.getEnvironment());
+        ServiceHost host = new ServiceHost(context.getEnvironment(), List.of());
         context.getBeanFactory().registerSingleton("serviceHost", host);
         if (!(context instanceof ReactiveWebApplicationContext)) {
             host.withoutActuator();

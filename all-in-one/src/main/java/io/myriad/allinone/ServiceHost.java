@@ -36,11 +36,14 @@ final class ServiceHost {
     private final List<PropertySource<?>> inherited;
     private final ProcessLogging logging;
     private final SharedMetrics metrics = new SharedMetrics(new PrometheusRegistry());
+    private final Object[] sharedBeans;
     private final Map<String, ConfigurableApplicationContext> contexts = new ConcurrentHashMap<>();
     private final CompletableFuture<Optional<ProcessActuator>> actuator = new CompletableFuture<>();
 
-    ServiceHost(ConfigurableEnvironment environment) {
+    /** @param beans further beans that each service can inject */
+    ServiceHost(ConfigurableEnvironment environment, List<Object> beans) {
         this.environment = environment;
+        this.sharedBeans = Stream.concat(Stream.of(metrics), beans.stream()).toArray();
         this.inherited = environment.getPropertySources().stream()
                 .filter(source -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source)
                         && !source.getName().equals(CommandLinePropertySource.COMMAND_LINE_PROPERTY_SOURCE_NAME))
@@ -106,7 +109,7 @@ final class ServiceHost {
             this.name = entry.name();
             ServiceFlags flags = entry.flags().get();
             this.service = EmbeddedService.prepare(flags, entry.configuration(), arguments, newEnvironment(name),
-                    metrics);
+                    sharedBeans);
             ConfigurableApplicationContext context = service.context();
             this.restoreLogLevels = logging.apply(flags, context.getEnvironment());
             contexts.put(name, context);

@@ -9,11 +9,13 @@ import javax.net.ssl.KeyManager;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.apiserver.admission.AdmissionChain;
+import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.admission.plugin.AdmissionPlugins;
 import io.myriad.apiserver.admission.plugin.AdmissionSettings;
 import io.myriad.apiserver.admission.plugin.PluginSelection;
@@ -82,16 +84,15 @@ final class RegistryConfiguration {
     }
 
     @Bean
-    AdmissionChain admission(@Nullable RbacAuthorizer rbac, AuthorizerChain authorizer, WebhookClient webhooks)
-            throws IOException {
+    AdmissionChain admission(@Nullable RbacAuthorizer rbac, AuthorizerChain authorizer, WebhookClient webhooks,
+            ObjectProvider<AdmissionPlugin> embedded) throws IOException {
         ApiserverOptions.Admission given = options.admission();
         PluginSelection plugins = new PluginSelection(given.enabled(), given.disabled(),
                 new PluginSelection.PodSettings(given.privileged(), given.notReadySeconds(),
                         given.unreachableSeconds()),
                 given.settings() == null ? AdmissionSettings.NONE : AdmissionSettings.read(given.settings()));
         return AdmissionPlugins.chain(plugins, lookup, this::admissionSource, new CatalogObjects(catalog::state),
-                random,
-                rbac, authorizer, webhooks, metrics);
+                random, rbac, authorizer, webhooks, embedded.orderedStream().toList(), metrics);
     }
 
     private AdmissionPlugins.Source admissionSource(GroupVersionResource name) {

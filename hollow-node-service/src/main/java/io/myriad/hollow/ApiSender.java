@@ -23,6 +23,7 @@ import io.myriad.control.client.ApiResponse;
 import io.myriad.control.client.Futures;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
+import io.myriad.control.events.RecordedReasons;
 import io.myriad.hollow.core.EventType;
 import io.myriad.hollow.core.NodeInput;
 
@@ -134,6 +135,9 @@ final class ApiSender {
     /** Records an event with the given object name. It is dropped if that name is taken. */
     void namedEvent(CallGate gate, String node, String namespace, String name, ObjectNode about, EventType type,
             String reason, String message) {
+        if (!RecordedReasons.include(reason)) {
+            return;
+        }
         String now = Timestamps.format(clock.instant());
         String shortened = message.substring(0, Math.min(message.length(), EVENT_MESSAGE_LENGTH_MAX));
         // The request is built when it is sent, so that queued events take little memory and dropped ones little time.

@@ -85,6 +85,7 @@ public final class AdmissionPlugins {
      * @param rbac the RBAC authorizer, or null if RBAC is disabled
      * @param authorizer authorizes the verbs {@code escalate}, {@code bind}, {@code approve} and {@code sign}
      * @param client calls webhooks
+     * @param embedded the plugins of a program that embeds the server, which run where mutating webhooks do
      * @param registry the registry for admission metrics
      * @throws IllegalArgumentException if {@code choice} names an unknown plugin
      * @throws UncheckedIOException if the static manifests cannot be loaded
@@ -92,13 +93,14 @@ public final class AdmissionPlugins {
     public static AdmissionChain chain(PluginSelection choice, ObjectLookup lookup,
             Function<GroupVersionResource, Source> sources, AdmittedObjects objects, RandomGenerator random,
             @Nullable RbacAuthorizer rbac, Authorizer authorizer, WebhookClient client,
-            MeterRegistry registry) {
+            List<AdmissionPlugin> embedded, MeterRegistry registry) {
         return new AdmissionPlugins(sources, choice.settings().manifests(), registry).chain(choice, lookup, objects,
-                random, rbac, authorizer, client);
+                random, rbac, authorizer, client, embedded);
     }
 
     private AdmissionChain chain(PluginSelection choice, ObjectLookup lookup, AdmittedObjects objects,
-            RandomGenerator random, @Nullable RbacAuthorizer rbac, Authorizer authorizer, WebhookClient client) {
+            RandomGenerator random, @Nullable RbacAuthorizer rbac, Authorizer authorizer, WebhookClient client,
+            List<AdmissionPlugin> embedded) {
         List<AdmissionPlugin> plugins = new ArrayList<>(List.of(new NamespaceLifecycle(lookup), limitRanger(),
                 new ServiceAccountAdmission(lookup, random), new NodeRestriction(lookup, authorizer),
                 new TaintNodesByCondition(), new AlwaysPullImages(),
@@ -112,7 +114,9 @@ public final class AdmissionPlugins {
                 new DenyServiceExternalIps(), podTopologyLabels(), new PodResizeValidator(lookup),
                 new MutatingPolicies(policies("MutatingAdmissionPolicy", lookup, objects, authorizer)),
                 new MutatingWebhooks(new WebhookDispatcher(webhooks("MutatingWebhookConfiguration"), lookup, objects,
-                        client, authorizer, random, registry), objects),
+                        client, authorizer, random, registry), objects)));
+        plugins.addAll(embedded);
+        plugins.addAll(List.of(
                 new ValidatingPolicies(policies("ValidatingAdmissionPolicy", lookup, objects, authorizer), registry),
                 new ValidatingWebhooks(
                         new WebhookDispatcher(webhooks("ValidatingWebhookConfiguration"), lookup, objects,

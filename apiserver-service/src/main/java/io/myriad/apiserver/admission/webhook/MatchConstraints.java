@@ -36,7 +36,7 @@ public record MatchConstraints(List<Rule> rules, List<Rule> excluded, boolean eq
     }
 
     /** Parses a label selector; an absent one matches everything. */
-    static LabelSelector selector(JsonNode selector) {
+    public static LabelSelector selector(JsonNode selector) {
         return selector.isObject() ? LabelSelector.of(selector) : LabelSelector.everything();
     }
 }

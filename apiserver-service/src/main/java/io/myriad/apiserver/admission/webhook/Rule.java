@@ -20,7 +20,7 @@ public record Rule(Set<String> operations, Set<String> groups, Set<String> versi
         Set<String> objects) {
     private static final String ALL = "*";
 
-    static Rule of(JsonNode rule) {
+    public static Rule of(JsonNode rule) {
         return new Rule(texts(rule.path("operations")), texts(rule.path("apiGroups")),
                 texts(rule.path("apiVersions")), texts(rule.path("resources")), rule.path("scope").asString(ALL),
                 texts(rule.path("resourceNames")));
@@ -38,7 +38,7 @@ public record Rule(Set<String> operations, Set<String> groups, Set<String> versi
      * @param name the object's name
      * @param namespaced whether the object is namespace-scoped; Namespaces are not
      */
-    boolean matches(AdmissionPlugin.Operation operation, GroupVersionResource resource, String subresource,
+    public boolean matches(AdmissionPlugin.Operation operation, GroupVersionResource resource, String subresource,
             String name, boolean namespaced) {
         return (objects.isEmpty() || objects.contains(name)) && has(operations, operation.name())
                 && has(groups, resource.group())

@@ -76,7 +76,8 @@ class PluginSelectionTest {
                         stored.computeIfAbsent(name, any -> new Objects(name.resource(), "ConfigMap")).storage(),
                         Objects::read, Objects::bytes, UnaryOperator.identity()),
                 NO_OBJECTS, new Random(1), null, new AuthorizerChain(List.of()),
-                new WebhookClient(new ServiceAddresses(lookup, new Random(1))), new SimpleMeterRegistry())) {
+                new WebhookClient(new ServiceAddresses(lookup, new Random(1))), List.of(),
+                new SimpleMeterRegistry())) {
             return chain.names();
         }
     }

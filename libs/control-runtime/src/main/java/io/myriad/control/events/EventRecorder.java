@@ -87,6 +87,9 @@ public final class EventRecorder implements AutoCloseable {
 
     /** Records an event. Never blocks or throws. */
     public void record(Event event) {
+        if (!RecordedReasons.include(event.reason())) {
+            return;
+        }
         Recorded recorded = new Recorded(event, clock.instant());
         boolean added;
         synchronized (queue) {
