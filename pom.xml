@@ -40,6 +40,7 @@
     <module>dashboard-service</module>
     <module>cli</module>
     <module>importer</module>
+    <module>what-if</module>
     <module>dist</module>
     <module>test-server</module>
     <module>test-library</module>
@@ -229,6 +230,11 @@
       <dependency>
         <groupId>io.myriad</groupId>
         <artifactId>dashboard-service</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.myriad</groupId>
+        <artifactId>what-if</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

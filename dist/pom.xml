@@ -35,6 +35,11 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>what-if</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
@@ -64,6 +69,7 @@
                 <argument>cli=../cli/${target.directory}/cli-${project.version}.jar</argument>
                 <argument>dashboard=../dashboard-service/${target.directory}/dashboard-service-${project.version}.jar</argument>
                 <argument>importer=../importer/${target.directory}/importer-${project.version}.jar</argument>
+                <argument>what-if=../what-if/${target.directory}/what-if-${project.version}.jar</argument>
               </arguments>
             </configuration>
           </execution>

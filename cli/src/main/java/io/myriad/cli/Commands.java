@@ -80,6 +80,8 @@ final class Commands {
                     "myriad create cluster --from-snapshot backup.zip --name clone")),
             Map.entry("what-if", List.of("myriad what-if --from prod-dump/ --lose topology.kubernetes.io/zone=eu-1a",
                     "myriad what-if --drain pool=old --add-nodes new=40 --report drain.html",
+                    "myriad what-if --upgrade pool=main --surge 1 --max-unavailable 0",
+                    "myriad what-if --lose-each zone --fail-on new",
                     "myriad what-if --apply big-job.yaml --scheduling binpack.yaml --output json")),
             Map.entry("explain pending",
                     List.of("myriad explain pending", "myriad explain pending --context prod --output json")),

@@ -12,15 +12,18 @@ import picocli.CommandLine.ParseResult;
 
 import io.myriad.analysis.ClusterSnapshot;
 import io.myriad.analysis.ControllerInfo;
+import io.myriad.analysis.FailureEvent;
 import io.myriad.analysis.NodeInfo;
 import io.myriad.analysis.PendingGroup;
 import io.myriad.analysis.PodInfo;
+import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
 import io.myriad.cli.api.Lists;
 import io.myriad.cli.cluster.AdminClients;
 import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.kubeconfig.UserKubeconfig;
 import io.myriad.cli.terminal.Json;
-import io.myriad.cli.whatif.FindingsText;
+import io.myriad.cli.terminal.TextTable;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Resources;
@@ -47,11 +50,32 @@ final class ExplainPendingCommand implements Action {
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
         try (ApiClient client = client(arguments, session)) {
-            List<PendingGroup> groups = PendingGroup.of(read(client));
+            List<PendingGroup> groups = PendingGroup.of(FailureEvent.explain(read(client), failures(client)));
             session.terminal().out().print(switch (Commands.output(arguments)) {
                 case json -> Json.of(Map.of("pending", groups)) + "\n";
-                case text -> groups.isEmpty() ? "No pod is pending.\n" : FindingsText.pending(groups);
+                case text -> groups.isEmpty() ? "No pod is pending.\n" : table(groups);
             });
+        }
+    }
+
+    private static String table(List<PendingGroup> groups) {
+        TextTable table = new TextTable("NAMESPACE", "WORKLOAD", "PODS", "CAUSE");
+        groups.forEach(group -> table.row(group.workload().namespace(), group.workload().reference(),
+                String.valueOf(group.pods()), group.cause()));
+        return table.toString();
+    }
+
+    /** Events only add causes, so the permission to list them is optional. */
+    private static List<FailureEvent> failures(ApiClient client) {
+        try {
+            return FailureEvent.REASONS.stream().flatMap(reason -> Lists
+                    .all(client, ApiPath.of(Resources.EVENTS), Selection.fields("reason=" + reason), FailureEvent::of)
+                    .stream()).toList();
+        } catch (StatusException e) {
+            if (e.status().reason() == StatusReason.FORBIDDEN || e.status().reason() == StatusReason.NOT_FOUND) {
+                return List.of();
+            }
+            throw e;
         }
     }
 

@@ -3,6 +3,8 @@ package io.myriad.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,42 +18,42 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.analysis.NodeInfo;
 import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Clusters;
 import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.imports.ImportProcess;
-import io.myriad.cli.imports.ImportReport;
 import io.myriad.cli.imports.ImportSource;
 import io.myriad.cli.settings.ClusterSettings;
+import io.myriad.cli.settings.ClusterSize;
 import io.myriad.cli.settings.PoolSettings;
 import io.myriad.cli.settings.Setting;
-import io.myriad.cli.terminal.Json;
-import io.myriad.cli.whatif.Findings;
-import io.myriad.cli.whatif.FindingsText;
-import io.myriad.cli.whatif.HtmlReport;
-import io.myriad.cli.whatif.Manifests;
-import io.myriad.cli.whatif.Outcome;
-import io.myriad.cli.whatif.Scenario;
-import io.myriad.cli.whatif.Simulation;
+import io.myriad.cli.whatif.WhatIfRequest;
+import io.myriad.cli.whatif.WhatIfResponse;
 import io.myriad.files.TextFile;
 import io.myriad.model.pool.NodePool;
+import io.myriad.model.pool.NodePools;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.named;
 import static io.myriad.cli.CommandSpecs.outputOption;
 import static io.myriad.cli.CommandSpecs.text;
 
-/** {@code what-if}: runs a change on a copy of a cluster, which is deleted however the command ends. */
+/** {@code what-if}: runs its program in the directory of a copy, which is deleted however the command ends. */
 final class WhatIfCommand implements Action {
-    private static final int PENDING_OR_BLOCKED = 2;
     private static final String LOSE = "--lose";
     private static final String REMOVE = "--remove";
     private static final String DRAIN = "--drain";
     private static final String ADD_NODES = "--add-nodes";
     private static final String APPLY = "--apply";
+    private static final String UPGRADE = "--upgrade";
+    private static final String SURGE = "--surge";
+    private static final String MAX_UNAVAILABLE = "--max-unavailable";
+    private static final String SURGE_ZONE = "--surge-zone";
+    private static final String REPLACE_WITH = "--replace-with";
+    private static final String LOSE_EACH = "--lose-each";
+    private static final String ASSUME = "--assume";
+    private static final String FAIL_ON = "--fail-on";
     private static final String POOL_LABEL = "--pool-label";
     private static final String FIT_POOL = "--fit-pool";
     private static final String REPORT = "--report";
@@ -60,19 +62,30 @@ final class WhatIfCommand implements Action {
     private static final Pattern POOL_AND_COUNT = Pattern.compile("([^=]+)=([1-9]\\d{0,4})");
 
     static CommandSpec spec() {
-        return named(command(new WhatIfCommand(),
-                "Simulate a change on a throwaway copy of a cluster. The exit code is 2 if pods stay pending or a drain is blocked."))
+        return named(command(new WhatIfCommand(), "Simulate a change on a throwaway copy of a cluster."
+                + " The exit code is 0 if it is safe, 2 if there are problems, and 3 if the result is inconclusive."))
                 .addOption(text(Commands.FROM, "SOURCE",
                         "a kubeconfig context, a dump or an etcd snapshot (the cluster of --name)"))
                 .addOption(repeated(LOSE, "SELECTOR",
                         "nodes that become unreachable: a name, or labels such as zone=eu-1a or pool=old"))
                 .addOption(repeated(REMOVE, "SELECTOR", "nodes that are deleted without a drain"))
-                .addOption(repeated(DRAIN, "SELECTOR", "nodes that are drained within the disruption budgets"))
+                .addOption(repeated(DRAIN, "SELECTOR",
+                        "nodes that are drained within the disruption budgets, and switched off"))
                 .addOption(repeated(ADD_NODES, "POOL=N", "nodes that are added first"))
                 .addOption(repeated(APPLY, "FILE", "manifests that are applied"))
+                .addOption(repeated(UPGRADE, "SELECTOR", "nodes that are replaced in waves"))
+                .addOption(text(SURGE, "N", "new nodes that are added before each wave: a number or a percentage (1)"))
+                .addOption(
+                        text(MAX_UNAVAILABLE, "N", "further nodes of a wave, which are replaced after their drain (0)"))
+                .addOption(text(SURGE_ZONE, "ZONE",
+                        "add the surge nodes once, in this zone, and remove them after the last wave"))
+                .addOption(text(REPLACE_WITH, "POOL", "the pool of the upgrade's new nodes (that of each old node)"))
+                .addOption(text(LOSE_EACH, "zone|node", "rank all zones or all nodes by the damage of losing them"))
+                .addOption(repeated(ASSUME, "KIND", "accept the unknowns of a kind that the report names"))
+                .addOption(text(FAIL_ON, "any|new", "new ignores the problems that existed before the change (any)"))
                 .addOption(text(Setting.SCHEDULING.flag(), "FILE", Setting.SCHEDULING.description()))
                 .addOption(text(Setting.POOLS.flag(), "FILE",
-                        "file of kind NodePools that defines pools for " + ADD_NODES))
+                        "file of kind NodePools that defines pools for " + ADD_NODES + " and " + REPLACE_WITH))
                 .addOption(
                         text(POOL_LABEL, "KEY", "the label that names a node's pool (those of the common providers)"))
                 .addOption(repeated(FIT_POOL, "POOL",
@@ -92,6 +105,7 @@ final class WhatIfCommand implements Action {
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
+        requireCompatibleFlags(arguments);
         Optional<Cluster> local = Commands.localUnless(Commands.FROM, arguments, session);
         ImportSource source = local.isEmpty()
                 ? Commands.importSource(arguments, session)
@@ -102,23 +116,47 @@ final class WhatIfCommand implements Action {
                 && (Files.isDirectory(report.get()) || !Files.isWritable(report.get().resolveSibling(".")))) {
             throw new UserError(REPORT + ": " + report.get() + " must be a file in a writable directory");
         }
-        Outcome outcome = simulate(source, scenario(arguments, local), settings(arguments, local, session), session);
-        Findings findings = outcome.findings();
-        session.terminal().out().print(switch (Commands.output(arguments)) {
-            case json -> Json.of(findings) + "\n";
-            case text -> FindingsText.of(findings);
-        });
+        WhatIfResponse response = simulate(request(source, arguments, local), settings(arguments, local, session),
+                session);
         if (report.isPresent()) {
-            TextFile.replace(report.get(),
-                    HtmlReport.of(outcome, "myriad " + String.join(" ", arguments.originalArgs())), "rw-r--r--");
+            TextFile.replace(report.get(), response.html(), "rw-r--r--");
             session.progress().line("Wrote the report to " + report.get() + ".");
         }
-        if (findings.hasPendingOrBlocked()) {
-            throw new ProgramFailure(PENDING_OR_BLOCKED);
+        session.progress().line("");
+        session.terminal().out().print(response.output());
+        if (response.exitCode() != 0) {
+            throw new ProgramFailure(response.exitCode());
         }
     }
 
-    private static Scenario scenario(ParseResult arguments, Optional<Cluster> local) throws IOException {
+    private static void requireCompatibleFlags(ParseResult arguments) {
+        for (String flag : List.of(SURGE, MAX_UNAVAILABLE, SURGE_ZONE, REPLACE_WITH)) {
+            if (arguments.hasMatchedOption(flag) && !arguments.hasMatchedOption(UPGRADE)) {
+                throw new UserError(flag + " requires " + UPGRADE);
+            }
+        }
+        requireWithout(arguments, UPGRADE, DRAIN);
+        requireWithout(arguments, LOSE_EACH, LOSE, REMOVE, DRAIN, ADD_NODES, APPLY, UPGRADE);
+    }
+
+    private static void requireWithout(ParseResult arguments, String flag, String... others) {
+        for (String other : others) {
+            if (arguments.hasMatchedOption(flag) && arguments.hasMatchedOption(other)) {
+                throw new UserError(flag + " cannot be combined with " + other + "; run the command once for each");
+            }
+        }
+    }
+
+    /** Returns the value of a flag that has two, or an empty string. */
+    private static String choice(ParseResult arguments, String flag, String one, String other) {
+        String value = arguments.matchedOptionValue(flag, "");
+        if (arguments.hasMatchedOption(flag) && !value.equals(one) && !value.equals(other)) {
+            throw new UserError(flag + ": '" + value + "' must be " + one + " or " + other);
+        }
+        return value;
+    }
+
+    private static WhatIfRequest request(ImportSource source, ParseResult arguments, Optional<Cluster> local) {
         Function<String, List<String>> values = option -> arguments.matchedOptionValue(option, List.<String>of());
         Map<String, Integer> addNodes = new LinkedHashMap<>();
         for (String value : values.apply(ADD_NODES)) {
@@ -134,28 +172,36 @@ final class WhatIfCommand implements Action {
                 ? local.stream().flatMap(cluster -> cluster.size().pools().others().stream())
                         .filter(pool -> pool.count() == 0).toList()
                 : PoolSettings.read(Path.of(file)).pools().others();
-        String label = arguments.matchedOptionValue(POOL_LABEL, "");
-        return new Scenario(values.apply(LOSE), values.apply(REMOVE), values.apply(DRAIN), addNodes,
-                Manifests.read(values.apply(APPLY).stream().map(Path::of).toList()), pools,
-                label.isEmpty() ? NodeInfo.POOL_LABELS : List.of(label, NodePool.LABEL), values.apply(FIT_POOL));
+        Duration wait = Commands.waitLimit(arguments, DEFAULT_WAIT);
+        if (!wait.isPositive()) {
+            throw new UserError(Setting.WAIT.flag() + " must be positive");
+        }
+        return new WhatIfRequest(source.arguments(), values.apply(LOSE), values.apply(REMOVE), values.apply(DRAIN),
+                addNodes, values.apply(APPLY),
+                new WhatIfRequest.Upgrade(values.apply(UPGRADE), arguments.matchedOptionValue(SURGE, "1"),
+                        arguments.matchedOptionValue(MAX_UNAVAILABLE, "0"),
+                        arguments.matchedOptionValue(SURGE_ZONE, ""), arguments.matchedOptionValue(REPLACE_WITH, "")),
+                choice(arguments, LOSE_EACH, "zone", "node"),
+                pools.isEmpty()
+                        ? ""
+                        : new NodePools(NodePool.ofDefault(0, ClusterSize.NODE_NAME_PREFIX), pools).fileText(),
+                arguments.matchedOptionValue(POOL_LABEL, ""), values.apply(FIT_POOL), values.apply(ASSUME),
+                choice(arguments, FAIL_ON, "any", "new").equals("new"), wait.toMillis(),
+                Commands.output(arguments) == Commands.OutputFormat.json,
+                arguments.hasMatchedOption(REPORT) ? "myriad " + String.join(" ", arguments.originalArgs()) : "");
     }
 
     private static ClusterSettings settings(ParseResult arguments, Optional<Cluster> local, Session session) {
-        if (!Commands.waitLimit(arguments, DEFAULT_WAIT).isPositive()) {
-            throw new UserError(Setting.WAIT.flag() + " must be positive");
-        }
         String scheduling = local.map(cluster -> cluster.directory().scheduling()).filter(Files::exists)
                 .map(Path::toString).orElse("");
         return ClusterSettings
                 .resolve(Map.of(Setting.NAME, COPY_PREFIX + HexFormat.of().toHexDigits(session.random().nextInt()),
-                        Setting.NODES, "0", Setting.WAIT,
-                        arguments.matchedOptionValue(Setting.WAIT.flag(), DEFAULT_WAIT),
-                        Setting.SCHEDULING, arguments.matchedOptionValue(Setting.SCHEDULING.flag(), scheduling)),
-                        Map.of(), Optional.empty())
-                .with(Simulation.FLAGS);
+                        Setting.NODES, "0", Setting.SCHEDULING,
+                        arguments.matchedOptionValue(Setting.SCHEDULING.flag(), scheduling)), Map.of(),
+                        Optional.empty());
     }
 
-    private static Outcome simulate(ImportSource source, Scenario scenario, ClusterSettings settings, Session session)
+    private static WhatIfResponse simulate(WhatIfRequest request, ClusterSettings settings, Session session)
             throws IOException, InterruptedException {
         Clusters clusters = session.clusters();
         discardAbandonedCopies(clusters);
@@ -163,24 +209,17 @@ final class WhatIfCommand implements Action {
             undo.add(() -> clusters.deleteLockFile(settings.name()));
             clusters.requireSpace();
             // The copy is never marked as finished, and its context stays out of the user's kubeconfig.
-            ClusterState state = clusters.create(settings,
-                    clusters.directory(settings.name()).root().resolve("kubeconfig"), session.random());
-            Cluster copy = state.cluster();
-            Lifecycle lifecycle = new Lifecycle(session, state);
-            undo.add(() -> lifecycle.deleteQuietly(Optional.empty()));
+            Cluster copy = clusters.create(settings, clusters.directory(settings.name()).root().resolve("kubeconfig"),
+                    session.random()).cluster();
+            undo.add(() -> clusters.delete(settings.name()));
             if (!settings.scheduling().isEmpty()) {
                 CreateCommand.checkServices(settings, copy, session);
             }
-            TextFile.replace(copy.directory().behavior(), Simulation.BEHAVIOR);
-            ImportReport imported = ImportProcess.run(source, copy.directory(), session.java().get(),
-                    session.terminal());
-            session.progress().line(imported.text());
-            lifecycle.start(settings.waitLimit(), false);
-            try (Simulation simulation = new Simulation(copy, scenario, settings.waitLimit(), session.clock())) {
-                Outcome outcome = simulation.run(imported, session.progress());
-                session.progress().line("");
-                return outcome;
-            }
+            request.write(copy.directory());
+            List<String> command = new ArrayList<>(session.java().get().ofWhatIf(session.terminal().interactive()));
+            command.add(copy.directory().root().toString());
+            ImportProcess.run("the simulation", command, copy.directory());
+            return WhatIfResponse.read(copy.directory());
         }
     }
 

@@ -97,7 +97,7 @@ public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map
      *
      * @throws UserError if it was written by a newer version or is corrupt
      */
-    static ClusterState read(ClusterDirectory directory) {
+    public static ClusterState read(ClusterDirectory directory) {
         Path file = directory.state();
         Map<String, String> values = new LinkedHashMap<>();
         Map<String, Integer> restarts = new TreeMap<>();

@@ -184,10 +184,25 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
      * @param interactive whether its stderr is a terminal with cursor control
      */
     public List<String> ofImporter(boolean interactive) {
-        String classPath = build.resolve("services.jar") + File.pathSeparator + build.resolve("importer.jar");
-        List<String> command = new ArrayList<>(start(List.of("-XX:+UseSerialGC", "-XX:+UseCompressedOops",
-                "-XX:MaxRAMPercentage=50", "-cp", classPath, "-Dmyriad.terminal=" + interactive)));
-        command.add("io.myriad.importer.Importer");
+        return ofImport("importer.jar", "io.myriad.importer.Importer", interactive);
+    }
+
+    /**
+     * Returns the command line of the program behind {@code what-if}, without arguments.
+     *
+     * @param interactive whether its stderr is a terminal with cursor control
+     */
+    public List<String> ofWhatIf(boolean interactive) {
+        return ofImport("what-if.jar", "io.myriad.whatif.WhatIf", interactive);
+    }
+
+    private List<String> ofImport(String jar, String mainClass, boolean interactive) {
+        String classPath = build.resolve("services.jar") + File.pathSeparator + build.resolve(jar);
+        List<String> flags = new ArrayList<>(List.of("-XX:+UseParallelGC", "-XX:+UseCompressedOops", "-Xms768m",
+                "-Xmn384m", "-XX:MaxRAMPercentage=50", "-cp", classPath, "-Dmyriad.terminal=" + interactive));
+        flags.addAll(SECOND_COMPILER);
+        List<String> command = new ArrayList<>(start(flags));
+        command.add(mainClass);
         return command;
     }
 

@@ -24,30 +24,38 @@ public final class ImportProcess {
         List<String> command = new ArrayList<>(java.ofImporter(terminal.interactive()));
         command.add(cluster.root().toString());
         command.addAll(source.arguments());
-        // Progress goes to standard error, and an error message to standard output. Credential plugins may prompt.
-        Path output = cluster.log("importer");
-        Process process = new ProcessBuilder(command).inheritIO().redirectOutput(output.toFile()).start();
-        try {
-            int exitCode = process.waitFor();
-            if (exitCode != 0) {
-                throw failure(exitCode, Files.readAllLines(output), cluster);
-            }
-        } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly().onExit().join();
-        }
+        run("the importer", command, cluster);
         ImportReport report = ImportReport.read(cluster.importReport());
         cluster.recordImportedNodes(report.taken().getOrDefault("Node", 0));
         return report;
     }
 
-    private static UserError failure(int exitCode, List<String> output, ClusterDirectory cluster) {
+    /**
+     * Runs a program that imports. It writes its progress to standard error, and an error message to standard output.
+     * Credential plugins may prompt.
+     */
+    public static void run(String program, List<String> command, ClusterDirectory cluster)
+            throws IOException, InterruptedException {
+        Path output = cluster.log("importer");
+        Process process = new ProcessBuilder(command).inheritIO().redirectOutput(output.toFile()).start();
+        try {
+            int exitCode = process.waitFor();
+            if (exitCode != 0) {
+                throw failure(program, exitCode, Files.readAllLines(output), cluster);
+            }
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly().onExit().join();
+        }
+    }
+
+    private static UserError failure(String program, int exitCode, List<String> output, ClusterDirectory cluster) {
         if (exitCode == OUT_OF_MEMORY) {
             return new UserError("the objects do not fit into half of this machine's memory; import a smaller dump");
         }
         return new UserError(output.isEmpty()
-                ? "the importer exited with code " + exitCode + "; check that " + cluster.root().getParent()
-                        + " has free disk space"
+                ? program + " exited with code " + exitCode + "; check that " + cluster.root().getParent()
+                        + " has free disk space, and this machine free memory"
                 : output.getLast());
     }
 }

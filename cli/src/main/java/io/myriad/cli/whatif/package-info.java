@@ -1,4 +1,4 @@
-/** Applies a change to a throwaway copy of a cluster, waits until it has settled, and reports the result. */
+/** What the command passes to the program of {@code what-if}, and what it gets back. */
 @NullMarked
 package io.myriad.cli.whatif;
 

@@ -35,11 +35,16 @@ public record ControllerInfo(Workload id, Workload workload, long desired, long 
         long desired = (daemon ? status.at("desiredNumberScheduled") : spec.at("replicas")).integer();
         long current = status.at(daemon ? "currentNumberScheduled" : "replicas").integer();
         return new ControllerInfo(id,
-                id.kind().equals("ReplicaSet") ? Workload.controlling(object, view.at("metadata")) : id,
+                id.kind().equals("ReplicaSet") ? Workload.controlling(view.at("metadata"), id) : id,
                 desired, id.kind().equals("Deployment") ? 0 : Math.max(0, desired - current),
                 Views.condition(status, "ReplicaFailure", "True").at("message").text(),
                 status.at("observedGeneration").integer() >= view.at("metadata").at("generation").integer(),
                 spec.at("minReadySeconds").integer());
+    }
+
+    /** Returns this controller with another number of missing pods, and another reason for them. */
+    public ControllerInfo with(long newMissing, String newFailure) {
+        return new ControllerInfo(id, workload, desired, newMissing, newFailure, observed, minReadySeconds);
     }
 
     private static long wantedByJob(ObjectView spec, ObjectView status) {

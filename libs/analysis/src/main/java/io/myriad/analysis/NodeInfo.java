@@ -17,6 +17,7 @@ import io.myriad.model.taint.Taint;
 public record NodeInfo(String name, String pool, String zone, Map<String, String> labels, List<Taint> taints,
         Amounts allocatable, boolean ready, boolean cordoned) {
     public static final String ZONE_LABEL = "topology.kubernetes.io/zone";
+    public static final String BETA_ZONE_LABEL = "failure-domain.beta.kubernetes.io/zone";
     /** The labels that name a node's pool; the first one that it has counts. */
     public static final List<String> POOL_LABELS = List.of("pool", NodePool.LABEL, "karpenter.sh/nodepool",
             "eks.amazonaws.com/nodegroup", "cloud.google.com/gke-nodepool", "kubernetes.azure.com/agentpool",
@@ -32,7 +33,7 @@ public record NodeInfo(String name, String pool, String zone, Map<String, String
                 .entries((name, amount) -> allocatable.put(name, Quantity.parse(amount.text())));
         return new NodeInfo(object.name(),
                 poolLabels.stream().map(labels::get).filter(Objects::nonNull).findFirst().orElse(NodePool.DEFAULT),
-                labels.getOrDefault(ZONE_LABEL, ""), labels, List.copyOf(taints),
+                labels.getOrDefault(ZONE_LABEL, labels.getOrDefault(BETA_ZONE_LABEL, "")), labels, List.copyOf(taints),
                 Amounts.of(allocatable),
                 Views.condition(node.at("status"), "Ready", "True").isPresent(),
                 node.at("spec").at("unschedulable").flag(false));
@@ -45,6 +46,9 @@ public record NodeInfo(String name, String pool, String zone, Map<String, String
         Map<String, String> all = new HashMap<>(labels);
         all.putIfAbsent("pool", pool);
         all.putIfAbsent("zone", zone);
+        if (!zone.isEmpty()) {
+            all.putIfAbsent(ZONE_LABEL, zone);
+        }
         return all;
     }
 

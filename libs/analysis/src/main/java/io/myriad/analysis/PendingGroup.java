@@ -5,10 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Pods of one workload that do not start for the same reasons.
@@ -31,16 +34,28 @@ public record PendingGroup(Workload workload, long pods, List<String> reasons, S
                 .collect(Collectors.groupingBy(key -> key, LinkedHashMap::new, Collectors.counting())).entrySet()
                 .stream()
                 .map(same -> group(same.getKey().getKey(), same.getValue(), same.getKey().getValue()));
+        Map<Workload, String> awaited = cluster.pods().stream()
+                .filter(pod -> pod.owner().kind().equals("StatefulSet") && !cluster.isServing(pod))
+                .collect(Collectors.toMap(PodInfo::owner, pod -> pod.key().name(),
+                        BinaryOperator.minBy(Comparator.<String>naturalOrder())));
         Stream<PendingGroup> missing = cluster.controllers().values().stream().filter(one -> one.missing() > 0)
-                .map(one -> group(one.workload(), one.missing(), "not created: " + (one.failure().isEmpty()
-                        ? "the controller waits for other pods, or a quota or policy refuses them"
-                        : one.failure())));
+                .map(one -> group(one.workload(), one.missing(),
+                        "not created: " + whyNotCreated(one, awaited.get(one.id()))));
         return Stream.concat(existing, missing)
                 .collect(Collectors.toMap(group -> Map.entry(group.workload, group.reasons), group -> group,
                         (one, other) -> new PendingGroup(one.workload, one.pods + other.pods, one.reasons, one.cause)))
                 .values().stream().sorted(Comparator.comparingLong(PendingGroup::pods).reversed()
                         .thenComparing(PendingGroup::workload).thenComparing(PendingGroup::cause))
                 .toList();
+    }
+
+    private static String whyNotCreated(ControllerInfo controller, @Nullable String awaitedPod) {
+        if (!controller.failure().isEmpty()) {
+            return controller.failure();
+        }
+        return awaitedPod == null
+                ? "its controller has not acted yet, or reports the cause in a FailedCreate event"
+                : "the StatefulSet waits for pod " + awaitedPod + " to be ready";
     }
 
     public static long total(List<PendingGroup> groups) {

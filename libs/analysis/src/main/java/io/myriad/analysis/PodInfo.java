@@ -70,7 +70,7 @@ public record PodInfo(ObjectKey key, String uid, Workload owner, Management mana
         ObjectView metadata = pod.at("metadata");
         ObjectView spec = pod.at("spec");
         ObjectView status = pod.at("status");
-        Workload owner = Workload.controlling(object, metadata);
+        Workload owner = Workload.controlling(metadata, Workload.of(object));
         String node = spec.at("nodeName").text();
         Phase phase = switch (status.at("phase").text()) {
             case "Succeeded", "Failed" -> Phase.ENDED;
@@ -83,6 +83,12 @@ public record PodInfo(ObjectKey key, String uid, Workload owner, Management mana
                 Assumption.of(metadata.at("annotations").at(Assumption.ANNOTATION).text()) == Assumption.UNCHANGED,
                 phase == Phase.PENDING ? waiting(status) : "", requests(spec), Toleration.allOf(spec.at("tolerations")),
                 object.labels(), node.isEmpty() ? placement(spec.tree(), status) : null);
+    }
+
+    /** Returns this pod in another phase, and with another reason for being pending. */
+    public PodInfo with(Phase newPhase, String newWaiting) {
+        return new PodInfo(key, uid, owner, management, node, newPhase, terminating, preempted, held, newWaiting,
+                requests, tolerations, labels, placement);
     }
 
     /** Whether it is neither terminating nor terminated. */

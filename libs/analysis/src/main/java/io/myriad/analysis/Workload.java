@@ -13,13 +13,13 @@ public record Workload(String kind, String namespace, String name) implements Co
             .thenComparing(Workload::name).thenComparing(Workload::kind);
 
     /** Returns the controller of an object, even one that an import lacked; otherwise the object itself. */
-    static Workload controlling(ApiObject object, ObjectView metadata) {
+    public static Workload controlling(ObjectView metadata, Workload self) {
         ObjectView owner = controllerReference(metadata);
         if (owner.isPresent()) {
-            return new Workload(owner.at("kind").text(), object.namespace(), owner.at("name").text());
+            return new Workload(owner.at("kind").text(), self.namespace, owner.at("name").text());
         }
         String[] missing = metadata.at("annotations").at(Imported.MISSING_OWNER).text().split("/", 2);
-        return missing.length == 2 ? new Workload(missing[0], object.namespace(), missing[1]) : of(object);
+        return missing.length == 2 ? new Workload(missing[0], self.namespace, missing[1]) : self;
     }
 
     static Workload of(ApiObject object) {

@@ -1,4 +1,4 @@
-/** Summaries of a cluster's state: pending pods, allocation, and the impact of a change. No I/O. */
+/** Summaries of a cluster's state: pods, nodes, controllers, and why pods are pending. No I/O. */
 @NullMarked
 package io.myriad.analysis;
 

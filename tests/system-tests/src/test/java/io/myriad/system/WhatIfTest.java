@@ -20,7 +20,7 @@ import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** {@code what-if} on dumps. The seeded ones and their results are recorded by {@code tests/upstream/what-if}. */
+/** {@code what-if} on dumps. The seeded ones come with the replicas that upstream's control plane has lost. */
 @Tag("imports")
 class WhatIfTest {
     private static final String PRODUCTION = ImportTest.resource("production.yaml");
@@ -84,9 +84,14 @@ class WhatIfTest {
         assertThat(capacity.path("nodes")).hasToString("[{\"pool\":\"new\",\"count\":1,\"zones\":{\"eu-1a\":1}}]");
         assertThat(capacity.path("stillPending").asInt()).isZero();
 
-        JsonNode drained = findings(0, PRODUCTION, "--drain", "pool=old", "--add-nodes", "new=1");
+        JsonNode drained = findings(3, PRODUCTION, "--drain", "pool=old", "--add-nodes", "new=1");
         assertThat(drained.path("displacedPods").asInt()).isEqualTo(4);
-        assertThat(drained.path("workloads").findValuesAsString("name")).containsExactly("orders");
+        assertThat(drained.path("workloads")).isEmpty();
+        assertThat(drained.path("standIns").findValuesAsString("name")).containsExactly("orders");
+        assertThat(drained.path("unknowns").findValuesAsString("kind")).containsExactly("placeholders");
+
+        assertThat(findings(0, PRODUCTION, "--drain", "pool=old", "--add-nodes", "new=1", "--assume", "placeholders")
+                .path("verdict").asString()).isEqualTo("safe");
     }
 
     @Test
@@ -122,6 +127,17 @@ class WhatIfTest {
         assertThat(output.exitCode()).isEqualTo(1);
         assertThat(output.err())
                 .contains("no node has the name or the labels 'zone=eu-9' (pools: new, old; zones: eu-1a)");
+    }
+
+    @Test
+    void theCopyEndsWithAKilledCommand() throws Exception {
+        Path log = home.resolve("log");
+        try (Running running = whatIf.start(log, PRODUCTION, "--lose", "a")) {
+            Await.until("the copy runs", TestCluster.PATIENCE, () -> Files.readString(log).contains("Applying"));
+            TestCluster.signal("KILL", List.of(running.pid()));
+            running.end(TestCluster.PATIENCE);
+        }
+        findings(0, PRODUCTION);
     }
 
     @ParameterizedTest

@@ -1,0 +1,43 @@
+package io.myriad.analysis;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.myriad.api.codec.ObjectView;
+import io.myriad.control.client.ApiObject;
+
+/** An Event with a cause that the status of its object lacks. */
+public record FailureEvent(Workload about, String reason, String message) {
+    public static final String FAILED_ATTACH = "FailedAttachVolume";
+    /** Why a controller cannot create a pod, and why a pod cannot attach a volume. */
+    public static final List<String> REASONS = List.of("FailedCreate", FAILED_ATTACH);
+
+    public static FailureEvent of(ApiObject object) {
+        ObjectView event = Views.of(object);
+        ObjectView about = event.at("involvedObject");
+        return new FailureEvent(new Workload(about.at("kind").text(), object.namespace(), about.at("name").text()),
+                event.at("reason").text(), event.at("message").text());
+    }
+
+    /** Returns the cluster with the causes of these events, for the pods and controllers that still wait. */
+    public static ClusterSnapshot explain(ClusterSnapshot cluster, Collection<FailureEvent> events) {
+        if (events.isEmpty()) {
+            return cluster;
+        }
+        Map<Workload, FailureEvent> byObject = new HashMap<>();
+        events.forEach(event -> byObject.put(event.about, event));
+        Map<Workload, ControllerInfo> controllers = new HashMap<>(cluster.controllers());
+        byObject.forEach((about, event) -> controllers.computeIfPresent(about,
+                (id, one) -> one.missing() > 0 && one.failure().isEmpty()
+                        ? one.with(one.missing(), event.message)
+                        : one));
+        return new ClusterSnapshot(cluster.pods().stream().map(pod -> {
+            FailureEvent event = pod.phase() == PodInfo.Phase.PENDING && !pod.node().isEmpty()
+                    ? byObject.get(new Workload("Pod", pod.key().namespace(), pod.key().name()))
+                    : null;
+            return event == null ? pod : pod.with(pod.phase(), event.reason + ": " + event.message);
+        }).toList(), cluster.nodes(), controllers);
+    }
+}

@@ -1,0 +1,133 @@
+package io.myriad.whatif;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.myriad.analysis.NodeInfo;
+import io.myriad.cli.cluster.Cluster;
+import io.myriad.cli.imports.ImportSource;
+import io.myriad.cli.settings.ClusterSize;
+import io.myriad.cli.terminal.Json;
+import io.myriad.cli.terminal.Progress;
+import io.myriad.cli.whatif.WhatIfRequest;
+import io.myriad.cli.whatif.WhatIfResponse;
+import io.myriad.files.ControlCharacters;
+import io.myriad.importer.Importer;
+import io.myriad.importer.copy.Copy;
+import io.myriad.model.pool.NodePool;
+import io.myriad.model.pool.NodePools;
+import io.myriad.scheduler.config.ConfigurationFile;
+import io.myriad.scheduler.config.Scheduling;
+import io.myriad.scheduler.core.Profile;
+import io.myriad.whatif.change.Outcome;
+import io.myriad.whatif.change.Plan;
+import io.myriad.whatif.change.Rehearsal;
+import io.myriad.whatif.change.Scenario;
+import io.myriad.whatif.change.Upgrade;
+import io.myriad.whatif.copy.Manifests;
+import io.myriad.whatif.copy.RunningCopy;
+import io.myriad.whatif.rank.Ranking;
+import io.myriad.whatif.report.FindingsText;
+import io.myriad.whatif.report.HtmlReport;
+import io.myriad.whatif.source.Source;
+import io.myriad.whatif.verdict.Assessment;
+import io.myriad.whatif.verdict.Findings;
+import io.myriad.whatif.verdict.Policy;
+import io.myriad.whatif.verdict.Unknown;
+
+/** One request: reads the source, runs the copies that it needs one after another, and formats the findings. */
+final class Question implements AutoCloseable {
+    private final WhatIfRequest request;
+    private final Cluster cluster;
+    private final Progress progress;
+    private final Scenario scenario;
+    private final Manifests manifests;
+    private final List<Profile> profiles;
+    private final List<String> schedulers;
+    private final Assessment assessment;
+    private @Nullable RunningCopy running;
+
+    /** Checks all that can be checked before the source is read. */
+    Question(WhatIfRequest request, Cluster cluster, Progress progress) throws IOException {
+        this.request = request;
+        this.cluster = cluster;
+        this.progress = progress;
+        WhatIfRequest.Upgrade upgrade = request.upgrade();
+        this.scenario = new Scenario(request.lose(), request.remove(), request.drain(), request.addNodes(),
+                new Upgrade.Settings(upgrade.nodes(), upgrade.surge(), upgrade.maxUnavailable(), upgrade.surgeZone(),
+                        upgrade.pool()),
+                request.pools().isEmpty()
+                        ? List.of()
+                        : NodePools
+                                .parse("--pools", request.pools(), NodePool.ofDefault(0, ClusterSize.NODE_NAME_PREFIX))
+                                .others(),
+                request.fitPools());
+        this.manifests = Manifests.read(request.apply().stream().map(Path::of).toList());
+        Path scheduling = cluster.directory().scheduling();
+        this.profiles = (Files.exists(scheduling)
+                ? ConfigurationFile.read("--scheduling", scheduling).scheduling()
+                : Scheduling.standard("default-scheduler")).profiles();
+        this.schedulers = profiles.stream().map(Profile::schedulerName).toList();
+        this.assessment = new Assessment(
+                new Policy(request.assume().stream().map(Unknown.Kind::of).collect(Collectors.toSet()),
+                        request.failOnNew()),
+                Set.copyOf(schedulers));
+    }
+
+    WhatIfResponse answer() throws IOException, InterruptedException {
+        Copy copy = Importer.read(ImportSource.ofArguments(request.source()), progress);
+        progress.line(copy.report().text());
+        Source source = new Source(copy,
+                request.poolLabel().isEmpty() ? NodeInfo.POOL_LABELS : List.of(request.poolLabel(), NodePool.LABEL));
+        if (request.loseEach().isEmpty()) {
+            Outcome outcome = rehearse("Applying the change", new Plan(source, scenario));
+            return response(outcome, assessment.of(outcome));
+        }
+        Ranking.Result worst = progress.step("Screening each " + request.loseEach(),
+                step -> new Ranking(source, request.loseEach(), assessment, profiles, new Random()))
+                .run((name, selectors, refused) -> {
+                    Outcome outcome = rehearse("Losing " + ControlCharacters.escape(name),
+                            new Plan(source, scenario.onlyLosing(selectors)));
+                    if (refused != null) {
+                        refused.accept(Objects.requireNonNull(running).refusedWorkloads());
+                    }
+                    return outcome;
+                });
+        return response(worst.outcome(), worst.findings());
+    }
+
+    private Outcome rehearse(String title, Plan plan) throws IOException, InterruptedException {
+        RunningCopy copy = progress.step("Starting the copy", step -> {
+            close();
+            return new RunningCopy(cluster, plan, manifests, schedulers, Duration.ofMillis(request.waitMillis()));
+        });
+        running = copy;
+        return progress.step(title, step -> Rehearsal.run(plan, copy, step::detail));
+    }
+
+    private WhatIfResponse response(Outcome outcome, Findings findings) throws IOException {
+        return new WhatIfResponse(findings.verdict().exitCode(),
+                request.json() ? Json.of(findings) + "\n" : FindingsText.of(findings),
+                request.command().isEmpty()
+                        ? ""
+                        : HtmlReport.of(findings, outcome.before(), outcome.after(), request.command()));
+    }
+
+    /** Stops the copy that runs. */
+    @Override
+    public void close() {
+        if (running != null) {
+            running.close();
+            running = null;
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.myriad.whatif;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+
+import io.myriad.api.StatusException;
+import io.myriad.cli.cluster.ClusterDirectory;
+import io.myriad.cli.cluster.ClusterState;
+import io.myriad.cli.error.UserError;
+import io.myriad.cli.terminal.Progress;
+import io.myriad.cli.terminal.Terminal;
+import io.myriad.cli.whatif.WhatIfRequest;
+import io.myriad.control.client.TransportException;
+import io.myriad.files.ControlCharacters;
+import io.myriad.files.FileErrors;
+import io.myriad.process.CarrierWatchdog;
+import io.myriad.process.HeapShare;
+
+/**
+ * Usage: {@code WhatIf CLUSTER_DIRECTORY}. Answers the request in that directory. After a failure, the last line of
+ * output is its cause.
+ */
+public final class WhatIf {
+    private WhatIf() {}
+
+    public static void main(String... arguments) throws InterruptedException {
+        // Nothing is kept, so neither the end of the command nor an answer waits for the services to stop.
+        ProcessHandle.current().parent().ifPresent(command -> Thread.ofPlatform().daemon().name("command").start(() -> {
+            command.onExit().join();
+            Runtime.getRuntime().halt(1);
+        }));
+        CarrierWatchdog.start();
+        HeapShare.shareAmongServices();
+        Terminal terminal = Terminal.ofProcess(System.getenv());
+        System.setOut(terminal.err());
+        LoggingSystem.get(WhatIf.class.getClassLoader()).setLogLevel(LoggingSystem.ROOT_LOGGER_NAME,
+                System.getenv("MYRIAD_DEBUG") == null ? LogLevel.OFF : LogLevel.INFO);
+        ClusterDirectory directory = new ClusterDirectory(Path.of(arguments[0]));
+        String failure = "";
+        try {
+            new Question(WhatIfRequest.read(directory), ClusterState.read(directory).cluster(), new Progress(terminal))
+                    .answer().write(directory);
+        } catch (UserError | StatusException | TransportException e) {
+            failure = String.valueOf(e.getMessage());
+        } catch (IOException e) {
+            failure = FileErrors.describe(e);
+        } catch (RuntimeException e) {
+            e.printStackTrace(terminal.err());
+            failure = "internal error: " + e;
+        }
+        terminal.out().print(ControlCharacters.escape(failure));
+        Runtime.getRuntime().halt(failure.isEmpty() ? 0 : 1);
+    }
+}

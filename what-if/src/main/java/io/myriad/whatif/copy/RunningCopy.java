@@ -1,0 +1,251 @@
+package io.myriad.whatif.copy;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.analysis.ClusterSnapshot;
+import io.myriad.analysis.ControllerInfo;
+import io.myriad.analysis.PodInfo;
+import io.myriad.analysis.Workload;
+import io.myriad.api.GroupVersionResource;
+import io.myriad.api.StatusException;
+import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.value.Quantity;
+import io.myriad.cli.api.Concurrently;
+import io.myriad.cli.cluster.AdminClients;
+import io.myriad.cli.cluster.Cluster;
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiObject;
+import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.ApiRequest;
+import io.myriad.control.client.PatchType;
+import io.myriad.control.client.Resources;
+import io.myriad.control.informer.ObjectKey;
+import io.myriad.importer.copy.Key;
+import io.myriad.whatif.change.BudgetInfo;
+import io.myriad.whatif.change.InitialObjects;
+import io.myriad.whatif.change.Outage;
+import io.myriad.whatif.change.Plan;
+import io.myriad.whatif.change.Settling;
+import io.myriad.whatif.change.Simulator;
+import io.myriad.whatif.node.NodeModel;
+import io.myriad.whatif.source.ServiceInfo;
+import io.myriad.whatif.source.Source;
+import io.myriad.whatif.source.StandIn;
+
+/** A copy that runs in this process. */
+public final class RunningCopy implements Simulator, AutoCloseable {
+    private static final Map<String, GroupVersionResource> ATTACHMENTS = Map.of("Pod", Resources.PODS, "CSINode",
+            Resources.CSI_NODES, "ResourceSlice", new GroupVersionResource("resource.k8s.io", "v1", "resourceslices"));
+
+    private final Source source;
+    private final Manifests manifests;
+    private final CopyServices services;
+    private final PodAdmission admission;
+    private final ApiClient client;
+    private final WatchedCluster watched;
+    private final StandIns standIns;
+    private final Disruptions disruptions;
+    private final Settling settling;
+    /** The nodes of the last {@link #add}, until they are uncordoned. */
+    private Set<String> starting = Set.of();
+
+    /**
+     * Starts a copy in the state in which a plan begins.
+     *
+     * @param schedulers the scheduler names that the copy serves
+     * @param limit how long it may take to settle after each step
+     */
+    public RunningCopy(Cluster cluster, Plan plan, Manifests manifests, List<String> schedulers, Duration limit)
+            throws IOException, InterruptedException {
+        this.source = plan.source();
+        this.manifests = manifests;
+        InstantSource clock = InstantSource.system();
+        this.admission = new PodAdmission(source, plan.initialOutage(), schedulers);
+        this.services = new CopyServices(cluster, admission, NeededControllers.of(plan, !manifests.all().isEmpty()));
+        services.start(InitialObjects.of(source, plan.initialOutage(), clock.instant()));
+        this.client = AdminClients.of(cluster);
+        this.watched = new WatchedCluster(client, source.poolLabels());
+        this.standIns = new StandIns(source, client, watched);
+        this.disruptions = new Disruptions(client, watched, clock);
+        this.settling = new Settling(new Probe(), Set.copyOf(schedulers), limit);
+    }
+
+    @Override
+    public ClusterSnapshot settle() throws InterruptedException {
+        return settling.settle();
+    }
+
+    @Override
+    public ClusterSnapshot recover(BooleanSupplier condition) throws InterruptedException {
+        return settling.recover(condition);
+    }
+
+    @Override
+    public ClusterSnapshot snapshot() {
+        return watched.snapshot(standIns.failures());
+    }
+
+    @Override
+    public Map<ObjectKey, BudgetInfo> budgets() {
+        return watched.budgets();
+    }
+
+    @Override
+    public Map<ObjectKey, ServiceInfo> services() {
+        return watched.services();
+    }
+
+    @Override
+    public Activity takeActivity() {
+        return new Activity(admission.takeNewPods(), admission.takeClaims(), watched.takePreempted(),
+                settling.stalled());
+    }
+
+    @Override
+    public Map<String, Refusal> evict(Collection<List<PodInfo>> groups) throws InterruptedException {
+        return disruptions.evict(groups);
+    }
+
+    @Override
+    public void add(List<NodeModel.NewNode> nodes) throws InterruptedException {
+        starting = nodes.stream().map(NodeModel.NewNode::name).collect(Collectors.toSet());
+        Concurrently.forEach(nodes, node -> {
+            watched.expect(Resources.NODES, client.create(ApiPath.of(Resources.NODES), node.node()));
+            for (ObjectNode object : node.attachments()) {
+                Key key = Key.of(object);
+                GroupVersionResource resource = Objects.requireNonNull(ATTACHMENTS.get(key.shortKind()));
+                watched.expect(resource, client.create(ApiPath.of(resource).in(key.namespace()), object));
+            }
+        });
+    }
+
+    @Override
+    public void cordon(Collection<String> nodes, boolean cordoned) throws InterruptedException {
+        starting = Set.of();
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("spec").put("unschedulable", cordoned);
+        Concurrently.forEach(nodes, name -> watched.expect(Resources.NODES,
+                client.patch(ApiPath.of(Resources.NODES).named(name), PatchType.MERGE, patch)));
+    }
+
+    @Override
+    public void inflict(Outage outage) throws InterruptedException {
+        disruptions.inflict(outage);
+        if (!outage.unreachable().isEmpty()) {
+            settling.settle();
+        }
+        disruptions.expire(outage);
+    }
+
+    @Override
+    public List<Applied> apply() throws InterruptedException {
+        return new Applier(client, watched, settling).apply(manifests);
+    }
+
+    /** Returns the workloads for which admission refuses a pod like their running ones, whatever room there is. */
+    public Set<Workload> refusedWorkloads() throws InterruptedException {
+        Set<String> overdrawn = source.objects("ResourceQuota").filter(RunningCopy::isOverdrawn)
+                .map(ApiObject::namespace)
+                .collect(Collectors.toSet());
+        Set<Workload> refused = ConcurrentHashMap.newKeySet();
+        Concurrently.forEach(source.largestPods(pod -> pod.management() != PodInfo.Management.NODE).entrySet(),
+                entry -> {
+                    ObjectNode pod = new StandIn(source, entry.getValue()).manifest();
+                    pod.withObjectProperty("metadata").put("generateName", "dry-run-").remove("name");
+                    String namespace = entry.getKey().namespace();
+                    try {
+                        client.send(ApiRequest.of("POST", ApiPath.of(Resources.PODS).in(namespace).text())
+                                .withQuery(ApiRequest.query(Map.of("dryRun", "All")))
+                                .withBody(ApiRequest.JSON, JsonWriter.write(pod)));
+                    } catch (StatusException e) {
+                        // A replacement takes the share of the quota that its predecessor had.
+                        if (!e.status().message().contains("exceeded quota") || overdrawn.contains(namespace)) {
+                            refused.add(entry.getKey());
+                        }
+                    }
+                });
+        return refused;
+    }
+
+    private static boolean isOverdrawn(ApiObject quota) {
+        JsonNode used = quota.tree().path("status").path("used");
+        return quota.tree().path("spec").path("hard").propertyStream()
+                .anyMatch(limit -> Quantity.parse(used.path(limit.getKey()).asString("0"))
+                        .compareTo(Quantity.parse(limit.getValue().asString("0"))) > 0);
+    }
+
+    @Override
+    public void close() {
+        watched.close();
+        client.close();
+        services.close();
+    }
+
+    private final class Probe implements Settling.Probe {
+        @Override
+        public long changes() {
+            return watched.changes();
+        }
+
+        @Override
+        public boolean catchUp() throws InterruptedException {
+            if (!watched.isCurrent()) {
+                return false;
+            }
+            admission.follow(service -> watched.hasEndpoints(service, disruptions.stopping()));
+            standIns.replace();
+            return watched.isCurrent();
+        }
+
+        @Override
+        public boolean areQueuesEmpty() {
+            return services.areIdle(watched.simulatedNodes()) && disruptions.haveGracePeriodsPassed();
+        }
+
+        @Override
+        public ClusterSnapshot snapshot() {
+            return RunningCopy.this.snapshot();
+        }
+
+        @Override
+        public boolean awaitsDaemons(ClusterSnapshot cluster) {
+            return watched.lackDaemons(starting, cluster);
+        }
+
+        /** Any change of an object makes its controller sync it. Quotas come first, since they may be stale. */
+        @Override
+        public void retry(List<ControllerInfo> failed) throws InterruptedException {
+            ObjectNode patch = JsonNodeFactory.instance.objectNode();
+            patch.putObject("metadata").putObject("annotations").put("myriad.io/retry", Long.toString(nanoTime()));
+            Set<String> namespaces = failed.stream().map(one -> one.id().namespace()).collect(Collectors.toSet());
+            Concurrently.forEach(watched.quotasIn(namespaces), path -> client.patch(path, PatchType.MERGE, patch));
+            Concurrently.forEach(failed.stream().flatMap(one -> watched.path(one.id()).stream()).toList(),
+                    path -> client.patch(path, PatchType.MERGE, patch));
+            standIns.retry();
+        }
+
+        @Override
+        public long nanoTime() {
+            return System.nanoTime();
+        }
+
+        @Override
+        public void pause(Duration duration) throws InterruptedException {
+            Thread.sleep(duration);
+        }
+    }
+}

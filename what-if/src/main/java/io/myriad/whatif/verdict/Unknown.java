@@ -1,0 +1,53 @@
+package io.myriad.whatif.verdict;
+
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+
+import io.myriad.cli.error.UserError;
+
+/**
+ * Something that bears on the change, and that was not read or is not simulated.
+ *
+ * @param resolution what would make it known
+ * @param assumed whether {@code --assume} accepts it
+ */
+public record Unknown(Kind kind, String message, String resolution, boolean assumed) {
+    /** All kinds of unknowns, with what resolves them. */
+    public enum Kind {
+        FORBIDDEN("use a context that may list these resources in all namespaces"),
+        ABSENT("add these resources to the dump, one file for each, or pass a context to --from"),
+        LEFT_OUT("correct these objects or files, or create the dump again"),
+        PLACEHOLDERS(
+                "check that these objects exist, and include them in the dump or use a context that may list them"),
+        CONTROLLERS("check what these controllers do in this situation"),
+        WEBHOOKS("check what they do, with kubectl apply --dry-run=server on the real cluster"),
+        UNHEALTHY("repair the failing pods first"),
+        PLACEMENT("use the strategy Recreate, or keep these pods on one node with an affinity"),
+        UNSETTLED("raise --wait, or inspect the copy with 'myriad create cluster --from'");
+
+        private final String resolution;
+
+        Kind(String resolution) {
+            this.resolution = resolution;
+        }
+
+        /** Parses a value of {@code --assume}. */
+        public static Kind of(String text) {
+            return Stream.of(values()).filter(kind -> kind.text().equals(text)).findFirst()
+                    .orElseThrow(() -> new UserError("--assume: '" + text + "' must be one of "
+                            + Stream.of(values()).map(Kind::text).collect(Collectors.joining(", "))));
+        }
+
+        @JsonValue
+        public String text() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        String resolution() {
+            return resolution;
+        }
+    }
+}
