@@ -20,14 +20,13 @@ import io.myriad.whatif.source.PodSpecs;
 import io.myriad.whatif.source.Source;
 
 /**
- * Finds the workloads whose new pods share a ReadWriteOnce volume with other pods. They start only on the node that has
+ * Finds the workloads whose new pods share a ReadWriteOnce volume with other pods. They can use it only on the node that has
  * the volume attached, which the scheduler does not know, so a copy may succeed by chance.
  */
 record SharedVolumes(Outcome outcome, Footprint change) {
     private static final Set<String> SHARED_MODES = Set.of("ReadWriteMany", "ReadOnlyMany");
 
-    /** @param mounted whether a container mounts the volume; the kubelet does not wait for others */
-    Stream<Workload> workloads(boolean mounted) {
+    Stream<Workload> workloads() {
         if (change.claims().stream().noneMatch(this::isExclusive)) {
             return Stream.empty();
         }
@@ -45,7 +44,7 @@ record SharedVolumes(Outcome outcome, Footprint change) {
                 && pod.getValue().path("spec").path("volumes").valueStream().anyMatch(volume -> {
                     ObjectKey claim = new ObjectKey(pod.getKey().namespace(),
                             volume.path("persistentVolumeClaim").path("claimName").asString(""));
-                    return isExclusive(claim) && isMounted(pod.getValue(), volume) == mounted
+                    return isExclusive(claim)
                             && (overlapping.contains(pod.getKey()) || users.getOrDefault(claim, Set.of()).stream()
                                     .anyMatch(user -> !user.equals(pod.getKey())));
                 })).map(Map.Entry::getKey);
@@ -64,10 +63,5 @@ record SharedVolumes(Outcome outcome, Footprint change) {
         return spec.has("nodeName") || spec.path("nodeSelector").has("kubernetes.io/hostname")
                 || spec.path("affinity").path("podAffinity").path("requiredDuringSchedulingIgnoredDuringExecution")
                         .findValuesAsString("topologyKey").contains("kubernetes.io/hostname");
-    }
-
-    private static boolean isMounted(JsonNode pod, JsonNode volume) {
-        return Stream.of("volumeMounts", "volumeDevices").flatMap(list -> pod.path("spec").findValues(list).stream())
-                .flatMap(JsonNode::valueStream).anyMatch(mount -> mount.path("name").equals(volume.path("name")));
     }
 }

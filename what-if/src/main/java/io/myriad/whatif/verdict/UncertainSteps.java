@@ -47,9 +47,9 @@ final class UncertainSteps {
                 .ifPresent(message -> doubts.add(new Doubt(Unknown.Kind.CONTROLLERS, message)));
         Set<Workload> pending = PendingGroup.of(outcome.after()).stream().map(PendingGroup::workload)
                 .collect(Collectors.toSet());
-        Examples.after("these workloads share a ReadWriteOnce volume among pods, which start only if the scheduler"
-                + " happens to put them on the node that has it attached",
-                new SharedVolumes(outcome, change).workloads(true).filter(workload -> !pending.contains(workload)))
+        Examples.after("these workloads share a ReadWriteOnce volume among pods, which can use it only if the"
+                + " scheduler happens to put them on the node that has it attached",
+                new SharedVolumes(outcome, change).workloads().filter(workload -> !pending.contains(workload)))
                 .ifPresent(message -> doubts.add(new Doubt(Unknown.Kind.PLACEMENT, message)));
         outcome.blockingBudgets().forEach(budget -> ofBudget(outcome, budget, pending).ifPresent(doubts::add));
         return doubts;

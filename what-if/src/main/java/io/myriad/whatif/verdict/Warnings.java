@@ -87,8 +87,6 @@ final class Warnings {
                 .collect(Collectors.toSet());
         add("these workloads have no ready pod until their replacements have started",
                 change.interrupted().stream().filter(workload -> !down.contains(workload)));
-        add("these workloads share a ReadWriteOnce volume, which may fail to attach; their pods start anyway, since no"
-                + " container mounts it", new SharedVolumes(outcome, change).workloads(false));
         Set<Workload> rolledOut = change.rolledOut();
         add("images and Secrets are not checked, so the new pods of these workloads are assumed to become ready",
                 rolledOut.stream());

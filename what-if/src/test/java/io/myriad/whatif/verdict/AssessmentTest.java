@@ -184,7 +184,7 @@ final class AssessmentTest {
 
         assertUnknown(rolledOut(cluster.get().edit("Pod", "web", mount)), Unknown.Kind.PLACEMENT, "ReadWriteOnce");
         assertSafe(run(cluster.get().edit("Pod", "web", mount), draining("a1")));
-        assertSafe(rolledOut(cluster.get()));
+        assertUnknown(rolledOut(cluster.get()), Unknown.Kind.PLACEMENT, "ReadWriteOnce");
     }
 
     @Test
