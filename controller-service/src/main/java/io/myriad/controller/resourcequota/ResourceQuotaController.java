@@ -15,6 +15,7 @@ import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Discovery;
 import io.myriad.control.client.ListPage;
+import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.control.informer.Index;
 import io.myriad.control.informer.Informer;
@@ -34,7 +35,6 @@ import io.myriad.controller.model.Service;
  * quota's resource version from before the list, so usage that admission charges meanwhile is not lost.
  */
 public final class ResourceQuotaController implements LoopController {
-    private static final GroupVersionResource QUOTAS = new GroupVersionResource("", "v1", "resourcequotas");
     private static final Index<Wanted> BY_NAMESPACE = Index.byNamespace();
     private static final Set<String> WHOLE = Set.of("pods", "services", "persistentvolumeclaims");
     private static final int WORKERS = 5;
@@ -55,7 +55,7 @@ public final class ResourceQuotaController implements LoopController {
         this.context = context;
         this.discovery = discovery;
         this.quotas = context.informers().own(InformerSpec
-                .of(QUOTAS,
+                .of(Resources.RESOURCE_QUOTAS,
                         quota -> new Wanted(new ObjectKey(quota.namespace(), quota.name()), quota.tree().path("spec"),
                                 quota.annotations()))
                 .indexed(BY_NAMESPACE));
@@ -103,10 +103,10 @@ public final class ResourceQuotaController implements LoopController {
         if (quotas.get(key) == null) {
             return Requeue.NONE;
         }
-        ApiPath path = ApiPath.of(QUOTAS).in(key.namespace()).named(key.name());
+        ApiPath path = ApiPath.of(Resources.RESOURCE_QUOTAS).in(key.namespace()).named(key.name());
         try {
             // Read the quota with a list, which the controller's role permits.
-            List<ApiObject> found = context.client().list(ApiPath.of(QUOTAS).in(key.namespace()),
+            List<ApiObject> found = context.client().list(ApiPath.of(Resources.RESOURCE_QUOTAS).in(key.namespace()),
                     Selection.fields("metadata.name=" + key.name()), 1, "").items();
             if (found.isEmpty()) {
                 return Requeue.NONE;

@@ -15,7 +15,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.tree.Nodes;
@@ -38,8 +37,7 @@ public final class PoolReconciler {
     private static final Logger log = LoggerFactory.getLogger(PoolReconciler.class);
     private static final ApiPath NODES = ApiPath.of(Resources.NODES);
     private static final ApiPath LEASES = ApiPath.of(Resources.LEASES).in(SimulatedNodes.LEASE_NAMESPACE);
-    private static final ApiPath SLICES = ApiPath
-            .of(new GroupVersionResource("resource.k8s.io", "v1", "resourceslices"));
+    private static final ApiPath SLICES = ApiPath.of(Resources.RESOURCE_SLICES);
 
     private static final ApiPath OWNERSHIP = ApiPath.of(Resources.CONFIG_MAPS).in(PoolOwnership.NAMESPACE)
             .named(PoolOwnership.NAME);

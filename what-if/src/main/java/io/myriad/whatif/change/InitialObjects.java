@@ -15,6 +15,7 @@ import io.myriad.api.patch.StrategicMergePatch;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiObject;
+import io.myriad.controller.model.JobPod;
 import io.myriad.importer.copy.CopiedObjects;
 import io.myriad.importer.copy.Key;
 import io.myriad.model.taint.Taint;
@@ -23,7 +24,6 @@ import io.myriad.whatif.source.Source;
 
 /** Edits the source's objects before a copy starts, which costs far less than writes through its API. */
 public final class InitialObjects {
-    private static final String JOB_FINALIZER = "batch.kubernetes.io/job-tracking";
     /** How long ago terminating pods were deleted. Quotas count them until their grace period has passed. */
     private static final Duration DELETED_AGO = Duration.ofHours(1);
 
@@ -64,7 +64,7 @@ public final class InitialObjects {
         objects.ofKind(Key.POD).forEach((key, value) -> {
             if (!value.isBeingDeleted()) {
                 value.finalizers(finalizer -> {
-                    if (!finalizer.equals(JOB_FINALIZER)) {
+                    if (!finalizer.equals(JobPod.FINALIZER)) {
                         objects.edit(key, pod -> pod.withObjectProperty("metadata").withArrayProperty("finalizers")
                                 .removeIf(one -> one.asString("").equals(finalizer)));
                     }

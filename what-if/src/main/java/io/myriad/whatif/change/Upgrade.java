@@ -126,8 +126,7 @@ public final class Upgrade {
 
     /** Runs the waves until one stalls. */
     void run(Consumer<String> progress) throws InterruptedException {
-        Map<Workload, Long> pendingBefore = PendingGroup.of(copy.snapshot()).stream()
-                .collect(Collectors.toMap(PendingGroup::workload, PendingGroup::pods, Long::sum));
+        Map<Workload, Long> pendingBefore = podsByWorkload(PendingGroup.of(copy.snapshot()));
         List<String> surgeNodes = new ArrayList<>();
         for (Wave wave : waves) {
             progress.accept("(wave " + (completed + 1) + " of " + waveCount() + ")");
@@ -175,11 +174,14 @@ public final class Upgrade {
 
     private static List<PendingGroup> newlyPending(ClusterSnapshot cluster, Map<Workload, Long> before) {
         List<PendingGroup> groups = PendingGroup.of(cluster);
-        Map<Workload, Long> now = groups.stream()
-                .collect(Collectors.toMap(PendingGroup::workload, PendingGroup::pods, Long::sum));
+        Map<Workload, Long> now = podsByWorkload(groups);
         return groups.stream()
                 .filter(group -> now.getOrDefault(group.workload(), 0L) > before.getOrDefault(group.workload(), 0L))
                 .toList();
+    }
+
+    private static Map<Workload, Long> podsByWorkload(List<PendingGroup> groups) {
+        return groups.stream().collect(Collectors.toMap(PendingGroup::workload, PendingGroup::pods, Long::sum));
     }
 
     private String cause(ClusterSnapshot cluster, List<PendingGroup> pending) {

@@ -17,7 +17,6 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.codec.ObjectView;
 import io.myriad.api.patch.ClientSideApply;
 import io.myriad.api.schema.Schema;
 import io.myriad.cli.api.Lists;
@@ -32,9 +31,9 @@ import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.importer.copy.Key;
+import io.myriad.scheduler.model.PodReader;
 import io.myriad.whatif.change.Settling;
 import io.myriad.whatif.change.Simulator;
-import io.myriad.whatif.source.PodSpecs;
 import io.myriad.whatif.source.Source;
 
 /**
@@ -133,7 +132,7 @@ final class Applier {
         cluster.expect(resource, stored);
         if (live == null || !content(live).equals(content(stored))) {
             applied.add(new Simulator.Applied(manifest.toString(), Key.of(stored), resource,
-                    PodSpecs.strings(ObjectView.of(stored).at("metadata").at("labels")), true, live == null,
+                    PodReader.strings(stored.path("metadata").path("labels")), true, live == null,
                     live != null && !live.path("spec").path("replicas").equals(stored.path("spec").path("replicas")),
                     live != null && surges(live.path("spec"), stored.path("spec"))));
         }

@@ -18,6 +18,7 @@ import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.control.client.Resources;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.model.simulation.Imported;
+import io.myriad.scheduler.model.PodReader;
 import io.myriad.whatif.change.Outage;
 import io.myriad.whatif.source.Endpoints;
 import io.myriad.whatif.source.Injections;
@@ -110,7 +111,7 @@ final class PodAdmission implements AdmissionPlugin {
             ServiceInfo service = webhook.service() == null ? null : source.services().get(webhook.service());
             if (service != null && !service.selector().isEmpty()
                     && webhook.matchesPod(source.namespaceLabels(namespace),
-                            PodSpecs.strings(ObjectView.of(pod).at("metadata").at("labels")))
+                            PodReader.strings(pod.path("metadata").path("labels")))
                     && !hasEndpoints.test(service)) {
                 throw new StatusException(Status.internal("failed calling webhook \"" + webhook.name()
                         + "\": no endpoints available for service \"" + service.key().name() + "\""));

@@ -49,7 +49,7 @@ import io.myriad.whatif.source.StandIn;
 /** A copy that runs in this process. */
 public final class RunningCopy implements Simulator, AutoCloseable {
     private static final Map<String, GroupVersionResource> ATTACHMENTS = Map.of("Pod", Resources.PODS, "CSINode",
-            Resources.CSI_NODES, "ResourceSlice", new GroupVersionResource("resource.k8s.io", "v1", "resourceslices"));
+            Resources.CSI_NODES, "ResourceSlice", Resources.RESOURCE_SLICES);
 
     private final Source source;
     private final Manifests manifests;

@@ -47,7 +47,6 @@ import io.myriad.whatif.source.ServiceInfo;
 
 /** The informers on the copy. */
 final class WatchedCluster implements AutoCloseable {
-    private static final GroupVersionResource QUOTAS = new GroupVersionResource("", "v1", "resourcequotas");
     private static final Index<PodInfo> BY_NAMESPACE = Index.byNamespace();
 
     /** The nodes on which a DaemonSet runs. */
@@ -83,7 +82,7 @@ final class WatchedCluster implements AutoCloseable {
         nodes = watch(InformerSpec.of(Resources.NODES, node -> NodeInfo.of(node, poolLabels)));
         budgets = watch(InformerSpec.of(Resources.POD_DISRUPTION_BUDGETS, BudgetInfo::of));
         events = watch(InformerSpec.of(Resources.EVENTS, FailureEvent::of));
-        quotas = watch(InformerSpec.of(QUOTAS, quota -> quota.tree().path("status")));
+        quotas = watch(InformerSpec.of(Resources.RESOURCE_QUOTAS, quota -> quota.tree().path("status")));
         controllers = ControllerInfo.RESOURCES.stream()
                 .map(resource -> watch(InformerSpec.of(resource, this::controller)))
                 .toList();
@@ -188,7 +187,7 @@ final class WatchedCluster implements AutoCloseable {
 
     List<ApiPath> quotasIn(Set<String> namespaces) {
         return quotas.keys().stream().filter(key -> namespaces.contains(key.namespace()))
-                .map(key -> ApiPath.of(QUOTAS).in(key.namespace()).named(key.name())).toList();
+                .map(key -> ApiPath.of(Resources.RESOURCE_QUOTAS).in(key.namespace()).named(key.name())).toList();
     }
 
     /** Returns the path of a controller of Kubernetes. */

@@ -29,7 +29,7 @@ final class VolumeTopology {
         keys.stream().filter(this::differsPerNode).forEach(perNodeKeys::add);
     }
 
-    /** Whether no two nodes share a value, although some share a zone; or each value is the name of its node. */
+    /** Whether no two nodes share a value, although some share a zone. */
     private boolean differsPerNode(String key) {
         List<NodeInfo> labelled = nodes.stream().filter(node -> node.labels().containsKey(key)).toList();
         return labelled.stream().map(node -> node.labels().get(key)).distinct().count() == labelled.size()

@@ -1,9 +1,7 @@
 package io.myriad.whatif.source;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -65,12 +63,5 @@ public final class PodSpecs {
         String prefix = pod.at("metadata").at("generateName").text();
         return !prefix.isEmpty() && pod.at("metadata").at("name").text()
                 .length() == Math.min(prefix.length(), PREFIX_LENGTH_MAX) + SUFFIX_LENGTH;
-    }
-
-    /** Returns a map of strings, such as labels. */
-    public static Map<String, String> strings(ObjectView map) {
-        Map<String, String> strings = new HashMap<>();
-        map.entries((key, value) -> strings.put(key, value.text()));
-        return strings;
     }
 }

@@ -7,6 +7,7 @@ import io.myriad.analysis.Views;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.informer.ObjectKey;
+import io.myriad.scheduler.model.PodReader;
 
 /**
  * A Service.
@@ -24,7 +25,9 @@ public record ServiceInfo(ObjectKey key, Map<String, String> selector, boolean m
             webhook |= port.at("port").integer() == WEBHOOK_PORT && !spec.at("type").text().equals("LoadBalancer");
         }
         return new ServiceInfo(new ObjectKey(object.namespace(), object.name()),
-                spec.at("type").text().equals("ExternalName") ? Map.of() : PodSpecs.strings(spec.at("selector")),
+                spec.at("type").text().equals("ExternalName")
+                        ? Map.of()
+                        : PodReader.strings(spec.at("selector").tree()),
                 webhook);
     }
 

@@ -26,7 +26,8 @@ public record Assessment(Policy policy, Set<String> schedulers) {
     static final String COMPONENT = "ControlPlaneComponent";
 
     public Findings of(Outcome outcome) {
-        return of(outcome, Footprint.of(outcome), List.of(), List.of());
+        Footprint own = Footprint.of(outcome);
+        return of(outcome, own, own, List.of(), List.of());
     }
 
     /**
@@ -36,13 +37,17 @@ public record Assessment(Policy policy, Set<String> schedulers) {
      * @param further the unknowns of the others
      */
     public Findings of(Outcome outcome, Footprint change, List<Doubt> further, List<Findings.Rank> ranking) {
+        return of(outcome, Footprint.of(outcome), change, further, ranking);
+    }
+
+    private Findings of(Outcome outcome, Footprint own, Footprint change, List<Doubt> further,
+            List<Findings.Rank> ranking) {
         Source source = outcome.plan().source();
         Impact impact = new Impact(outcome.before(), outcome.after());
         List<Impact.Loss> losses = impact.losses();
         List<Impact.Pods> unready = impact.unready(change.rolledOut());
         List<PendingGroup> pending = PendingGroup.of(outcome.after());
         List<Backends.Unserved> unserved = Backends.unserved(outcome);
-        Footprint own = Footprint.of(outcome);
         ControlPlane members = new ControlPlane(source.snapshot());
         List<ControlPlane.Loss> controlPlane = own.outages().stream().map(members::without)
                 .filter(lost -> !lost.isEmpty()).findFirst().orElse(List.of());
@@ -73,7 +78,7 @@ public record Assessment(Policy policy, Set<String> schedulers) {
                 impact.groups(outcome.activity().preempted().stream(), "pods of higher priority needed the room"),
                 unserved, controlPlane, outcome.upgrade(), ranking,
                 Allocation.compare(outcome.before(), outcome.after()),
-                outcome.capacity(), Warnings.of(outcome, own), source.report());
+                outcome.capacity(), Warnings.of(outcome, own, losses), source.report());
     }
 
     /** Returns the unknowns that concern only the course of one simulation. */

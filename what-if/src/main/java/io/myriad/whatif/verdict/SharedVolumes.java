@@ -41,13 +41,10 @@ record SharedVolumes(Outcome outcome, Footprint change) {
                 .filter(one -> one.desired() > 1 && !one.id().kind().equals("StatefulSet"))
                 .forEach(one -> overlapping.add(one.workload()));
         return change.newPods().entrySet().stream().filter(pod -> !isPinned(pod.getValue().path("spec"))
-                && pod.getValue().path("spec").path("volumes").valueStream().anyMatch(volume -> {
-                    ObjectKey claim = new ObjectKey(pod.getKey().namespace(),
-                            volume.path("persistentVolumeClaim").path("claimName").asString(""));
-                    return isExclusive(claim)
-                            && (overlapping.contains(pod.getKey()) || users.getOrDefault(claim, Set.of()).stream()
-                                    .anyMatch(user -> !user.equals(pod.getKey())));
-                })).map(Map.Entry::getKey);
+                && PodSpecs.claims(ObjectView.of(pod.getValue())).stream().filter(this::isExclusive)
+                        .anyMatch(claim -> overlapping.contains(pod.getKey()) || users.getOrDefault(claim, Set.of())
+                                .stream().anyMatch(user -> !user.equals(pod.getKey()))))
+                .map(Map.Entry::getKey);
     }
 
     /** The import marks the claims of attachable volumes as those of its provisioner. */

@@ -14,12 +14,11 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.analysis.ClusterSnapshot;
 import io.myriad.analysis.PodInfo;
 import io.myriad.analysis.Workload;
-import io.myriad.api.codec.ObjectView;
 import io.myriad.api.schema.Schema;
 import io.myriad.importer.copy.Key;
+import io.myriad.scheduler.model.PodReader;
 import io.myriad.whatif.change.Simulator;
 import io.myriad.whatif.source.Injections;
-import io.myriad.whatif.source.PodSpecs;
 import io.myriad.whatif.source.Source;
 import io.myriad.whatif.source.StandIn;
 import io.myriad.whatif.source.Webhook;
@@ -100,7 +99,7 @@ final class UnsimulatedBehavior {
     static Stream<Workload> matchedWorkloads(Source source, Footprint change, Webhook webhook) {
         return change.newPods().entrySet().stream()
                 .filter(pod -> webhook.matchesPod(source.namespaceLabels(pod.getKey().namespace()),
-                        PodSpecs.strings(ObjectView.of(pod.getValue()).at("metadata").at("labels"))))
+                        PodReader.strings(pod.getValue().path("metadata").path("labels"))))
                 .map(Map.Entry::getKey);
     }
 

@@ -36,10 +36,10 @@ final class Warnings {
         this.warnings = new ArrayList<>(outcome.warnings());
     }
 
-    static List<String> of(Outcome outcome, Footprint change) {
+    static List<String> of(Outcome outcome, Footprint change, List<Impact.Loss> losses) {
         Warnings all = new Warnings(outcome);
         all.ofDrain(change);
-        all.ofNewPods(change);
+        all.ofNewPods(change, losses);
         return all.warnings;
     }
 
@@ -82,9 +82,8 @@ final class Warnings {
         }).map(outcome.before()::workload);
     }
 
-    private void ofNewPods(Footprint change) {
-        Set<Workload> down = new Impact(outcome.before(), outcome.after()).losses().stream().map(Impact.Loss::workload)
-                .collect(Collectors.toSet());
+    private void ofNewPods(Footprint change, List<Impact.Loss> losses) {
+        Set<Workload> down = losses.stream().map(Impact.Loss::workload).collect(Collectors.toSet());
         add("these workloads have no ready pod until their replacements have started",
                 change.interrupted().stream().filter(workload -> !down.contains(workload)));
         Set<Workload> rolledOut = change.rolledOut();

@@ -16,6 +16,7 @@ public final class Resources {
     public static final GroupVersionResource PERSISTENT_VOLUMES = core("persistentvolumes");
     public static final GroupVersionResource PERSISTENT_VOLUME_CLAIMS = core("persistentvolumeclaims");
     public static final GroupVersionResource REPLICATION_CONTROLLERS = core("replicationcontrollers");
+    public static final GroupVersionResource RESOURCE_QUOTAS = core("resourcequotas");
     public static final GroupVersionResource DEPLOYMENTS = new GroupVersionResource("apps", "v1", "deployments");
     public static final GroupVersionResource REPLICA_SETS = new GroupVersionResource("apps", "v1", "replicasets");
     public static final GroupVersionResource STATEFUL_SETS = new GroupVersionResource("apps", "v1", "statefulsets");
@@ -48,6 +49,8 @@ public final class Resources {
             "ipaddresses");
     public static final GroupVersionResource POD_DISRUPTION_BUDGETS = new GroupVersionResource("policy", "v1",
             "poddisruptionbudgets");
+    public static final GroupVersionResource RESOURCE_SLICES = new GroupVersionResource("resource.k8s.io", "v1",
+            "resourceslices");
     public static final GroupVersionResource STORAGE_CLASSES = storage("storageclasses");
     public static final GroupVersionResource CSI_DRIVERS = storage("csidrivers");
     public static final GroupVersionResource CSI_NODES = storage("csinodes");
