@@ -294,6 +294,18 @@ final class QuestionTest {
     }
 
     @Test
+    void reportsTheCurrentCauseOfARefusal() throws Exception {
+        Fixture cluster = new Fixture().nodes("a1", "a2")
+                .add(Fixture.manifest("ReplicaSet", "legacy", 1, Fixture.template("legacy", 1, "hostNetwork: true")))
+                .edit("ReplicaSet", "legacy", """
+                        {status: {replicas: 0, conditions: [
+                          {type: ReplicaFailure, status: 'True', reason: FailedCreate, message: exceeded quota}]}}""")
+                .edit("Namespace", "shop", "{metadata: {labels: {pod-security.kubernetes.io/enforce: baseline}}}");
+
+        assertThat(cause(ask(cluster, "lose=a1"))).contains("violates PodSecurity");
+    }
+
+    @Test
     void theRankingFindsAPodThatAdmissionRefusesNow() throws Exception {
         Fixture cluster = new Fixture().nodes("a1", "a2", "b1", "b2", "c1").deployment("web", 1, "", "a1", "a1")
                 .deployment("legacy", 1, "hostNetwork: true", "c1")

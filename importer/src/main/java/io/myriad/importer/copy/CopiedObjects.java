@@ -125,7 +125,7 @@ public final class CopiedObjects {
     }
 
     /** Returns a new object of a built-in kind, labelled as a placeholder. It is not added. */
-    ObjectNode placeholder(Key key) {
+    public ObjectNode placeholder(Key key) {
         GroupVersionKind kind = Objects.requireNonNull(builtin(key.kind())).resource().kind();
         ObjectNode object = JsonNodeFactory.instance.objectNode().put("apiVersion", kind.apiVersion())
                 .put("kind", kind.kind());

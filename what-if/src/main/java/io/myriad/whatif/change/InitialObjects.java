@@ -40,6 +40,7 @@ public final class InitialObjects {
         InitialObjects initial = new InitialObjects(source.fork(), now);
         initial.skipMinReadySeconds(source.snapshot());
         initial.dropOperatorsFinalizers();
+        initial.addDefaultServiceAccounts();
         nodesUnderPressure(source).forEach(name -> initial.taint(name, NodeIdentity.PRESSURE_TAINT));
         initial.inflict(outage);
         return initial.objects;
@@ -71,6 +72,12 @@ public final class InitialObjects {
                 });
             }
         });
+    }
+
+    /** Their controller would create them too late for the first replacements, which admission would refuse. */
+    private void addDefaultServiceAccounts() {
+        objects.ofKind("Namespace").keySet().stream().map(key -> new Key("ServiceAccount", key.name(), "default"))
+                .filter(key -> !objects.has(key)).forEach(key -> objects.put(objects.placeholder(key)));
     }
 
     private void taint(String node, String key) {

@@ -51,6 +51,9 @@ public final class Settling {
         /** Makes controllers try again at once, in place of their backoff. */
         void retry(List<ControllerInfo> failed) throws InterruptedException;
 
+        /** Removes {@code ReplicaFailure} conditions, which keep their first message although the cause may change. */
+        void clearFailures(List<ControllerInfo> failed) throws InterruptedException;
+
         long nanoTime();
 
         void pause(Duration duration) throws InterruptedException;
@@ -95,6 +98,7 @@ public final class Settling {
         long startNanos = probe.nanoTime();
         long changes = -1;
         boolean retried = false;
+        boolean cleared = false;
         // Polls are counted instead of time, so that a suspended machine does not pass for a quiet one.
         Duration quiet = Duration.ZERO;
         Duration nextCheck = QUIET;
@@ -119,6 +123,10 @@ public final class Settling {
                         .filter(one -> one.missing() > 0 && !one.failure().isEmpty()).toList();
                 Set<Workload> due = due(cluster);
                 if (!failed.isEmpty() && !retried) {
+                    if (!cleared) {
+                        probe.clearFailures(failed);
+                        cleared = true;
+                    }
                     probe.retry(failed);
                     retried = true;
                 } else if (changes == probe.changes() && (stalled.containsAll(due) || nextCheck.equals(STALLED))) {

@@ -239,6 +239,17 @@ public final class RunningCopy implements Simulator, AutoCloseable {
         }
 
         @Override
+        public void clearFailures(List<ControllerInfo> failed) throws InterruptedException {
+            ObjectNode patch = JsonNodeFactory.instance.objectNode();
+            patch.putObject("status").putNull("conditions");
+            Concurrently.forEach(
+                    failed.stream().map(ControllerInfo::id)
+                            .filter(id -> Set.of("ReplicaSet", "ReplicationController").contains(id.kind()))
+                            .flatMap(id -> watched.path(id).stream()).toList(),
+                    path -> watched.expect(path.resource(), client.patch(path.sub("status"), PatchType.MERGE, patch)));
+        }
+
+        @Override
         public long nanoTime() {
             return System.nanoTime();
         }

@@ -43,6 +43,14 @@ final class OutageTest {
     }
 
     @Test
+    void replacementsNeedNotWaitForTheDefaultServiceAccount() {
+        Plan plan = new Plan(new Fixture().nodes("a1", "a2").deployment("web", 0, "", "a1").source(), losing("a1"));
+
+        assertThat(InitialObjects.of(plan.source(), plan.initialOutage(), Instant.EPOCH).ofKind("ServiceAccount"))
+                .containsKey(new Key("ServiceAccount", "shop", "default"));
+    }
+
+    @Test
     void evictionsAreSuspendedInAMostlyFailedZone() {
         Fixture cluster = new Fixture().nodes("a1", "a2", "a3", "a4", "b1").deployment("web", 1, "", "a1");
 

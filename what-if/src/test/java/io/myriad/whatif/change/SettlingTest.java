@@ -24,6 +24,7 @@ final class SettlingTest {
         private Duration changesUntil = Duration.ZERO;
         private Duration busyUntil = Duration.ZERO;
         private int retries;
+        private int clearings;
 
         void loseThePod(String failure) {
             cluster = ClusterSnapshot.of(List.of(), cluster.nodes().values(), cluster.controllers().values().stream()
@@ -61,6 +62,11 @@ final class SettlingTest {
         @Override
         public void retry(List<ControllerInfo> failed) {
             retries++;
+        }
+
+        @Override
+        public void clearFailures(List<ControllerInfo> failed) {
+            clearings++;
         }
 
         @Override
@@ -104,6 +110,7 @@ final class SettlingTest {
         settling.settle();
 
         assertThat(copy.retries).isEqualTo(1);
+        assertThat(copy.clearings).isEqualTo(1);
         assertThat(copy.now).isLessThan(Settling.STALLED);
         assertThat(settling.stalled()).isEmpty();
     }
