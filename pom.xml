@@ -69,7 +69,8 @@
     <exclude.packages>packages</exclude.packages>
     <exclude.containers>containers</exclude.containers>
     <exclude.examples>examples</exclude.examples>
-    <excludedGroups>${exclude.peers} | ${exclude.long} | ${exclude.faults} | ${exclude.imports} | ${exclude.browser} | ${exclude.replicated} | ${exclude.packages} | ${exclude.containers} | ${exclude.examples}</excludedGroups>
+    <exclude.clients>clients</exclude.clients>
+    <excludedGroups>${exclude.peers} | ${exclude.long} | ${exclude.faults} | ${exclude.imports} | ${exclude.browser} | ${exclude.replicated} | ${exclude.packages} | ${exclude.containers} | ${exclude.examples} | ${exclude.clients}</excludedGroups>
     <!-- Formats the sources; with -Dformatting=check, as in CI, unformatted code fails the build instead. -->
     <formatting>apply</formatting>
     <!-- Services set this to false, so that `-pl SERVICE -am spring-boot:run` passes over their libraries. -->
@@ -859,6 +860,7 @@
       <id>peers</id>
       <properties>
         <exclude.peers>none</exclude.peers>
+        <exclude.clients>none</exclude.clients>
         <exclude.examples>none</exclude.examples>
       </properties>
     </profile>
@@ -915,6 +917,12 @@
         <exclude.examples>none</exclude.examples>
       </properties>
     </profile>
+    <profile>
+      <id>clients</id>
+      <properties>
+        <exclude.clients>none</exclude.clients>
+      </properties>
+    </profile>
     <!-- A test that -Dtest names needs no profile, unless it is tagged peers or long. -->
     <profile>
       <id>named-tests</id>
@@ -930,6 +938,7 @@
         <exclude.packages>none</exclude.packages>
         <exclude.containers>none</exclude.containers>
         <exclude.examples>none</exclude.examples>
+        <exclude.clients>none</exclude.clients>
       </properties>
     </profile>
   </profiles>

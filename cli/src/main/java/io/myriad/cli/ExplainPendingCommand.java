@@ -18,7 +18,6 @@ import io.myriad.analysis.PendingGroup;
 import io.myriad.analysis.PodInfo;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.cli.api.Lists;
 import io.myriad.cli.cluster.AdminClients;
 import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.kubeconfig.UserKubeconfig;
@@ -26,6 +25,7 @@ import io.myriad.cli.terminal.Json;
 import io.myriad.cli.terminal.TextTable;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.Lists;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 

@@ -193,8 +193,6 @@ final class Lifecycle {
             new KubeconfigFile(state.kubeconfig()).merge(own);
         } catch (IOException e) {
             notMerged(FileErrors.describe(e));
-        } catch (UserError e) {
-            notMerged(String.valueOf(e.getMessage()));
         }
     }
 
@@ -371,8 +369,6 @@ final class Lifecycle {
             return;
         } catch (IOException e) {
             reason = FileErrors.describe(e);
-        } catch (UserError e) {
-            reason = String.valueOf(e.getMessage());
         }
         session.progress()
                 .line("Cannot remove \"" + context + "\" from " + kubeconfig + ": " + reason

@@ -10,11 +10,11 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.cli.api.Concurrently;
-import io.myriad.cli.api.Lists;
 import io.myriad.cli.cluster.AdminClients;
 import io.myriad.cli.terminal.Json;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.Lists;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;

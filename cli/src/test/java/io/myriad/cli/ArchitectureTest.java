@@ -41,7 +41,7 @@ final class ArchitectureTest {
     void usesNoSpringAndFabric8OnlyForOtherClusters() {
         noClasses().should().dependOnClassesThat().resideInAPackage("org.springframework..").check(CLASSES);
         noClasses().that()
-                .haveNameNotMatching(".*\\.(UserKubeconfig|HostCluster|SecretFiles|HelmRelease|ReleaseObjects)")
+                .haveNameNotMatching(".*\\.(HostCluster|SecretFiles|HelmRelease|ReleaseObjects)")
                 .should().dependOnClassesThat()
                 .resideInAPackage("io.fabric8..").check(CLASSES);
     }

@@ -6,8 +6,8 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.control.client.ClientConnection;
 import io.myriad.control.election.LeaderElection;
+import io.myriad.control.kubeconfig.ClientConnection;
 import io.myriad.control.serving.Serving;
 import io.myriad.controller.certificates.SigningOptions;
 import io.myriad.controller.nodeipam.NodeIpamOptions;

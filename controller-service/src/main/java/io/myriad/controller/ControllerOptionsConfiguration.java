@@ -10,8 +10,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-import io.myriad.control.client.ClientConnection;
 import io.myriad.control.election.LeaderElection;
+import io.myriad.control.kubeconfig.ClientConnection;
 import io.myriad.control.serving.Serving;
 import io.myriad.controller.certificates.Signer;
 import io.myriad.controller.certificates.SigningOptions;

@@ -16,11 +16,13 @@ import com.sun.net.httpserver.HttpServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.context.annotation.Configuration;
 
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ClientOptions;
 import io.myriad.control.client.Credentials;
+import io.myriad.control.http.Route;
 import io.myriad.starter.jvm.DnsCacheTtl;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -93,7 +95,7 @@ class MovedServerTest {
             int port = first.getAddress().getPort();
             ClientOptions options = new ClientOptions(List.of(URI.create("http://api.test:" + port)), Credentials.NONE,
                     "test",
-                    1, 10, 10, TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS), 100, null);
+                    1, 10, 10, TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS), 100, Route.DIRECT);
             try (ApiClient client = ApiClient.create(options, new SimpleMeterRegistry())) {
                 ApiClient.await(client.sendAsync(ApiRequest.of("GET", "/readyz")));
                 first.stop(0);

@@ -1,9 +1,13 @@
 package io.myriad.dashboard;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -14,9 +18,10 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 import io.myriad.control.client.ApiClient;
-import io.myriad.control.client.ClientConnection;
 import io.myriad.control.client.ClientOptions;
-import io.myriad.control.client.KubeConfig;
+import io.myriad.control.kubeconfig.ClientConnection;
+import io.myriad.control.kubeconfig.Host;
+import io.myriad.control.kubeconfig.KubeConfigFiles;
 import io.myriad.dashboard.action.Actions;
 import io.myriad.dashboard.cluster.ClusterWatch;
 import io.myriad.dashboard.controlplane.ActuatorProbe;
@@ -38,6 +43,8 @@ import io.myriad.starter.flags.PropertyConversion;
 @Import({ServiceConfiguration.class, PropertyConversion.class})
 @EnableConfigurationProperties({ClusterProperties.class, PageProperties.class})
 final class DashboardConfiguration {
+    private static final String USER_AGENT = "myriad-dashboard";
+
     private final ClusterProperties properties;
     private final PageProperties page;
     private final InstantSource clock = InstantSource.system();
@@ -47,19 +54,29 @@ final class DashboardConfiguration {
         this.page = page;
     }
 
+    /** With a context, the cluster is a user's, and is reached as by kubectl. */
     @Bean
-    KubeConfig kubeConfig() throws IOException {
+    ClientOptions clientOptions() throws IOException {
         Path file = properties.kubeconfig();
-        return file == null || properties.context().isEmpty()
-                ? new ClientConnection(file, properties.servers()).config()
-                : KubeConfig.read(file, properties.context());
+        if (file == null || properties.context().isEmpty()) {
+            ClientOptions options = new ClientConnection(file, properties.servers()).config()
+                    .options(properties.servers(), USER_AGENT);
+            // Each server is tried once, since pages and polls repeat their requests anyway.
+            return options.withRetriesMax(options.servers().size() - 1);
+        }
+        List<Path> files = Files.exists(file)
+                ? List.of(file)
+                : Stream.of(file.toString().split(File.pathSeparator, -1)).map(Path::of).toList();
+        ClientOptions options = KubeConfigFiles.read(files).context(properties.context()).forUser(Host.system(),
+                USER_AGENT);
+        return properties.servers().isEmpty()
+                ? options
+                : ClientOptions.of(properties.servers(), options.credentials(), USER_AGENT).withRoute(options.route());
     }
 
-    /** Tries each server once, since pages and polls repeat their requests anyway. */
     @Bean
-    ApiClient apiClient(KubeConfig config, MeterRegistry registry) {
-        ClientOptions options = ClientOptions.of(config, properties.servers(), "myriad-dashboard");
-        return ApiClient.create(options.withRetriesMax(options.servers().size() - 1), registry);
+    ApiClient apiClient(ClientOptions options, MeterRegistry registry) {
+        return ApiClient.create(options, registry);
     }
 
     @Bean
@@ -68,10 +85,10 @@ final class DashboardConfiguration {
     }
 
     @Bean
-    ControlPlaneMonitor controlPlaneMonitor(KubeConfig config, ApiClient client) {
+    ControlPlaneMonitor controlPlaneMonitor(ClientOptions options, ApiClient client) {
         return new ControlPlaneMonitor(properties.actuators().isEmpty()
                 ? new LeaseProbe(client, clock)
-                : new ActuatorProbe(properties.actuators(), properties.actuatorServerName(), config.credentials()),
+                : new ActuatorProbe(properties.actuators(), properties.actuatorServerName(), options.credentials()),
                 clock);
     }
 

@@ -1,6 +1,6 @@
 package io.myriad.hollow;
 
-import io.myriad.control.client.ClientConnection;
+import io.myriad.control.kubeconfig.ClientConnection;
 import io.myriad.control.serving.Serving;
 import io.myriad.hollow.core.NodeProfile;
 import io.myriad.hollow.core.Shard;

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Import;
 
 import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Quantity;
-import io.myriad.control.client.ClientConnection;
+import io.myriad.control.kubeconfig.ClientConnection;
 import io.myriad.control.serving.Serving;
 import io.myriad.files.TextFile;
 import io.myriad.flags.FlagValues;

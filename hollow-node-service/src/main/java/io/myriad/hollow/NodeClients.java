@@ -11,9 +11,9 @@ import io.micrometer.core.instrument.config.MeterFilter;
 
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ClientOptions;
-import io.myriad.control.client.KubeConfig;
 import io.myriad.control.component.ComponentCertificates;
 import io.myriad.control.informer.InformerFactory;
+import io.myriad.control.kubeconfig.KubeConfig;
 import io.myriad.hollow.pool.PoolSync;
 
 /**
@@ -40,7 +40,7 @@ final class NodeClients implements AutoCloseable {
         KubeConfig config = told.api().config();
         ComponentCertificates.register(config, told.serving(), registry);
         this.server = config.server();
-        this.options = ClientOptions.of(config, told.api().servers(), USER_AGENT);
+        this.options = config.options(told.api().servers(), USER_AGENT);
         this.separate = told.separateConnections();
         // The sum of all per-kind limits, so that no kind of request waits for another.
         this.client = ApiClient.create(options.withConnections(REQUEST_CONNECTIONS)

@@ -13,6 +13,7 @@ import io.myriad.cli.cluster.ClusterDirectory;
 import io.myriad.cli.cluster.Clusters;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.imports.ImportSource;
+import io.myriad.cli.kubeconfig.UserKubeconfig;
 import io.myriad.cli.terminal.Progress;
 import io.myriad.cli.terminal.Terminal;
 import io.myriad.files.ControlCharacters;
@@ -63,7 +64,9 @@ public final class Importer {
      */
     public static Copy read(ImportSource source, Progress progress) throws IOException, InterruptedException {
         String name = source.arguments().getFirst();
-        return progress.step("Reading " + name, step -> {
+        boolean mayPrompt = source instanceof ImportSource.Live live
+                && UserKubeconfig.context(live.kubeconfigs(), live.context()).hasPlugin();
+        return (mayPrompt ? progress.withoutAnimation() : progress).step("Reading " + name, step -> {
             Notes notes = new Notes();
             ClusterCopy builder = new ClusterCopy(notes, InstantSource.system(), new SecureRandom());
             AtomicInteger count = new AtomicInteger();

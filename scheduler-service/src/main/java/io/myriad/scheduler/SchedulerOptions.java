@@ -1,7 +1,7 @@
 package io.myriad.scheduler;
 
-import io.myriad.control.client.ClientConnection;
 import io.myriad.control.election.LeaderElection;
+import io.myriad.control.kubeconfig.ClientConnection;
 import io.myriad.control.serving.Serving;
 import io.myriad.scheduler.config.Scheduling;
 

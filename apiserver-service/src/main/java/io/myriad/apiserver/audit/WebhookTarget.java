@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.control.client.KubeConfig;
+import io.myriad.control.kubeconfig.KubeConfig;
 
 /**
  * The server and credentials of the current context in a kubeconfig file.

@@ -1,6 +1,7 @@
 package io.myriad.cli.api;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -8,16 +9,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
+import org.jspecify.annotations.Nullable;
 
 import io.myriad.cli.error.UserError;
+import io.myriad.cli.kubeconfig.UserKubeconfig;
+import io.myriad.control.client.ClientOptions;
+import io.myriad.control.http.Relay;
 
 /** A namespace of the cluster into which the chart is installed. */
 public final class HostCluster implements AutoCloseable {
@@ -26,8 +29,12 @@ public final class HostCluster implements AutoCloseable {
     private static final String SERVICE_ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
 
     private final KubernetesClient client;
+    private final String server;
+    private final @Nullable Relay relay;
 
-    private HostCluster(Config config) {
+    private HostCluster(Config config, String server, @Nullable Relay relay) {
+        this.server = server;
+        this.relay = relay;
         config.setUserAgent("myriad");
         config.setRequestRetryBackoffLimit(RETRIES_MAX);
         client = new KubernetesClientBuilder().withConfig(config).build();
@@ -55,41 +62,32 @@ public final class HostCluster implements AutoCloseable {
         return new HostCluster(new ConfigBuilder(Config.empty()).withMasterUrl(server)
                 .withCaCertData(Base64.getEncoder().encodeToString(Files.readAllBytes(directory.resolve("ca.crt"))))
                 .withOauthToken(Files.readString(directory.resolve("token")).strip())
-                .withNamespace(Files.readString(directory.resolve("namespace")).strip()).build());
+                .withNamespace(Files.readString(directory.resolve("namespace")).strip()).build(), server, null);
     }
 
     /**
-     * Returns a namespace of a context in the user's kubeconfig files.
+     * Returns a namespace of a context in the user's kubeconfig files. fabric8 connects through a {@link Relay}, since
+     * it lacks several of their settings.
      *
      * @param context empty for the current context
      * @param namespace empty for the context's namespace
      * @throws UserError if the files have no such context
      */
-    public static HostCluster ofKubeconfig(List<Path> files, String context, String namespace) {
-        String where = files.stream().map(Path::toString).collect(Collectors.joining(", "));
-        Config config = Config.empty();
-        try {
-            KubeConfigUtils.merge(config, context.isEmpty() ? null : context,
-                    files.stream().filter(file -> file.toFile().length() > 0)
-                            .map(file -> KubeConfigUtils.parseConfig(file.toFile()))
-                            .toArray(io.fabric8.kubernetes.api.model.Config[]::new));
-        } catch (RuntimeException e) {
-            // The parser's message may quote a secret.
-            throw new UserError(where + ": not a usable kubeconfig; name another with --kubeconfig");
-        }
-        // fabric8 falls back to the current context, which is not the cluster that the user meant.
-        if (config.getCurrentContext() == null
-                || (!context.isEmpty() && !context.equals(config.getCurrentContext().getName()))) {
-            throw new UserError(where + ": no " + (context.isEmpty() ? "current context" : "context '" + context + "'")
-                    + "; choose the host cluster with --kubeconfig and --context");
-        }
-        config.setNamespace(
-                namespace.isEmpty() ? Objects.requireNonNullElse(config.getNamespace(), "default") : namespace);
-        return new HostCluster(config);
+    public static HostCluster ofKubeconfig(List<Path> files, String context, String namespace) throws IOException {
+        ClientOptions options = UserKubeconfig.read(files, context, "myriad");
+        String chosen = namespace.isEmpty() ? UserKubeconfig.context(files, context).namespace() : namespace;
+        URI server = options.servers().getFirst();
+        Relay relay = new Relay(server, options.credentials().trust(), options.route(),
+                options.credentials()::authenticate);
+        return new HostCluster(
+                new ConfigBuilder(Config.empty()).withMasterUrl(relay.url()).withOauthToken(relay.token())
+                        .withHttp2Disable(true).withRequestTimeout((int) options.requestTimeoutMillis())
+                        .withNamespace(chosen).build(),
+                server.toString(), relay);
     }
 
     public String server() {
-        return client.getConfiguration().getMasterUrl();
+        return server;
     }
 
     public String namespace() {
@@ -124,5 +122,8 @@ public final class HostCluster implements AutoCloseable {
     @Override
     public void close() {
         client.close();
+        if (relay != null) {
+            relay.close();
+        }
     }
 }

@@ -37,9 +37,10 @@ final class Target implements AutoCloseable {
 
     /** Returns the server of a kubeconfig's current context. No request is sent before the user has confirmed. */
     static Target of(List<Path> kubeconfig, Consent consent, RandomGenerator random) throws IOException {
-        ClientOptions options = UserKubeconfig.read(kubeconfig, USER_AGENT);
-        consent.require(options.servers().getFirst(), options.proxy() != null);
-        return new Target(kubeconfig, options, random);
+        ClientOptions options = UserKubeconfig.read(kubeconfig, "", USER_AGENT);
+        consent.require(options.servers().getFirst(), options.route().proxy() != null);
+        // With compression, the loads would mostly measure gzip.
+        return new Target(kubeconfig, options.withRoute(options.route().withoutCompression()), random);
     }
 
     URI server() {

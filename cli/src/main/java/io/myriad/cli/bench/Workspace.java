@@ -17,12 +17,11 @@ import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.control.client.ApiClient;
-import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ApiResponse;
 import io.myriad.control.client.DeleteOptions;
-import io.myriad.control.client.ListPage;
+import io.myriad.control.client.Lists;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 
@@ -38,7 +37,6 @@ final class Workspace implements AutoCloseable {
             Resources.NAMESPACES);
     /** The smallest name suffix with four base-36 digits. */
     private static final int SUFFIX_MIN = 36 * 36 * 36;
-    private static final int PAGE = 500;
     private static final int DELETIONS_AT_A_TIME = 64;
     private static final DeleteOptions AT_ONCE = DeleteOptions.DEFAULT.withGracePeriodSeconds(0);
 
@@ -142,18 +140,14 @@ final class Workspace implements AutoCloseable {
     private static long remove(ApiClient client, String selector) throws InterruptedException {
         long removed = 0;
         for (GroupVersionResource kind : KINDS) {
-            String next = "";
-            do {
-                ListPage page = client.list(ApiPath.of(kind), new Selection(selector, "", true), PAGE, next);
-                try (Requests deletions = new Requests(DELETIONS_AT_A_TIME)) {
-                    for (ApiObject object : page.items()) {
-                        ApiPath path = ApiPath.of(kind).in(object.namespace()).named(object.name());
-                        deletions.send(() -> client.deleteAsync(path, AT_ONCE));
-                    }
+            List<ApiPath> paths = Lists.all(client, ApiPath.of(kind), new Selection(selector, "", true),
+                    object -> ApiPath.of(kind).in(object.namespace()).named(object.name()));
+            try (Requests deletions = new Requests(DELETIONS_AT_A_TIME)) {
+                for (ApiPath path : paths) {
+                    deletions.send(() -> client.deleteAsync(path, AT_ONCE));
                 }
-                removed += page.items().size();
-                next = page.continueToken();
-            } while (!next.isEmpty());
+            }
+            removed += paths.size();
         }
         return removed;
     }

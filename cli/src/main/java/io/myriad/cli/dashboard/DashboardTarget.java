@@ -1,5 +1,6 @@
 package io.myriad.cli.dashboard;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import io.myriad.cli.cluster.Port;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.kubeconfig.UserKubeconfig;
 import io.myriad.cli.process.Supervisor;
+import io.myriad.control.kubeconfig.KubeContext;
 import io.myriad.files.TextFile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -58,23 +60,23 @@ public sealed interface DashboardTarget {
         }
     }
 
-    /** A context of a kubeconfig file. */
-    record Context(Path file, String name, Path directory) implements DashboardTarget {
-        /** Finds the first file with the context, which is the current one if the name is empty. */
+    /** A context of the user's kubeconfig files. */
+    record Context(List<Path> files, String name, Path directory) implements DashboardTarget {
+        /** Finds the named context, or the current one if the name is empty. */
         public static Context find(List<Path> files, String wanted, Path dashboards) throws IOException {
-            String name = UserKubeconfig.contextName(files, wanted);
-            for (Path file : files) {
-                if (UserKubeconfig.contexts(List.of(file)).contains(name)) {
-                    return new Context(file, name, dashboards.resolve(
-                            UUID.nameUUIDFromBytes((file.toRealPath() + "\n" + name).getBytes(UTF_8)).toString()));
-                }
+            if (!wanted.isEmpty() && !UserKubeconfig.contexts(files).contains(wanted)) {
+                throw new UserError("no context is named '" + wanted + "'; see 'kubectl config get-contexts'");
             }
-            throw new UserError("no context is named '" + name + "'; see 'kubectl config get-contexts'");
+            KubeContext context = UserKubeconfig.context(files, wanted);
+            String identity = context.file().toRealPath() + "\n" + context.name();
+            return new Context(files, context.name(),
+                    dashboards.resolve(UUID.nameUUIDFromBytes(identity.getBytes(UTF_8)).toString()));
         }
 
         @Override
         public List<String> flags(JavaCommand java, boolean actions) {
-            return List.of("--kubeconfig=" + file, "--context=" + name, "--cluster-name=" + name,
+            String paths = files.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+            return List.of("--kubeconfig=" + paths, "--context=" + name, "--cluster-name=" + name,
                     "--actions=" + actions);
         }
     }

@@ -25,6 +25,11 @@ public final class Progress {
         T run(Step step) throws IOException, InterruptedException;
     }
 
+    /** Returns a display that does not redraw its line, for work during which another program may prompt. */
+    public Progress withoutAnimation() {
+        return new Progress(new Terminal(terminal.out(), terminal.err(), false, terminal.colored()));
+    }
+
     /** Prints a line outside any step. */
     public void line(String text) {
         terminal.err().println(text);

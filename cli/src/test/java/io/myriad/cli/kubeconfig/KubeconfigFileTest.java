@@ -1,5 +1,6 @@
 package io.myriad.cli.kubeconfig;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -15,8 +16,6 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import io.myriad.cli.error.UserError;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -148,7 +147,7 @@ final class KubeconfigFileTest {
         String content = "password: hunter2\n\t- [";
         Path file = Files.writeString(directory.resolve("config"), content);
 
-        assertThatExceptionOfType(UserError.class)
+        assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> new KubeconfigFile(file).merge(cluster("myriad-a", "https://127.0.0.1:1")))
                 .withMessageContaining(file.toString()).withMessageNotContaining("hunter2");
         assertThat(Files.readString(file)).isEqualTo(content);

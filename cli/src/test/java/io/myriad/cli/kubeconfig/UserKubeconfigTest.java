@@ -1,28 +1,18 @@
 package io.myriad.cli.kubeconfig;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.FutureTask;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.cli.error.UserError;
-import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ClientOptions;
 
 import static java.nio.charset.StandardCharsets.UTF_16LE;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,7 +21,7 @@ final class UserKubeconfigTest {
     private static final String KUBECONFIG = """
             apiVersion: v1
             kind: Config
-            clusters: [{name: c, cluster: {server: "http://127.0.0.1:1"%s}}]
+            clusters: [{name: c, cluster: {server: "https://127.0.0.1:1"%s}}]
             contexts: [{name: x, context: {cluster: c, user: u}}]
             users: [{name: u, user: {%s}}]
             current-context: x
@@ -46,7 +36,7 @@ final class UserKubeconfigTest {
     }
 
     private static ClientOptions read(Path... files) throws IOException {
-        return UserKubeconfig.read(List.of(files), "test");
+        return UserKubeconfig.read(List.of(files), "", "test");
     }
 
     @Test
@@ -76,7 +66,7 @@ final class UserKubeconfigTest {
 
         assertThat(options.credentials().bearerToken().get()).isEqualTo("first-me");
         assertThat(Files.readAllLines(directory.resolve("plugin.runs"))).singleElement().asString()
-                .contains("\"server\":\"http://127.0.0.1:1\"");
+                .contains("\"server\":\"https://127.0.0.1:1\"");
     }
 
     @Test
@@ -85,36 +75,6 @@ final class UserKubeconfigTest {
                 UTF_16LE);
 
         assertThat(read(file).credentials().bearerToken().get()).isEqualTo("abc");
-    }
-
-    @Test
-    void sendsRequestsThroughTheProxy() throws Exception {
-        try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            FutureTask<List<String>> received = new FutureTask<>(() -> tunnel(proxy));
-            Thread.ofVirtual().start(received);
-            ClientOptions options = read(write("config", KUBECONFIG
-                    .formatted(", proxy-url: 'http://me:pw@127.0.0.1:" + proxy.getLocalPort() + "'", "token: abc")));
-
-            try (ApiClient client = ApiClient.create(options, new SimpleMeterRegistry())) {
-                assertThat(client.getAndDiscard("/api/v1/pods", "application/json")).isEqualTo(5);
-            }
-
-            assertThat(received.get()).containsSubsequence("CONNECT 127.0.0.1:1 HTTP/1.1",
-                    "proxy-authorization: Basic bWU6cHc=", "GET /api/v1/pods HTTP/1.1", "authorization: Bearer abc");
-        }
-    }
-
-    /** Acts as the proxy and then as the server behind it; returns the lines of both requests. */
-    private static List<String> tunnel(ServerSocket proxy) throws IOException {
-        try (Socket socket = proxy.accept()) {
-            BufferedReader input = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
-            List<String> lines = new ArrayList<>();
-            for (String rest : List.of("\r\n", "content-length: 5\r\n\r\nhello")) {
-                input.lines().takeWhile(line -> !line.isEmpty()).forEach(lines::add);
-                socket.getOutputStream().write(("HTTP/1.1 200 OK\r\n" + rest).getBytes(UTF_8));
-            }
-            return lines;
-        }
     }
 
     @Test
@@ -130,14 +90,13 @@ final class UserKubeconfigTest {
     void reportsInvalidFilesWithoutTheirSecrets() throws IOException {
         String valid = KUBECONFIG.formatted("", "token: secret");
 
-        assertRejected(valid.replace("}}]\ncurrent", "\ncurrent"), "not a kubeconfig");
+        assertRejected(valid.replace("}}]\ncurrent", "\ncurrent"), "not YAML: error in line 6");
         assertRejected("secret", "not a kubeconfig");
         assertRejected("", "no current-context");
         assertRejected(valid.replace("cluster: c", "cluster: d"), "no cluster named \"d\"");
         assertRejected(valid.replace("user: u", "user: v"), "no user named \"v\"");
-        assertRejected(KUBECONFIG.formatted("", "as: admin"), "as is not supported");
         assertRejected(KUBECONFIG.formatted(", proxy-url: 'ftp://me:secret@127.0.0.1:1'", ""),
-                "proxy-url must be an http:// or socks5:// URL");
+                "proxy-url must be an http://, https:// or socks5:// URL");
     }
 
     private void assertRejected(String text, String problem) throws IOException {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ClientOptions;
 import io.myriad.control.client.Credentials;
+import io.myriad.control.http.Route;
 import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.queue.Requeue;
 import io.myriad.controller.model.ClusterInformers;
@@ -32,7 +33,7 @@ class ControlLoopTest {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     /** Is sent nothing. */
     private final ApiClient client = ApiClient.create(new ClientOptions(List.of(URI.create("http://127.0.0.1:1")),
-            Credentials.NONE, "test", 1, 1, 1, 1, 0, null), registry);
+            Credentials.NONE, "test", 1, 1, 1, 1, 0, Route.DIRECT), registry);
     private final AtomicLong nanos = new AtomicLong();
     private final List<Runnable> afterStart = new ArrayList<>();
     private final BlockingQueue<String> reconciled = new LinkedBlockingQueue<>();

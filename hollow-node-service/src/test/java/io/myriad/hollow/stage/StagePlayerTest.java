@@ -33,6 +33,7 @@ import io.myriad.control.client.Credentials;
 import io.myriad.control.client.Discovery;
 import io.myriad.control.client.Resources;
 import io.myriad.control.events.EventRecorder;
+import io.myriad.control.http.Route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -67,7 +68,7 @@ class StagePlayerTest {
         server.start();
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         client = ApiClient.create(
-                new ClientOptions(List.of(url), Credentials.NONE, "test", 1, 10, 10, 10_000, 100, null),
+                new ClientOptions(List.of(url), Credentials.NONE, "test", 1, 10, 10, 10_000, 100, Route.DIRECT),
                 new SimpleMeterRegistry());
         events = new EventRecorder(client, EventRecorder.Api.CORE, "kubelet", "", InstantSource.system(),
                 new SimpleMeterRegistry());

@@ -1,11 +1,12 @@
 package io.myriad.importer.source;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,7 +26,7 @@ import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ClientOptions;
 import io.myriad.control.client.Discovery;
-import io.myriad.control.client.ListPage;
+import io.myriad.control.client.Lists;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.control.client.TransportException;
@@ -36,7 +37,6 @@ import io.myriad.importer.copy.Notes;
 
 /** Lists the objects of a running cluster. It sends only GET requests, and none for Secrets. */
 public final class LiveCluster {
-    private static final int PAGE_OBJECTS = 500;
     private static final int OLDEST_MINOR_VERSION = 30;
     private static final Pattern VERSION = Pattern.compile("v1\\.(\\d{1,3})\\.");
     /**
@@ -46,12 +46,14 @@ public final class LiveCluster {
     private static final List<String> FIRST = List.of("pods", "replicasets.apps", "jobs.batch",
             "persistentvolumeclaims", Resources.CUSTOM_RESOURCE_DEFINITIONS.groupResource());
 
+    private final String context;
     private final ApiClient client;
     private final ObjectSink sink;
     private final Notes notes;
     private final Set<String> definitions = new HashSet<>();
 
-    private LiveCluster(ApiClient client, ObjectSink sink, Notes notes) {
+    private LiveCluster(String context, ApiClient client, ObjectSink sink, Notes notes) {
+        this.context = context;
         this.client = client;
         this.sink = sink;
         this.notes = notes;
@@ -60,15 +62,31 @@ public final class LiveCluster {
     public static void read(ImportSource.Live source, ObjectSink sink, Notes notes) throws IOException {
         ClientOptions options = UserKubeconfig.read(source.kubeconfigs(), source.context(), "myriad-import");
         try (ApiClient client = ApiClient.create(options.withConnections(1), new CompositeMeterRegistry())) {
-            new LiveCluster(client, sink, notes).readAll();
+            new LiveCluster(source.context(), client, sink, notes).readAll();
         } catch (StatusException | TransportException e) {
-            throw new UserError("cannot read context '" + source.context() + "': " + e.getMessage()
-                    + "; check it with: kubectl --context " + source.context() + " get nodes", e);
+            throw unreadable(source.context(), "get nodes", e);
+        }
+    }
+
+    private static UserError unreadable(String context, String check, RuntimeException cause) {
+        return new UserError("cannot read context '" + context + "': " + cause.getMessage()
+                + "; check it with: kubectl --context " + context + " " + check, cause);
+    }
+
+    /** Returns the empty string if a gateway hides the version. */
+    private String version() {
+        try {
+            return client.send(ApiRequest.of("GET", "/version")).tree().path("gitVersion").asString("");
+        } catch (StatusException e) {
+            if (e.status().reason() == StatusReason.FORBIDDEN || e.status().reason() == StatusReason.NOT_FOUND) {
+                return "";
+            }
+            throw e;
         }
     }
 
     private void readAll() {
-        String version = client.send(ApiRequest.of("GET", "/version")).tree().path("gitVersion").asString("");
+        String version = version();
         Matcher minor = VERSION.matcher(version);
         if (minor.lookingAt() && Integer.parseInt(minor.group(1)) < OLDEST_MINOR_VERSION) {
             throw new UserError("the cluster runs Kubernetes " + version + ", but the import needs 1."
@@ -115,7 +133,7 @@ public final class LiveCluster {
                     notes.forbidden("resources that cannot be listed in all namespaces", name);
                     noteGap(Gaps.Cause.FORBIDDEN, resource, "no permission to list " + name + " in all namespaces");
                 } else if (builtin) {
-                    throw e;
+                    throw unreadable(context, "get " + name + " --all-namespaces", e);
                 } else {
                     notes.leftOut("resources that the source fails to list", name + ": " + e.getMessage());
                     noteGap(Gaps.Cause.UNAVAILABLE, resource, "the source fails to list " + name);
@@ -128,20 +146,15 @@ public final class LiveCluster {
         notes.coverage().add(new Gaps.Gap(cause, Key.kindName(resource.kind()), "", "", detail));
     }
 
+    /** Passes on a resource only after its last page, so that the copy has all of its objects or none. */
     private void list(Discovery.ApiResource resource) {
-        ApiPath path = ApiPath.of(resource.name());
-        CompletableFuture<ListPage> next = client.listAsync(path, Selection.ALL, PAGE_OBJECTS, "");
-        while (next != null) {
-            ListPage page = ApiClient.await(next);
-            next = page.continueToken().isEmpty()
-                    ? null
-                    : client.listAsync(path, Selection.ALL, PAGE_OBJECTS, page.continueToken());
-            for (ApiObject object : page.items()) {
-                if (resource.name().equals(Resources.CUSTOM_RESOURCE_DEFINITIONS)) {
-                    definitions.add(object.name());
-                }
-                sink.accept(object.tree(), object.toString());
+        Queue<ApiObject> objects = new ArrayDeque<>(Lists.all(client, ApiPath.of(resource.name()), Selection.ALL,
+                ApiObject::snapshot));
+        for (ApiObject object = objects.poll(); object != null; object = objects.poll()) {
+            if (resource.name().equals(Resources.CUSTOM_RESOURCE_DEFINITIONS)) {
+                definitions.add(object.name());
             }
+            sink.accept(object.tree(), object.toString());
         }
     }
 }

@@ -1,10 +1,14 @@
 package io.myriad.control.client;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.zip.GZIPInputStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +25,8 @@ class BufferingReceiver implements HttpReceiver {
     private int status;
     private String contentType = "";
     private long retryAfterSeconds = -1;
+    private String location = "";
+    private boolean gzip;
 
     @Override
     public void head(int newStatus, Function<String, @Nullable String> fields) {
@@ -28,6 +34,8 @@ class BufferingReceiver implements HttpReceiver {
         String type = fields.apply("content-type");
         contentType = type == null ? "" : type;
         retryAfterSeconds = seconds(fields.apply("retry-after"));
+        location = status / 100 == 3 ? Objects.toString(fields.apply("location"), "") : "";
+        gzip = "gzip".equalsIgnoreCase(fields.apply("content-encoding"));
     }
 
     private static long seconds(@Nullable String text) {
@@ -51,7 +59,22 @@ class BufferingReceiver implements HttpReceiver {
 
     @Override
     public void end() {
-        answer.complete(new RawResponse(status, contentType, retryAfterSeconds, body()));
+        try {
+            answer.complete(new RawResponse(status, contentType, retryAfterSeconds, location,
+                    gzip && bytes > 0 ? decompress(body()) : body()));
+        } catch (IOException e) {
+            failed(new IOException("invalid gzip response: " + e.getMessage(), e));
+        }
+    }
+
+    private static byte[] decompress(byte[] body) throws IOException {
+        try (InputStream input = new GZIPInputStream(new ByteArrayInputStream(body))) {
+            byte[] plain = input.readNBytes(BODY_BYTES_MAX);
+            if (input.read() >= 0) {
+                throw new IOException("over " + BODY_BYTES_MAX + " bytes");
+            }
+            return plain;
+        }
     }
 
     private byte[] body() {

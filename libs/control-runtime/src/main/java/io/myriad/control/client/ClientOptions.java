@@ -3,7 +3,7 @@ package io.myriad.control.client;
 import java.net.URI;
 import java.util.List;
 
-import org.jspecify.annotations.Nullable;
+import io.myriad.control.http.Route;
 
 /**
  * The options of an API client.
@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param requestTimeoutMillis the timeout from sending a request until its complete response, including retries; does
  *         not apply to watches
  * @param retriesMax the maximum number of retries per request
- * @param proxy an {@code http} or {@code socks5} proxy that tunnels all connections, or null to connect directly
+ * @param route how the servers are reached
  */
 public record ClientOptions(List<URI> servers, Credentials credentials, String userAgent, int connections,
         int requestsMax, int streamsPerConnection, long requestTimeoutMillis, int retriesMax,
-        @Nullable URI proxy) {
+        Route route) {
     /** Below what API Priority and Fairness queues for one client: 50 requests in each of 6 queues. */
     private static final int REQUESTS_MAX = 200;
 
@@ -35,48 +35,43 @@ public record ClientOptions(List<URI> servers, Credentials credentials, String u
         }
     }
 
-    /** Returns the default options for the given servers, or for the kubeconfig's server if the list is empty. */
-    public static ClientOptions of(KubeConfig config, List<URI> servers, String userAgent) {
-        return of(servers.isEmpty() ? List.of(config.server()) : servers, config.credentials(), userAgent);
-    }
-
     /** Returns the default options for the given servers and credentials. */
     public static ClientOptions of(List<URI> servers, Credentials credentials, String userAgent) {
-        return new ClientOptions(servers, credentials, userAgent, 2, REQUESTS_MAX, 90, 30_000, 5, null);
+        return new ClientOptions(servers, credentials, userAgent, 2, REQUESTS_MAX, 90, 30_000, 5, Route.DIRECT);
     }
 
     public ClientOptions withUserAgent(String newUserAgent) {
         return new ClientOptions(servers, credentials, newUserAgent, connections, requestsMax,
-                streamsPerConnection, requestTimeoutMillis, retriesMax, proxy);
+                streamsPerConnection, requestTimeoutMillis, retriesMax, route);
     }
 
     public ClientOptions withConnections(int newConnections) {
         return new ClientOptions(servers, credentials, userAgent, newConnections, requestsMax,
-                streamsPerConnection, requestTimeoutMillis, retriesMax, proxy);
+                streamsPerConnection, requestTimeoutMillis, retriesMax, route);
     }
 
     public ClientOptions withRequestsMax(int newRequestsMax) {
         return new ClientOptions(servers, credentials, userAgent, connections, newRequestsMax,
-                streamsPerConnection, requestTimeoutMillis, retriesMax, proxy);
+                streamsPerConnection, requestTimeoutMillis, retriesMax, route);
     }
 
     public ClientOptions withStreamsPerConnection(int newStreamsPerConnection) {
         return new ClientOptions(servers, credentials, userAgent, connections, requestsMax,
-                newStreamsPerConnection, requestTimeoutMillis, retriesMax, proxy);
+                newStreamsPerConnection, requestTimeoutMillis, retriesMax, route);
     }
 
     public ClientOptions withRequestTimeoutMillis(long newRequestTimeoutMillis) {
         return new ClientOptions(servers, credentials, userAgent, connections, requestsMax, streamsPerConnection,
-                newRequestTimeoutMillis, retriesMax, proxy);
+                newRequestTimeoutMillis, retriesMax, route);
     }
 
     public ClientOptions withRetriesMax(int newRetriesMax) {
         return new ClientOptions(servers, credentials, userAgent, connections, requestsMax, streamsPerConnection,
-                requestTimeoutMillis, newRetriesMax, proxy);
+                requestTimeoutMillis, newRetriesMax, route);
     }
 
-    public ClientOptions withProxy(@Nullable URI newProxy) {
+    public ClientOptions withRoute(Route newRoute) {
         return new ClientOptions(servers, credentials, userAgent, connections, requestsMax, streamsPerConnection,
-                requestTimeoutMillis, retriesMax, newProxy);
+                requestTimeoutMillis, retriesMax, newRoute);
     }
 }

@@ -29,7 +29,7 @@ final class Connections implements AutoCloseable {
     static final class Connection {
         final ServerConnection http;
         private final URI server;
-        private final @Nullable CredentialChain identity;
+        final @Nullable CredentialChain identity;
         private int streams;
         private boolean retired;
         private long idleSinceNanos;

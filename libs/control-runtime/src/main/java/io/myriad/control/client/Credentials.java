@@ -4,7 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -16,6 +18,7 @@ import io.myriad.certificates.CredentialChain;
 import io.myriad.certificates.PemKeys;
 import io.myriad.certificates.SingleKeyManager;
 import io.myriad.certificates.TrustedAuthorities;
+import io.myriad.control.http.Relay;
 
 /**
  * A client's identity and trust configuration.
@@ -24,11 +27,56 @@ import io.myriad.certificates.TrustedAuthorities;
  *         which replaces the connections
  * @param trust verifies server certificates; null for the JDK's default CAs
  * @param bearerToken supplies the token for each request, or null if there is none; never logged
+ * @param headers alternating names and values of the headers for basic authentication and impersonation
  */
 public record Credentials(Supplier<@Nullable CredentialChain> identity, @Nullable TrustManager trust,
-        Supplier<@Nullable String> bearerToken) {
+        Supplier<@Nullable String> bearerToken, List<String> headers, Renewal renewal) {
     /** The credentials of an anonymous client. */
     public static final Credentials NONE = new Credentials(() -> null, null, () -> null);
+
+    /** Replaces credentials that a server has rejected with 401. */
+    public interface Renewal {
+        /** Obtains new credentials, unless the rejected ones have already been replaced. May block. */
+        void renew(@Nullable String rejectedToken, @Nullable CredentialChain rejectedIdentity);
+    }
+
+    /** Creates credentials that cannot be renewed on demand. */
+    public Credentials(Supplier<@Nullable CredentialChain> identity, @Nullable TrustManager trust,
+            Supplier<@Nullable String> bearerToken) {
+        this(identity, trust, bearerToken, List.of(), (token, chain) -> {});
+    }
+
+    /** Handles a 401, and returns whether there are other credentials now. May block. */
+    boolean renew(@Nullable String rejectedToken, @Nullable CredentialChain rejectedIdentity) {
+        renewal.renew(rejectedToken, rejectedIdentity);
+        return !Objects.equals(bearerToken.get(), rejectedToken) || !Objects.equals(identity.get(), rejectedIdentity);
+    }
+
+    /** Adds the headers of a request with this token. */
+    void addHeaders(@Nullable String token, List<String> fields) {
+        if (token != null) {
+            fields.add("authorization");
+            fields.add("Bearer " + token);
+        }
+        if (!headers.isEmpty()) {
+            fields.addAll(headers);
+        }
+    }
+
+    /** Returns the current credentials for one request of a {@link Relay}. May block. */
+    public Relay.Authentication authenticate() {
+        String token = bearerToken.get();
+        CredentialChain chain = identity.get();
+        List<String> fields = new ArrayList<>();
+        addHeaders(token, fields);
+        return new Relay.Authentication(chain, fields, () -> renew(token, chain));
+    }
+
+    /** Omits the headers, which may contain a password. */
+    @Override
+    public String toString() {
+        return "Credentials";
+    }
 
     /** Returns the client's certificate chain, leaf first; empty if it has none. */
     public List<X509Certificate> certificates() {
@@ -64,7 +112,7 @@ public record Credentials(Supplier<@Nullable CredentialChain> identity, @Nullabl
     }
 
     /** Parses a PEM certificate and key. Returns null if either is missing. */
-    static @Nullable CredentialChain identity(byte @Nullable [] certificate, byte @Nullable [] key)
+    public static @Nullable CredentialChain identity(byte @Nullable [] certificate, byte @Nullable [] key)
             throws GeneralSecurityException {
         return certificate == null || key == null
                 ? null
@@ -72,7 +120,7 @@ public record Credentials(Supplier<@Nullable CredentialChain> identity, @Nullabl
     }
 
     /** Returns a trust manager for PEM CA certificates, or null, meaning the JDK's defaults, if there are none. */
-    static @Nullable TrustManager trust(byte @Nullable [] authorities) throws GeneralSecurityException {
+    public static @Nullable TrustManager trust(byte @Nullable [] authorities) throws GeneralSecurityException {
         return authorities == null ? null : TrustedAuthorities.of(PemKeys.parseCertificates(text(authorities)));
     }
 

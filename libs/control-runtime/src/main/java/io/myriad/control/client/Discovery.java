@@ -16,9 +16,10 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 
-/** A cache of the API server's resources, from aggregated discovery. Thread-safe. */
+/** A cache of the API server's resources. Thread-safe. */
 public final class Discovery {
-    private static final String ACCEPT = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
+    private static final String ACCEPT = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,"
+            + ApiRequest.JSON;
     /** How long a kind that was not served is cached as unknown. */
     private static final long UNKNOWN_KIND_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -93,7 +94,8 @@ public final class Discovery {
         long started = nanoTime.getAsLong();
         Collector collector = new Collector();
         for (String path : List.of("/api", "/apis")) {
-            collector.read(client.send(ApiRequest.of("GET", path).withAccept(ACCEPT)).tree());
+            ObjectNode response = client.send(ApiRequest.of("GET", path).withAccept(ACCEPT)).tree();
+            collector.read(response.has("items") ? response : LegacyDiscovery.aggregate(client, response));
         }
         Snapshot found = new Snapshot(collector.preferred, collector.byKind, collector.missing, started);
         last = found;

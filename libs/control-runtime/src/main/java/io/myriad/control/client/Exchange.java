@@ -1,5 +1,6 @@
 package io.myriad.control.client;
 
+import java.net.URI;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -11,14 +12,18 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.wait.Backoff;
+import io.myriad.control.http.Authority;
 
 /**
  * One request with its retries. It is retried if the server rejected it because of load (429, or a response with
  * Retry-After), if it certainly was not sent (no connection), or if it is idempotent. Retries are limited in number and
  * by the request's timeout, which starts when the {@link ConcurrencyLimit} admits it.
+ *
+ * <p>A request is also repeated once if a 401 has led to new credentials, and a GET follows redirects within the server.
  */
 final class Exchange implements ConcurrencyLimit.Request {
     private static final Backoff BACKOFF = new Backoff(50, 5_000);
+    private static final int REDIRECTS_MAX = 10;
 
     private final Transport transport;
     private final ApiRequest request;
@@ -29,6 +34,9 @@ final class Exchange implements ConcurrencyLimit.Request {
     private volatile Transport.@Nullable Attempt running;
     private long deadlineNanos;
     private int retries;
+    private int redirects;
+    private String redirect = "";
+    private boolean renewed;
 
     /** @param admitted whether the request may be sent; checked before each attempt */
     Exchange(Transport transport, ApiRequest request, BooleanSupplier admitted) {
@@ -67,13 +75,14 @@ final class Exchange implements ConcurrencyLimit.Request {
         }
         Transport.Attempt attempt;
         try {
-            attempt = transport.attempt(request, receivers.get());
+            attempt = transport.attempt(request, redirect, transport.options().route().compression(), receivers.get());
         } catch (RuntimeException e) {
             result.completeExceptionally(e);
             return null;
         }
+        boolean first = running == null;
         running = attempt;
-        if (retries == 0) {
+        if (first) {
             startClock();
         }
         cancelIfGivenUp();
@@ -115,13 +124,43 @@ final class Exchange implements ConcurrencyLimit.Request {
             return;
         }
         if (failure != null) {
-            boolean again = !failure.mayHaveBeenSent() || request.idempotent();
+            boolean again = failure.mayHaveBeenSent()
+                    ? request.idempotent()
+                    : retries < transport.options().route().connectRetriesMax();
             retryOr(again ? backoffNanos() : -1, failure);
         } else if (response != null && response.status() >= 200 && response.status() < 300) {
             result.complete(new ApiResponse(response.status(), response.contentType(), response.body()));
+        } else if (response != null && response.status() == 401 && !renewed && transport.renewCredentials(attempt)) {
+            renewed = true;
+            transport.limit.submit(this, true);
+        } else if (response != null && !response.location().isEmpty() && request.idempotent()) {
+            follow(attempt.server().uri(), response.location());
         } else if (response != null) {
             refused(response);
         }
+    }
+
+    /** Follows a redirect, unless another server would get the credentials. */
+    private void follow(URI server, String location) {
+        String problem;
+        try {
+            URI next = server.resolve(redirect.isEmpty() ? Transport.target(request, server) : redirect)
+                    .resolve(location);
+            if (!server.getScheme().equals(next.getScheme()) || !Authority.of(server).equals(Authority.of(next))) {
+                problem = "redirected to " + Authority.of(next)
+                        + "; log in again if that is a login page, or else correct the kubeconfig's server";
+            } else if (++redirects > REDIRECTS_MAX) {
+                problem = "stopped after " + REDIRECTS_MAX + " redirects";
+            } else {
+                redirect = (next.getRawPath().isEmpty() ? "/" : next.getRawPath())
+                        + (next.getRawQuery() == null ? "" : "?" + next.getRawQuery());
+                transport.limit.submit(this, true);
+                return;
+            }
+        } catch (IllegalArgumentException e) {
+            problem = "redirected to an invalid URL";
+        }
+        result.completeExceptionally(new TransportException(server.getAuthority() + ": " + problem, true, null));
     }
 
     private void refused(RawResponse response) {

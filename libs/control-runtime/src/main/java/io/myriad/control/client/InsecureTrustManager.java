@@ -6,7 +6,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Accepts any server certificate, for {@code insecure-skip-tls-verify} in a kubeconfig. */
-final class InsecureTrustManager extends X509ExtendedTrustManager {
+public final class InsecureTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {
         throw new IllegalStateException("only verifies servers");

@@ -34,6 +34,9 @@ public record ListPage(List<ApiObject> items, String resourceVersion, String con
     }
 
     private static ListPage ofJson(ObjectNode list) {
+        if (!list.has("items") && !list.path("kind").asString("").endsWith("List")) {
+            throw new TransportException("the response is not a list", true, null);
+        }
         JsonNode metadata = list.path("metadata");
         String apiVersion = list.path("apiVersion").asString("");
         String kind = itemKind(list.path("kind").asString(""));

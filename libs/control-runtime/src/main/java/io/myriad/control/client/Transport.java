@@ -70,7 +70,7 @@ final class Transport implements AutoCloseable {
         // This executor is never shut down, so pending requests are still notified when a connection closes.
         ThreadFactory threads = Thread.ofVirtual().name("api-client-", 0).factory();
         this.executor = task -> threads.newThread(task).start();
-        this.network = new Network(options.credentials().trust(), options.proxy(), executor);
+        this.network = new Network(options.credentials().trust(), options.route(), executor);
         this.connections = new Connections(options, this::open, nanoTime);
         this.limit = new ConcurrencyLimit(options.requestsMax(), executor, nanoTime);
         this.openingWatches = new ConcurrencyLimit(options.requestsMax(), executor, nanoTime);
@@ -130,16 +130,25 @@ final class Transport implements AutoCloseable {
 
     /** One attempt of a request. Cancelling {@code answer} resets the stream. */
     record Attempt(CompletableFuture<RawResponse> answer, ServerPool.Server server, Connections.Connection connection,
-            long startNanos) {}
+            long startNanos, @Nullable String token) {}
 
-    /** Sends one attempt of a request. */
-    Attempt attempt(ApiRequest request, BufferingReceiver receiver) {
+    /**
+     * Sends one attempt of a request.
+     *
+     * @param redirect the path and query to use instead of the request's, or empty
+     * @param compress whether to ask for gzip
+     */
+    Attempt attempt(ApiRequest request, String redirect, boolean compress, BufferingReceiver receiver) {
+        String token = options.credentials().bearerToken().get();
         ServerPool.Server server = servers.current();
         Connections.Connection connection = connections.acquire(server.uri());
         long startNanos = nanoTime();
         CompletableFuture<RawResponse> answer = receiver.answer;
         try {
-            HttpCall call = connection.http.send(httpRequest(request, server.uri()), receiver);
+            HttpCall call = connection.http.send(
+                    httpRequest(request, redirect.isEmpty() ? target(request, server.uri()) : redirect, compress,
+                            token),
+                    receiver);
             answer.whenComplete((response, error) -> {
                 if (error != null) {
                     call.cancel(); // resets the stream if the client cancelled the request
@@ -149,12 +158,21 @@ final class Transport implements AutoCloseable {
             answer.completeExceptionally(e);
         }
         answer.whenComplete((response, error) -> connections.release(connection));
-        return new Attempt(answer, server, connection, startNanos);
+        return new Attempt(answer, server, connection, startNanos, token);
     }
 
-    private HttpRequest httpRequest(ApiRequest request, URI server) {
+    /** Handles an attempt's 401, and returns whether there are other credentials now. May block. */
+    boolean renewCredentials(Attempt rejected) {
+        return options.credentials().renew(rejected.token, rejected.connection.identity);
+    }
+
+    static String target(ApiRequest request, URI server) {
         String base = server.getRawPath();
-        String target = (base.endsWith("/") ? base.substring(0, base.length() - 1) : base) + request.path();
+        String path = (base.endsWith("/") ? base.substring(0, base.length() - 1) : base) + request.path();
+        return request.query().isEmpty() ? path : path + "?" + request.query();
+    }
+
+    private HttpRequest httpRequest(ApiRequest request, String target, boolean compress, @Nullable String token) {
         byte[] body = request.body();
         List<String> fields = new ArrayList<>(8);
         fields.addAll(List.of("accept", request.accept(), "user-agent", options.userAgent()));
@@ -164,13 +182,11 @@ final class Transport implements AutoCloseable {
         if (!request.impersonated().isEmpty()) {
             fields.addAll(List.of("impersonate-user", request.impersonated()));
         }
-        String token = options.credentials().bearerToken().get();
-        if (token != null) {
-            fields.addAll(List.of("authorization", "Bearer " + token));
+        if (compress) {
+            fields.addAll(List.of("accept-encoding", "gzip"));
         }
-        return new HttpRequest(request.method(),
-                request.query().isEmpty() ? target : target + "?" + request.query(), fields,
-                body == null ? NO_BODY : body);
+        options.credentials().addHeaders(token, fields);
+        return new HttpRequest(request.method(), target, fields, body == null ? NO_BODY : body);
     }
 
     /**
@@ -275,7 +291,7 @@ final class Transport implements AutoCloseable {
             }
             Attempt started;
             try {
-                started = attempt(request, new Receiver());
+                started = attempt(request, "", false, new Receiver());
             } catch (TransportException e) {
                 endUnsent(e);
                 return null;
@@ -311,6 +327,9 @@ final class Transport implements AutoCloseable {
             }
             if (response != null && response.status() != 200) {
                 why = StatusReader.read(response.status(), response.body());
+                if (response.status() == 401) {
+                    renewCredentials(started);
+                }
             }
             if (opened == null) {
                 listener.closed(why);

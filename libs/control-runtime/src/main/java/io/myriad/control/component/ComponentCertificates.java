@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 
 import io.myriad.certificates.CertificateFiles;
 import io.myriad.certificates.PemKeys;
-import io.myriad.control.client.KubeConfig;
+import io.myriad.control.kubeconfig.KubeConfig;
 import io.myriad.control.serving.Serving;
 import io.myriad.metrics.CertificateExpiry;
 

@@ -20,9 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.control.client.ApiClient;
-import io.myriad.control.client.ClientConnection;
 import io.myriad.control.client.ClientOptions;
-import io.myriad.control.client.KubeConfig;
 import io.myriad.control.client.WriteFence;
 import io.myriad.control.election.ApiLeaseStore;
 import io.myriad.control.election.ElectionLoop;
@@ -33,6 +31,8 @@ import io.myriad.control.election.Leadership;
 import io.myriad.control.election.LeadershipTracker;
 import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.InformerFactory;
+import io.myriad.control.kubeconfig.ClientConnection;
+import io.myriad.control.kubeconfig.KubeConfig;
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
 import io.myriad.control.serving.ComponentServer;
@@ -125,7 +125,7 @@ public final class ReplicatedComponent implements AutoCloseable {
         this.metricsText = metricsText;
         this.kubeConfig = settings.api().config();
         ComponentCertificates.register(kubeConfig, settings.serving(), registry);
-        ClientOptions options = ClientOptions.of(kubeConfig, settings.api().servers(), settings.userAgent());
+        ClientOptions options = kubeConfig.options(settings.api().servers(), settings.userAgent());
         this.client = ApiClient.create(options, registry);
         // A separate client, so that lease renewals never queue behind other requests.
         this.electionClient = ApiClient.create(options.withUserAgent(settings.userAgent() + "/election")

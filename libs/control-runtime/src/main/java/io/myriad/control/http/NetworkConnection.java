@@ -3,7 +3,6 @@ package io.myriad.control.http;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -11,17 +10,14 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
-import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.ssl.ApplicationProtocolNames;
-import io.netty.handler.ssl.ApplicationProtocolNegotiationHandler;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.AsciiString;
@@ -32,13 +28,12 @@ import org.jspecify.annotations.Nullable;
  * concurrent request. Non-volatile fields are confined to the event loop.
  */
 final class NetworkConnection implements ServerConnection {
-    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
+    /** Single sign-on gateways set large cookies. */
+    private static final int HEADER_BYTES_MAX = 1 << 20;
     /** A server that has been idle for this long is pinged, and disconnected after the same time again. */
     private static final int SILENCE_SECONDS = 10;
 
-    private final URI server;
-    private final @Nullable SslContext tls;
-    private final @Nullable URI proxy;
+    private final Dialer dialer;
     private final EventLoop loop;
     private final Executor threads;
     private final Runnable onGoAway;
@@ -59,41 +54,27 @@ final class NetworkConnection implements ServerConnection {
     /**
      * Starts connecting.
      *
-     * @param tls the TLS context, or null for plain HTTP
-     * @param proxy the proxy, or null to connect directly
      * @param threads runs receivers, which may block
      * @param onGoAway called once when the server asks the client to reconnect
      */
-    NetworkConnection(URI server, @Nullable SslContext tls, @Nullable URI proxy, EventLoop loop, Executor threads,
-            Runnable onGoAway) {
-        this.server = server;
-        this.tls = tls;
-        this.proxy = proxy;
+    NetworkConnection(Dialer dialer, EventLoop loop, Executor threads, Runnable onGoAway) {
+        this.dialer = dialer;
         this.loop = loop;
         this.threads = threads;
         this.onGoAway = onGoAway;
-        this.http1 = tls == null;
+        this.http1 = !dialer.isSecure();
         // Name resolution blocks, so it must not run on the event loop.
         threads.execute(() -> {
-            InetSocketAddress resolved = proxy == null ? new InetSocketAddress(host(), port()) : Proxies.address(proxy);
+            InetSocketAddress resolved = dialer.resolve();
             loop.execute(() -> resolved(resolved));
         });
-    }
-
-    private String host() {
-        String host = server.getHost();
-        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
-    }
-
-    private int port() {
-        return server.getPort() >= 0 ? server.getPort() : tls == null ? 80 : 443;
     }
 
     // ---- requests
 
     @Override
     public HttpCall send(HttpRequest request, HttpReceiver receiver) {
-        HttpExchange exchange = new HttpExchange(request, receiver, threads, loop);
+        HttpExchange exchange = new HttpExchange(dialer.onWire(request), receiver, threads, loop);
         loop.execute(() -> send(exchange));
         return exchange;
     }
@@ -155,42 +136,36 @@ final class NetworkConnection implements ServerConnection {
             return;
         }
         connecting++;
-        Bootstrap bootstrap = new Bootstrap();
-        if (proxy != null) {
-            bootstrap.disableResolver(); // The proxy resolves the server's name.
-        }
-        bootstrap.group(loop).channel(NioSocketChannel.class).option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.SO_KEEPALIVE, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-                .handler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        if (proxy != null) {
-                            channel.pipeline().addLast(Proxies.handler(proxy, to));
-                        }
-                        opened(channel);
-                    }
-                }).connect(proxy == null ? to : InetSocketAddress.createUnresolved(host(), port()))
-                .addListener(connected -> {
-                    if (!connected.isSuccess()) {
-                        connecting--;
-                        failToConnect(connected.cause());
-                    }
-                });
+        dialer.connect(loop, to, this::opened).addListener(connected -> {
+            if (!connected.isSuccess()) {
+                connecting--;
+                failToConnect(connected.cause());
+            }
+        });
     }
 
     private void opened(Channel channel) {
         channels.add(channel);
         channel.closeFuture().addListener(gone -> channels.remove(channel));
-        if (tls == null) {
+        if (!dialer.isSecure()) {
             http1(channel);
             return;
         }
-        SslHandler handler = tls.newHandler(channel.alloc(), host(), port());
-        handler.setHandshakeTimeoutMillis(CONNECT_TIMEOUT_MILLIS);
-        // Only this future reports every failure, including handshake timeouts and broken connections.
+        SslHandler handler = dialer.tlsHandler(channel);
+        ChannelHandler handshakeErrors = new ChannelInboundHandlerAdapter() {
+            @Override
+            public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+                failToConnect(cause);
+                context.close();
+            }
+        };
+        // Only this future reports every failure, including handshake timeouts and broken connections. Netty's
+        // ApplicationProtocolNegotiationHandler would also mistake the handshake with an HTTPS proxy for the server's.
         handler.handshakeFuture().addListener(ended -> {
-            if (!ended.isSuccess()) {
+            if (ended.isSuccess()) {
+                channel.pipeline().remove(handshakeErrors);
+                negotiated(channel, handler.applicationProtocol());
+            } else {
                 connecting--;
                 failToConnect(ended.cause() instanceof ClosedChannelException
                         ? new IOException("connection closed during the TLS handshake")
@@ -198,35 +173,30 @@ final class NetworkConnection implements ServerConnection {
                 channel.close();
             }
         });
-        channel.pipeline().addLast(handler, new ApplicationProtocolNegotiationHandler(
-                ApplicationProtocolNames.HTTP_1_1) {
-            @Override
-            protected void configurePipeline(ChannelHandlerContext context, String protocol) {
-                if (protocol.equals(ApplicationProtocolNames.HTTP_2)) {
-                    channel.pipeline().addLast(new IdleStateHandler(SILENCE_SECONDS, 0, 0), Http2ClientHandler.create(
-                            AsciiString.of(server.getAuthority()), NetworkConnection.this));
-                    channel.flush();
-                } else {
-                    http1 = true;
-                    http1(channel);
-                }
-            }
+        channel.pipeline().addLast(handler, handshakeErrors);
+    }
 
-            @Override
-            public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-                context.close(); // fails the handshake; Netty would log the cause with its stack
-            }
-        });
+    private void negotiated(Channel channel, @Nullable String protocol) {
+        if (ApplicationProtocolNames.HTTP_2.equals(protocol)) {
+            channel.pipeline().addLast(new IdleStateHandler(SILENCE_SECONDS, 0, 0),
+                    Http2ClientHandler.create(AsciiString.of(dialer.authority()), this));
+            channel.flush();
+        } else {
+            http1 = true;
+            http1(channel);
+        }
     }
 
     private void http1(Channel channel) {
-        channel.pipeline().addLast(new HttpClientCodec(), new Http1ClientHandler(server.getAuthority(), this));
+        channel.pipeline().addLast(
+                new HttpClientCodec(new HttpDecoderConfig().setMaxHeaderSize(HEADER_BYTES_MAX), false, false),
+                new Http1ClientHandler(dialer.authority(), this));
     }
 
     /** Marks the server as unreachable. Later requests fail with the same error. */
     private void failToConnect(Throwable cause) {
         ConnectException why = fail(cause);
-        if (!closed) {
+        if (!closed && unreachable == null) {
             unreachable = why;
         }
     }
@@ -234,11 +204,7 @@ final class NetworkConnection implements ServerConnection {
     /** Fails the waiting requests, none of which was sent, and returns the exception. */
     private ConnectException fail(Throwable cause) {
         capacity = 0;
-        Throwable root = cause; // the root cause has the useful message, such as a certificate's missing name
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        ConnectException why = new ConnectException(root.getMessage() == null ? root.toString() : root.getMessage());
+        ConnectException why = new ConnectException(dialer.describe(cause));
         why.initCause(cause);
         while (!waiting.isEmpty()) {
             waiting.remove().fail(why);

@@ -53,7 +53,7 @@ class ConcurrencyLimitTest {
         now.incrementAndGet();
         List<CompletableFuture<RawResponse>> all = List.copyOf(underWay);
         underWay.clear();
-        all.forEach(one -> one.complete(new RawResponse(status, "", -1, new byte[0])));
+        all.forEach(one -> one.complete(new RawResponse(status, "", -1, "", new byte[0])));
     }
 
     @Test
@@ -132,7 +132,7 @@ class ConcurrencyLimitTest {
         limit.submit(new Sent("quick") {
             @Override
             public CompletableFuture<RawResponse> send() {
-                return CompletableFuture.completedFuture(new RawResponse(200, "", -1, new byte[0]));
+                return CompletableFuture.completedFuture(new RawResponse(200, "", -1, "", new byte[0]));
             }
 
             @Override

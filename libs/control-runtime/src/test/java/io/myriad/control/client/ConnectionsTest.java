@@ -14,6 +14,7 @@ import io.myriad.certificates.CredentialChain;
 import io.myriad.control.http.HttpCall;
 import io.myriad.control.http.HttpReceiver;
 import io.myriad.control.http.HttpRequest;
+import io.myriad.control.http.Route;
 import io.myriad.control.http.ServerConnection;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,7 +29,7 @@ class ConnectionsTest {
     private final List<Connections.Connection> used = new ArrayList<>();
     /** Two at once, with four requests each. */
     private final Connections connections = new Connections(
-            new ClientOptions(List.of(SERVER), Credentials.NONE, "test", 2, 100, 4, 1_000, 0, null), this::open,
+            new ClientOptions(List.of(SERVER), Credentials.NONE, "test", 2, 100, 4, 1_000, 0, Route.DIRECT), this::open,
             now::get);
 
     private static final class FakeConnection implements ServerConnection {

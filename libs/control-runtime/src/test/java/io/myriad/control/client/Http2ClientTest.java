@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -32,9 +33,12 @@ import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.Credential;
 import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.control.client.ScriptedHttp2Server.Call;
+import io.myriad.control.http.Route;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.informer.InformerSpec;
+import io.myriad.control.kubeconfig.Host;
+import io.myriad.control.kubeconfig.KubeConfig;
 import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -55,7 +59,7 @@ class Http2ClientTest {
     private ClientOptions options(URI... servers) throws Exception {
         return new ClientOptions(List.of(servers), new Credentials(() -> null,
                 TrustedAuthorities.of(List.of(authority.credential().certificate())), () -> null), "test", 1, 8, 90,
-                20_000, 3, null);
+                20_000, 3, Route.DIRECT);
     }
 
     private static ApiClient client(ClientOptions options) {
@@ -293,8 +297,8 @@ class Http2ClientTest {
                     users: [{name: u, user: {client-certificate: client.crt, client-key: client.key}}]
                     contexts: [{name: x, context: {cluster: c, user: u}}]
                     current-context: x
-                    """.formatted(server.uri())), now::get, java.time.InstantSource.system(), KubeConfig::reject);
-            try (ApiClient client = client(ClientOptions.of(config, List.of(), "test").withConnections(1))) {
+                    """.formatted(server.uri())), new Host(Map.of(), now::get, java.time.InstantSource.system()));
+            try (ApiClient client = client(config.options(List.of(), "test").withConnections(1))) {
                 assertThat(shown(server, client)).isEqualTo(first.certificate());
                 Files.delete(certificate);
                 Files.delete(key);
@@ -316,7 +320,7 @@ class Http2ClientTest {
             project(volume, kubeconfig(server, first.certificatePem(), first.privateKeyPem()));
             KubeConfig config = KubeConfig.follow(
                     Files.createSymbolicLink(volume.resolve("config"), Path.of("..data", "config")), now::get);
-            try (ApiClient client = client(ClientOptions.of(config, List.of(), "test").withConnections(1))) {
+            try (ApiClient client = client(config.options(List.of(), "test").withConnections(1))) {
                 for (String unusable : List.of("{", kubeconfig(server, renewed.certificatePem(), ""),
                         kubeconfig(server, renewed.certificatePem(), first.privateKeyPem()))) {
                     project(volume, unusable);

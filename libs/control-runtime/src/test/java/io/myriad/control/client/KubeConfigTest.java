@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.CredentialChain;
 import io.myriad.certificates.SingleKeyManager;
+import io.myriad.control.kubeconfig.Host;
+import io.myriad.control.kubeconfig.KubeConfig;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -81,7 +84,7 @@ class KubeConfigTest {
     }
 
     private static ApiClient client(KubeConfig config) {
-        return ApiClient.create(ClientOptions.of(config, List.of(), "test").withRetriesMax(0),
+        return ApiClient.create(config.options(List.of(), "test").withRetriesMax(0),
                 new SimpleMeterRegistry());
     }
 
@@ -116,7 +119,7 @@ class KubeConfigTest {
                           "$1" "$WHO" $(wc -l < "$0.runs") '"expirationTimestamp": "2030-01-01T01:00:00Z"'
                         """);
         AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2030-01-01T00:00:00Z"));
-        Credentials credentials = KubeConfig.read(file, System::nanoTime, now::get, KubeConfig::reject).credentials();
+        Credentials credentials = KubeConfig.read(file, new Host(Map.of(), System::nanoTime, now::get)).credentials();
 
         now.set(Instant.parse("2030-01-01T00:59:59Z"));
         assertThat(credentials.bearerToken().get()).isEqualTo("first-me-1");
@@ -149,6 +152,7 @@ class KubeConfigTest {
 
         assertThat(config.server()).hasToString("https://127.0.0.1:1/events");
         assertThat(config.credentials().bearerToken().get()).isEqualTo("abc");
-        assertThatThrownBy(() -> KubeConfig.read(file)).hasMessage(file + ": username is not supported");
+        assertThatThrownBy(() -> KubeConfig.read(file))
+                .hasMessage(file + ": a user cannot have both a token and a username or password");
     }
 }

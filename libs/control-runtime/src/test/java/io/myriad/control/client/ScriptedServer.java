@@ -19,6 +19,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.control.http.Route;
+
 /** A server that does nothing by itself: each request waits for the test to answer it, or to break it off. */
 public final class ScriptedServer implements AutoCloseable {
     private static final int LIMIT_SECONDS = 30;
@@ -65,7 +67,7 @@ public final class ScriptedServer implements AutoCloseable {
 
     /** A client of these servers that is quick to give up. */
     public static ClientOptions options(URI... servers) {
-        return new ClientOptions(List.of(servers), Credentials.NONE, "test", 1, 200, 90, 20_000, 3, null);
+        return new ClientOptions(List.of(servers), Credentials.NONE, "test", 1, 200, 90, 20_000, 3, Route.DIRECT);
     }
 
     @Override

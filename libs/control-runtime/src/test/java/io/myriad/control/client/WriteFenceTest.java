@@ -14,6 +14,8 @@ import com.sun.net.httpserver.HttpServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 
+import io.myriad.control.http.Route;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -124,7 +126,7 @@ class WriteFenceTest {
         server.start();
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         ClientOptions options = new ClientOptions(List.of(address), Credentials.NONE, "test", 1, 10, 10, 30_000, 5,
-                null);
+                Route.DIRECT);
         try (ApiClient client = ApiClient.create(options, new SimpleMeterRegistry())) {
             fence.open();
             ApiRequest request = ApiRequest.of("POST", "/api/v1/namespaces").withBody(ApiRequest.JSON,

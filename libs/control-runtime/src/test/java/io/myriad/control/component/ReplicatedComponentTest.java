@@ -21,7 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.control.client.ApiObject;
-import io.myriad.control.client.ClientConnection;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.ScriptedServer;
 import io.myriad.control.client.ScriptedServer.Call;
@@ -29,6 +28,7 @@ import io.myriad.control.election.LeaderElection;
 import io.myriad.control.election.Leadership;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
+import io.myriad.control.kubeconfig.ClientConnection;
 import io.myriad.control.serving.Serving;
 import io.myriad.testing.Await;
 

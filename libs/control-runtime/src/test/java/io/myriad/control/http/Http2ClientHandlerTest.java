@@ -2,6 +2,7 @@ package io.myriad.control.http;
 
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -28,7 +29,8 @@ class Http2ClientHandlerTest {
     @BeforeEach
     void connect() {
         // Never looks up its server, so that it does not connect.
-        NetworkConnection owner = new NetworkConnection(URI.create("https://server.invalid"), null, null,
+        NetworkConnection owner = new NetworkConnection(
+                new Dialer(URI.create("https://server.invalid"), Route.DIRECT, null, null, new HashSet<>()),
                 channel.eventLoop(), task -> {}, () -> {});
         channel.pipeline().addLast(Http2ClientHandler.create(AsciiString.of("server.invalid"), owner));
         receive(SETTINGS);

@@ -53,7 +53,7 @@ class NetworkConnectionTest {
             port = server.getLocalPort();
         }
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                ServerConnection connection = new Network(null, null, threads).connect(
+                ServerConnection connection = new Network(null, Route.DIRECT, threads).connect(
                         URI.create("http://127.0.0.1:" + port), null, () -> {})) {
             Await.until("the connection has failed", () -> connection.capacity() == 0);
             Failure late = new Failure();

@@ -12,8 +12,7 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
 import io.myriad.benchmarks.processes.Processes;
 import io.myriad.control.client.ApiClient;
-import io.myriad.control.client.ClientOptions;
-import io.myriad.control.client.KubeConfig;
+import io.myriad.control.kubeconfig.KubeConfig;
 import io.myriad.testing.Directories;
 
 /** The scale test, started by {@code tests/benchmarks/first-sizes}. The script documents its usage. */
@@ -111,7 +110,7 @@ final class ScaleBenchmark {
         progress("bringing " + settings.pods() + " pods of " + settings.objects() + " " + settings.workload()
                 + " to Running");
         KubeConfig config = KubeConfig.read(cluster.kubeconfig());
-        try (ApiClient client = ApiClient.create(ClientOptions.of(config, List.of(), "myriad-benchmarks"),
+        try (ApiClient client = ApiClient.create(config.options(List.of(), "myriad-benchmarks"),
                 new CompositeMeterRegistry())) {
             PodLoad.Outcome outcome = new PodLoad(client, settings.pods(), settings.workload(),
                     settings.objects()).run(cluster.processes());

@@ -1,4 +1,4 @@
-package io.myriad.control.client;
+package io.myriad.control.kubeconfig;
 
 import java.io.IOException;
 import java.net.URI;

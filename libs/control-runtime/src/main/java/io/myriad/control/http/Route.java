@@ -1,0 +1,32 @@
+package io.myriad.control.http;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a client reaches its servers.
+ *
+ * @param proxy the proxy, or null to connect directly
+ * @param serverName the name for SNI and for verifying the certificate; empty for the URL's host
+ * @param compression whether responses are requested with gzip
+ * @param connectTimeoutMillis the timeout for connecting, and again for each TLS handshake
+ * @param connectRetriesMax the maximum number of retries after which a request fails if it cannot connect
+ */
+public record Route(@Nullable Proxy proxy, String serverName, boolean compression, int connectTimeoutMillis,
+        int connectRetriesMax) {
+    /** The route between the services of a cluster. */
+    public static final Route DIRECT = nearby(null, "");
+
+    /** Returns a route within a cluster, where compression does not pay and another server may take over. */
+    public static Route nearby(@Nullable Proxy proxy, String serverName) {
+        return new Route(proxy, serverName, false, 5_000, Integer.MAX_VALUE);
+    }
+
+    /** Returns a route to a user's cluster, which may be far away. A failure to connect is usually permanent. */
+    public static Route remote(@Nullable Proxy proxy, String serverName, boolean compression) {
+        return new Route(proxy, serverName, compression, 10_000, 3);
+    }
+
+    public Route withoutCompression() {
+        return new Route(proxy, serverName, false, connectTimeoutMillis, connectRetriesMax);
+    }
+}
