@@ -1,12 +1,16 @@
 package io.myriad.apiserver.admission;
 
 import java.util.Set;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.apiserver.authentication.User;
 
@@ -45,6 +49,17 @@ public interface AdmissionPlugin {
                 case "binding", "eviction", "scale", "token" -> false;
                 default -> true;
             };
+        }
+
+        /** Returns the rejection of this request. Until its name is generated, an object is named by its prefix. */
+        public StatusException forbidden(String reason) {
+            return new StatusException(Status.forbidden(resource.groupResource(), nameInErrors(), reason));
+        }
+
+        private String nameInErrors() {
+            JsonNode metadata = object == null ? MissingNode.getInstance() : object.path("metadata");
+            return Stream.of(name, metadata.path("name").stringValue(""), metadata.path("generateName").stringValue(""))
+                    .filter(text -> !text.isEmpty()).findFirst().orElse("Unknown");
         }
     }
 

@@ -9,8 +9,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
-import io.myriad.api.Status;
-import io.myriad.api.StatusException;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 
 /**
@@ -44,8 +42,8 @@ final class AlwaysPullImages implements AdmissionPlugin {
         for (Image image : images(attributes)) {
             if (!image.policy().equals(ALWAYS)) {
                 String path = image.path + "." + image.policyField;
-                throw new StatusException(Status.forbidden("pods", attributes.name(), path + ": "
-                        + FieldError.notSupported(path, image.policy(), List.of(ALWAYS)).detail()));
+                throw attributes.forbidden(path + ": "
+                        + FieldError.notSupported(path, image.policy(), List.of(ALWAYS)).detail());
             }
         }
     }

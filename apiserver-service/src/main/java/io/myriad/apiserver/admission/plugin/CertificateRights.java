@@ -7,8 +7,6 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.Status;
-import io.myriad.api.StatusException;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.authorization.Authorizer;
 
@@ -65,8 +63,8 @@ final class CertificateRights implements AdmissionPlugin {
         }
         String signer = old.path("spec").path("signerName").asString("");
         if (!allowed(authorizer, attributes, verb, signer)) {
-            throw new StatusException(Status.forbidden(attributes.resource().groupResource(), attributes.name(),
-                    "user not permitted to " + verb + " requests with signerName \"" + signer + "\""));
+            throw attributes.forbidden(
+                    "user not permitted to " + verb + " requests with signerName \"" + signer + "\"");
         }
     }
 

@@ -11,8 +11,6 @@ import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.Status;
-import io.myriad.api.StatusException;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.certificates.CertificateSubject;
 
@@ -46,10 +44,10 @@ final class CertificateSubjectRestriction implements AdmissionPlugin {
         try {
             groups = groups(request.path("spec").path("request").asString(""));
         } catch (IOException | IllegalArgumentException e) {
-            throw refusal(attributes, "failed to parse CSR: " + e.getMessage());
+            throw attributes.forbidden("failed to parse CSR: " + e.getMessage());
         }
         if (groups.contains(GROUP)) {
-            throw refusal(attributes, "use of " + SIGNER + " signer with " + GROUP + " group is not allowed");
+            throw attributes.forbidden("use of " + SIGNER + " signer with " + GROUP + " group is not allowed");
         }
     }
 
@@ -61,9 +59,5 @@ final class CertificateSubjectRestriction implements AdmissionPlugin {
             }
             throw new IOException("PEM block type must be CERTIFICATE REQUEST");
         }
-    }
-
-    private static StatusException refusal(Attributes attributes, String reason) {
-        return new StatusException(Status.forbidden(attributes.resource().groupResource(), attributes.name(), reason));
     }
 }

@@ -2,8 +2,6 @@ package io.myriad.apiserver.admission.plugin;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.Status;
-import io.myriad.api.StatusException;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.authorization.Authorizer;
 
@@ -30,8 +28,8 @@ final class ClusterTrustBundleAttest implements AdmissionPlugin {
         String signer = bundle.path("spec").path("signerName").stringValue("");
         if (!signer.isEmpty() && !GarbageCollectorFields.isOnlyChange(bundle, attributes.oldObject())
                 && !CertificateRights.allowed(authorizer, attributes, "attest", signer)) {
-            throw new StatusException(Status.forbidden(attributes.resource().groupResource(), attributes.name(),
-                    "user not permitted to attest for signerName \"" + signer + "\""));
+            throw attributes.forbidden(
+                    "user not permitted to attest for signerName \"" + signer + "\"");
         }
     }
 }

@@ -6,8 +6,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.api.Status;
-import io.myriad.api.StatusException;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 
 /**
@@ -25,8 +23,8 @@ final class DenyServiceExternalIps implements AdmissionPlugin {
             return;
         }
         if (!addresses(attributes.oldObject()).containsAll(addresses(attributes.object()))) {
-            throw new StatusException(Status.forbidden("services", attributes.name(),
-                    "Use of external IPs is denied by admission control"));
+            throw attributes.forbidden(
+                    "Use of external IPs is denied by admission control");
         }
     }
 

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.Status;
-import io.myriad.api.StatusException;
 import io.myriad.api.quota.PodResources;
 import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.admission.AdmissionPlugin;
@@ -114,8 +112,8 @@ final class LimitRanger implements AdmissionPlugin {
             }
         }
         if (!problems.isEmpty()) {
-            throw new StatusException(Status.forbidden(resource, attributes.name(),
-                    problems.size() == 1 ? problems.getFirst() : "[" + String.join(", ", problems) + "]"));
+            throw attributes.forbidden(
+                    problems.size() == 1 ? problems.getFirst() : "[" + String.join(", ", problems) + "]");
         }
     }
 

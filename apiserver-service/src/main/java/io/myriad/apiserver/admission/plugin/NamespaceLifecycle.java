@@ -9,9 +9,10 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
-import io.myriad.api.StatusReason;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.storage.ObjectLookup;
+
+import static java.util.Objects.requireNonNull;
 
 /**
  * Rejects objects in namespaces that do not exist or are terminating, and protects the system namespaces from
@@ -39,14 +40,14 @@ final class NamespaceLifecycle implements AdmissionPlugin {
         return Set.of(Operation.CREATE, Operation.UPDATE, Operation.DELETE);
     }
 
+    /** Runs before all other plugins, whose errors, such as a missing ServiceAccount, would hide the cause. */
     @Override
-    public void validate(Attributes attributes) {
+    public void admit(Attributes attributes) {
         String resource = attributes.resource().resource();
         boolean namespaces = resource.equals("namespaces") && attributes.resource().group().isEmpty();
         if (namespaces) {
             if (attributes.operation() == Operation.DELETE && IMMORTAL.contains(attributes.name())) {
-                throw new StatusException(
-                        Status.forbidden("namespaces", attributes.name(), "this namespace may not be deleted"));
+                throw attributes.forbidden("this namespace may not be deleted");
             }
             return;
         }
@@ -71,14 +72,13 @@ final class NamespaceLifecycle implements AdmissionPlugin {
     }
 
     private static Status terminating(Attributes attributes) {
-        String resource = attributes.resource().groupResource();
         String reason = "unable to create new content in namespace " + attributes.namespace()
                 + " because it is being terminated";
         Status.Cause cause = new Status.Cause("NamespaceTerminating",
                 "namespace " + attributes.namespace() + " is being terminated", "metadata.namespace");
-        return new Status(StatusReason.FORBIDDEN.code(), StatusReason.FORBIDDEN,
-                resource + " \"" + attributes.name() + "\" is forbidden: " + reason,
-                new Status.Details(attributes.name(), attributes.resource().group(), attributes.resource().resource(),
-                        "", List.of(cause), 0));
+        Status forbidden = attributes.forbidden(reason).status();
+        Status.Details details = requireNonNull(forbidden.details());
+        return new Status(forbidden.code(), forbidden.reason(), forbidden.message(),
+                new Status.Details(details.name(), details.group(), details.kind(), "", List.of(cause), 0));
     }
 }

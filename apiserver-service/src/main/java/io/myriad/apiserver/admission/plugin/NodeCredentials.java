@@ -66,28 +66,28 @@ final class NodeCredentials {
         String name = bound.path("name").stringValue("");
         if (!bound.path("apiVersion").stringValue("").equals("v1")
                 || !bound.path("kind").stringValue("").equals("Pod") || name.isEmpty()) {
-            throw NodeRestriction.forbidden(attributes, "node requested token not bound to a pod");
+            throw attributes.forbidden("node requested token not bound to a pod");
         }
         String uid = bound.path("uid").stringValue("");
         if (uid.isEmpty()) {
-            throw NodeRestriction.forbidden(attributes, "node requested token with a pod binding without a uid");
+            throw attributes.forbidden("node requested token with a pod binding without a uid");
         }
         ObjectNode pod = found(PODS, attributes.namespace(), name);
         if (!uid.equals(uid(pod))) {
-            throw NodeRestriction.forbidden(attributes, "the UID in the bound object reference (" + uid
+            throw attributes.forbidden("the UID in the bound object reference (" + uid
                     + ") does not match the UID in record. The object might have been deleted and then recreated");
         }
         if (!pod.path("spec").path("nodeName").stringValue("").equals(node)) {
-            throw NodeRestriction.forbidden(attributes,
+            throw attributes.forbidden(
                     "node requested token bound to a pod scheduled on a different node");
         }
         if (spec.path("audiences").size() > 1) {
-            throw NodeRestriction.forbidden(attributes, "node may only request 0 or 1 audiences");
+            throw attributes.forbidden("node may only request 0 or 1 audiences");
         }
         String audience = spec.path("audiences").path(0).stringValue("");
         if (!mounts(pod, attributes.namespace(), audience)
                 && !allowed(attributes, "request-serviceaccounts-token-audience", audience, attributes.name())) {
-            throw NodeRestriction.forbidden(attributes, attributes.user().name()
+            throw attributes.forbidden(attributes.user().name()
                     + " is not authorized to request tokens for audience \"" + audience + "\"");
         }
     }
@@ -141,7 +141,7 @@ final class NodeCredentials {
         }
         String wanted = "system:node:" + node;
         if (!wanted.equals(commonName(spec.path("request").stringValue("")))) {
-            throw NodeRestriction.forbidden(attributes, "can only create a node CSR with CN=" + wanted);
+            throw attributes.forbidden("can only create a node CSR with CN=" + wanted);
         }
     }
 
@@ -169,12 +169,12 @@ final class NodeCredentials {
     /** Requires that a PodCertificateRequest is for a pod on this node, its service account, and a signer it mounts. */
     void ofPod(AdmissionPlugin.Attributes attributes, String node) {
         if (attributes.operation() != AdmissionPlugin.Operation.CREATE || !attributes.subresource().isEmpty()) {
-            throw NodeRestriction.forbidden(attributes, "nodes can only create PodCertificateRequests");
+            throw attributes.forbidden("nodes can only create PodCertificateRequests");
         }
         String namespace = attributes.namespace();
         JsonNode spec = NodeRestriction.object(attributes).path("spec");
         if (!spec.path("nodeName").stringValue("").equals(node)) {
-            throw NodeRestriction.forbidden(attributes, "PodCertificateRequest.Spec.NodeName=\""
+            throw attributes.forbidden("PodCertificateRequest.Spec.NodeName=\""
                     + spec.path("nodeName").stringValue("") + "\", which is not the requesting node \"" + node + "\"");
         }
         requireUid(spec, "nodeUID", found(NODES, "", node));
@@ -190,7 +190,7 @@ final class NodeCredentials {
                                 : "";
         String name = "pod \"" + namespace + "/" + spec.path("podName").stringValue("") + "\" ";
         if (!wrong.isEmpty()) {
-            throw NodeRestriction.forbidden(attributes, name + wrong);
+            throw attributes.forbidden(name + wrong);
         }
         requireUid(spec, "serviceAccountUID", found(ACCOUNTS, namespace, account));
         String signer = spec.path("signerName").stringValue("");
@@ -200,7 +200,7 @@ final class NodeCredentials {
         // RBAC resource names cannot contain slashes.
         if (!mounted && !allowed(attributes, "request-serviceaccounts-podcertificate-signer",
                 signer.replace('/', ':'), account)) {
-            throw NodeRestriction.forbidden(attributes,
+            throw attributes.forbidden(
                     name + "does not mount a podCertificate projected volume for signer \"" + signer + "\"");
         }
     }

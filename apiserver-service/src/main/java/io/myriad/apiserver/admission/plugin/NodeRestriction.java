@@ -69,7 +69,7 @@ final class NodeRestriction implements AdmissionPlugin {
             return;
         }
         if (node.isEmpty()) {
-            throw forbidden(attributes, "could not determine node from user \"" + attributes.user().name() + "\"");
+            throw attributes.forbidden("could not determine node from user \"" + attributes.user().name() + "\"");
         }
         switch (attributes.resource().groupResource()) {
             case "nodes" -> node(attributes, node);
@@ -91,38 +91,38 @@ final class NodeRestriction implements AdmissionPlugin {
                 switch (attributes.operation()) {
                     case CREATE -> mirror(attributes, node, object(attributes));
                     case DELETE -> boundHere(attributes, node, attributes.oldObject(), "can only delete");
-                    case UPDATE, CONNECT -> throw forbidden(attributes,
+                    case UPDATE, CONNECT -> throw attributes.forbidden(
                             "unexpected operation, node \"" + node + "\" can only create and delete mirror pods");
                 }
             }
             case "status" -> podStatus(attributes, node);
             case "eviction" -> {
                 if (attributes.operation() != Operation.CREATE) {
-                    throw forbidden(attributes, "unexpected operation " + attributes.operation());
+                    throw attributes.forbidden("unexpected operation " + attributes.operation());
                 }
                 boundHere(attributes, node, lookup.current(PODS, attributes.namespace(), objectName(attributes)),
                         "can only evict");
             }
-            default -> throw forbidden(attributes, "unexpected pod subresource \"" + attributes.subresource()
+            default -> throw attributes.forbidden("unexpected pod subresource \"" + attributes.subresource()
                     + "\", only 'status' and 'eviction' are allowed");
         }
     }
 
     private void mirror(Attributes attributes, String node, ObjectNode pod) {
         if (!Pods.isMirror(pod)) {
-            throw forbidden(attributes, "pod does not have \"kubernetes.io/config.mirror\" annotation, node \"" + node
+            throw attributes.forbidden("pod does not have \"kubernetes.io/config.mirror\" annotation, node \"" + node
                     + "\" can only create mirror pods");
         }
         if (!nodeOf(pod).equals(node)) {
-            throw forbidden(attributes, "node \"" + node + "\" can only create pods with spec.nodeName set to itself");
+            throw attributes.forbidden("node \"" + node + "\" can only create pods with spec.nodeName set to itself");
         }
         String wrong = wrongOwner(node, pod.path("metadata").path("ownerReferences"));
         if (!wrong.isEmpty()) {
-            throw forbidden(attributes, "node \"" + node + "\" " + wrong);
+            throw attributes.forbidden("node \"" + node + "\" " + wrong);
         }
         String needed = PodReferences.firstNeeded(pod);
         if (!needed.isEmpty()) {
-            throw forbidden(attributes, "node \"" + node + "\" can not create pods that reference " + needed);
+            throw attributes.forbidden("node \"" + node + "\" can not create pods that reference " + needed);
         }
     }
 
@@ -152,15 +152,15 @@ final class NodeRestriction implements AdmissionPlugin {
         ObjectNode pod = object(attributes);
         ObjectNode old = attributes.oldObject();
         if (old == null) {
-            throw forbidden(attributes, "unexpected operation " + attributes.operation());
+            throw attributes.forbidden("unexpected operation " + attributes.operation());
         }
         boundHere(attributes, node, old, "can only update pod status for");
         if (!same(pod.path("metadata").path("labels"), old.path("metadata").path("labels"))) {
-            throw forbidden(attributes, "node \"" + node + "\" cannot update labels through pod status");
+            throw attributes.forbidden("node \"" + node + "\" cannot update labels through pod status");
         }
         for (String field : CLAIM_STATUSES) {
             if (!same(pod.path("status").path(field), old.path("status").path(field))) {
-                throw forbidden(attributes, "node \"" + node + "\" cannot update status." + field);
+                throw attributes.forbidden("node \"" + node + "\" cannot update status." + field);
             }
         }
     }
@@ -170,17 +170,17 @@ final class NodeRestriction implements AdmissionPlugin {
             throw new StatusException(Status.notFound("pods", attributes.name()));
         }
         if (!nodeOf(pod).equals(node)) {
-            throw forbidden(attributes, "node \"" + node + "\" " + what + " pods with spec.nodeName set to itself");
+            throw attributes.forbidden("node \"" + node + "\" " + what + " pods with spec.nodeName set to itself");
         }
     }
 
     private static void claim(Attributes attributes, String node) {
         ObjectNode old = attributes.oldObject();
         if (!attributes.subresource().equals("status") || old == null) {
-            throw forbidden(attributes, "may only update PVC status");
+            throw attributes.forbidden("may only update PVC status");
         }
         if (!withoutVolumeStatus(object(attributes)).equals(withoutVolumeStatus(old))) {
-            throw forbidden(attributes, "node \"" + node + "\" is not allowed to update fields other than status."
+            throw attributes.forbidden("node \"" + node + "\" is not allowed to update fields other than status."
                     + String.join(", status.", VOLUME_STATUS));
         }
     }
@@ -203,7 +203,7 @@ final class NodeRestriction implements AdmissionPlugin {
     private static void node(Attributes attributes, String node) {
         String name = objectName(attributes);
         if (!name.equals(node)) {
-            throw forbidden(attributes, "node \"" + node + "\" is not allowed to modify node \"" + name + "\"");
+            throw attributes.forbidden("node \"" + node + "\" is not allowed to modify node \"" + name + "\"");
         }
         ObjectNode object = attributes.object();
         if (object == null || attributes.operation() == Operation.DELETE) {
@@ -212,19 +212,19 @@ final class NodeRestriction implements AdmissionPlugin {
         ObjectNode old = attributes.oldObject();
         JsonNode source = object.path("spec").path("configSource");
         if (!source.isEmpty() && (old == null || !source.equals(old.path("spec").path("configSource")))) {
-            throw forbidden(attributes, "node \"" + node + "\" is not allowed to set configSource");
+            throw attributes.forbidden("node \"" + node + "\" is not allowed to set configSource");
         }
         if (old != null && !same(object.path("spec").path("taints"), old.path("spec").path("taints"))) {
-            throw forbidden(attributes, "node \"" + node + "\" is not allowed to modify taints");
+            throw attributes.forbidden("node \"" + node + "\" is not allowed to modify taints");
         }
         if (old != null && !same(object.path("metadata").path("ownerReferences"),
                 old.path("metadata").path("ownerReferences"))) {
-            throw forbidden(attributes, "node \"" + node + "\" is not allowed to modify ownerReferences");
+            throw attributes.forbidden("node \"" + node + "\" is not allowed to modify ownerReferences");
         }
         Set<String> labels = forbiddenLabels(object.path("metadata").path("labels"),
                 old == null ? null : old.path("metadata").path("labels"));
         if (!labels.isEmpty()) {
-            throw forbidden(attributes, old == null
+            throw attributes.forbidden(old == null
                     ? "node \"" + node + "\" is not allowed to set the following labels: " + String.join(", ", labels)
                     : "is not allowed to modify labels: " + String.join(", ", labels));
         }
@@ -257,16 +257,16 @@ final class NodeRestriction implements AdmissionPlugin {
 
     private static void lease(Attributes attributes, String node) {
         if (!attributes.namespace().equals(LEASES_NAMESPACE)) {
-            throw forbidden(attributes, "can only access leases in the \"" + LEASES_NAMESPACE + "\" system namespace");
+            throw attributes.forbidden("can only access leases in the \"" + LEASES_NAMESPACE + "\" system namespace");
         }
         if (!objectName(attributes).equals(node)) {
-            throw forbidden(attributes, "can only access node lease with the same name as the requesting node");
+            throw attributes.forbidden("can only access node lease with the same name as the requesting node");
         }
     }
 
     private static void driver(Attributes attributes, String node) {
         if (!objectName(attributes).equals(node)) {
-            throw forbidden(attributes, "can only access CSINode with the same name as the requesting node");
+            throw attributes.forbidden("can only access CSINode with the same name as the requesting node");
         }
     }
 
@@ -278,7 +278,7 @@ final class NodeRestriction implements AdmissionPlugin {
             case UPDATE, CONNECT -> null;
         };
         if (slice != null && !nodeOf(slice).equals(node)) {
-            throw forbidden(attributes,
+            throw attributes.forbidden(
                     "can only create or delete ResourceSlices with the same NodeName as the requesting node");
         }
     }
@@ -302,13 +302,8 @@ final class NodeRestriction implements AdmissionPlugin {
     static ObjectNode object(Attributes attributes) {
         ObjectNode object = attributes.object();
         if (object == null) {
-            throw forbidden(attributes, "unexpected operation " + attributes.operation());
+            throw attributes.forbidden("unexpected operation " + attributes.operation());
         }
         return object;
-    }
-
-    static StatusException forbidden(Attributes attributes, String reason) {
-        return new StatusException(
-                Status.forbidden(attributes.resource().groupResource(), attributes.name(), reason));
     }
 }

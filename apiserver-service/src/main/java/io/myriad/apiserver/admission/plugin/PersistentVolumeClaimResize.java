@@ -7,8 +7,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.Status;
-import io.myriad.api.StatusException;
 import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.storage.ObjectLookup;
@@ -45,14 +43,14 @@ final class PersistentVolumeClaimResize implements AdmissionPlugin {
             return;
         }
         if (!old.path("status").path("phase").stringValue("").equals("Bound")) {
-            throw forbidden(attributes, "Only bound persistent volume claims can be expanded");
+            throw attributes.forbidden("Only bound persistent volume claims can be expanded");
         }
         String storageClass = storageClass(claim);
         ObjectNode found = storageClass.isEmpty() || !storageClass.equals(storageClass(old))
                 ? null
                 : lookup.cached(CLASSES, "", storageClass);
         if (!allows(found)) {
-            throw forbidden(attributes, "only dynamically provisioned pvc can be resized and the storageclass that"
+            throw attributes.forbidden("only dynamically provisioned pvc can be resized and the storageclass that"
                     + " provisions the pvc must support resize");
         }
     }
@@ -69,9 +67,5 @@ final class PersistentVolumeClaimResize implements AdmissionPlugin {
     private static String storageClass(JsonNode claim) {
         String old = claim.path("metadata").path("annotations").path(OLD_CLASS).stringValue("");
         return old.isEmpty() ? claim.path("spec").path("storageClassName").stringValue("") : old;
-    }
-
-    private static StatusException forbidden(Attributes attributes, String reason) {
-        return new StatusException(Status.forbidden(attributes.resource().groupResource(), attributes.name(), reason));
     }
 }

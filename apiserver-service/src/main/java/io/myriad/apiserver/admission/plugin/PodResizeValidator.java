@@ -10,8 +10,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.Status;
-import io.myriad.api.StatusException;
 import io.myriad.api.quota.PodResources;
 import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.admission.AdmissionPlugin;
@@ -57,7 +55,7 @@ final class PodResizeValidator implements AdmissionPlugin {
         }
         ObjectNode found = node(node);
         if (found == null) {
-            throw forbidden(attributes, "node \"" + node + "\" not found");
+            throw attributes.forbidden("node \"" + node + "\" not found");
         }
         JsonNode allocatable = found.path("status").path("allocatable");
         List<String> lacking = new ArrayList<>();
@@ -68,7 +66,7 @@ final class PodResizeValidator implements AdmissionPlugin {
             }
         });
         if (!lacking.isEmpty()) {
-            throw forbidden(attributes,
+            throw attributes.forbidden(
                     "node didn't have enough allocatable resources: " + String.join("; ", lacking));
         }
     }
@@ -80,9 +78,5 @@ final class PodResizeValidator implements AdmissionPlugin {
 
     private static String shown(String name, Quantity amount) {
         return Long.toString(name.equals("cpu") ? amount.milliValue() : amount.value());
-    }
-
-    private static StatusException forbidden(Attributes attributes, String reason) {
-        return new StatusException(Status.forbidden("pods", attributes.name(), reason));
     }
 }

@@ -139,8 +139,8 @@ final class PodSecurity implements AdmissionPlugin {
             annotate(attributes, "enforce-policy", policy.enforced().toString());
             List<String> refused = violations.computeIfAbsent(policy.enforced(), it -> it.violations(metadata, spec));
             if (!refused.isEmpty()) {
-                throw new StatusException(Status.forbidden("pods", attributes.name(),
-                        "violates" + shown(policy.enforced(), refused)));
+                throw attributes.forbidden(
+                        "violates" + shown(policy.enforced(), refused));
             }
         }
         List<String> warned = violations.computeIfAbsent(policy.warned(), it -> it.violations(metadata, spec));

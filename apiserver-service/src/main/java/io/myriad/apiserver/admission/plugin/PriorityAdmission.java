@@ -7,8 +7,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.Status;
-import io.myriad.api.StatusException;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.storage.ObjectLookup;
 
@@ -44,7 +42,7 @@ final class PriorityAdmission implements AdmissionPlugin {
         if (attributes.operation() == Operation.UPDATE) {
             keep(spec, attributes.oldObject());
         } else if (attributes.operation() == Operation.CREATE) {
-            resolve(spec, attributes.name());
+            resolve(spec, attributes);
         }
     }
 
@@ -61,7 +59,7 @@ final class PriorityAdmission implements AdmissionPlugin {
         }
     }
 
-    private void resolve(ObjectNode spec, String podName) {
+    private void resolve(ObjectNode spec, Attributes attributes) {
         String name = spec.path("priorityClassName").stringValue("");
         JsonNode found;
         if (name.isEmpty()) {
@@ -75,23 +73,23 @@ final class PriorityAdmission implements AdmissionPlugin {
                 found = lookup.current(CLASSES, "", name);
             }
             if (found == null) {
-                throw new StatusException(Status.forbidden("pods", podName, "no PriorityClass with name " + name
-                        + " was found"));
+                throw attributes.forbidden("no PriorityClass with name " + name
+                        + " was found");
             }
         }
         int priority = found == null ? 0 : found.path("value").intValue(0);
         String policy = found == null ? PREEMPT : found.path("preemptionPolicy").stringValue(PREEMPT);
         JsonNode sent = spec.path("priority");
         if (sent.isNumber() && sent.intValue() != priority) {
-            throw new StatusException(Status.forbidden("pods", podName, "the integer value of priority ("
+            throw attributes.forbidden("the integer value of priority ("
                     + sent.intValue() + ") must not be provided in pod spec; priority admission controller computed "
-                    + priority + " from the given PriorityClass name"));
+                    + priority + " from the given PriorityClass name");
         }
         JsonNode sentPolicy = spec.path("preemptionPolicy");
         if (sentPolicy.isString() && !sentPolicy.stringValue().equals(policy)) {
-            throw new StatusException(Status.forbidden("pods", podName, "the string value of PreemptionPolicy ("
+            throw attributes.forbidden("the string value of PreemptionPolicy ("
                     + sentPolicy.stringValue() + ") must not be provided in pod spec; priority admission controller "
-                    + "computed " + policy + " from the given PriorityClass name"));
+                    + "computed " + policy + " from the given PriorityClass name");
         }
         spec.put("priority", priority);
         spec.put("preemptionPolicy", policy);
@@ -121,8 +119,8 @@ final class PriorityAdmission implements AdmissionPlugin {
         }
         String name = existing.path("metadata").path("name").stringValue("");
         if (!name.equals(attributes.name())) {
-            throw new StatusException(Status.forbidden("priorityclasses.scheduling.k8s.io", attributes.name(),
-                    "PriorityClass " + name + " is already marked as default. Only one default can exist"));
+            throw attributes.forbidden(
+                    "PriorityClass " + name + " is already marked as default. Only one default can exist");
         }
     }
 }

@@ -120,7 +120,7 @@ final class ResourceQuota implements AdmissionPlugin {
                                 fitting.stream().map(QuotaAccessor.Quota::object).toList())
                         : "";
         if (!missing.isEmpty()) {
-            throw forbidden(attributes, missing);
+            throw attributes.forbidden(missing);
         }
         // Check all quotas before charging any, so that a rejection leaves their usage unchanged.
         for (QuotaAccessor.Quota quota : fitting) {
@@ -192,11 +192,11 @@ final class ResourceQuota implements AdmissionPlugin {
             }
         });
         if (!unknown.isEmpty()) {
-            throw forbidden(attributes, "status unknown for quota: " + quota.name() + ", resources: "
+            throw attributes.forbidden("status unknown for quota: " + quota.name() + ", resources: "
                     + String.join(",", unknown));
         }
         if (!exceeded.isEmpty()) {
-            throw forbidden(attributes, "exceeded quota: " + quota.name() + ", requested: "
+            throw attributes.forbidden("exceeded quota: " + quota.name() + ", requested: "
                     + shown(exceeded, name -> String.valueOf(usage.get(name))) + ", used: "
                     + shown(exceeded, name -> status.path("used").path(name).asString()) + ", limited: "
                     + shown(exceeded, name -> status.path("hard").path(name).asString()));
@@ -215,7 +215,7 @@ final class ResourceQuota implements AdmissionPlugin {
             }
         }
         if (!missing.isEmpty()) {
-            throw forbidden(attributes, "failed quota: " + quota + ": must specify " + String.join("; ", missing));
+            throw attributes.forbidden("failed quota: " + quota + ": must specify " + String.join("; ", missing));
         }
     }
 
@@ -242,10 +242,5 @@ final class ResourceQuota implements AdmissionPlugin {
 
     private static String shown(List<String> names, Text text) {
         return String.join(",", names.stream().map(name -> name + "=" + text.of(name)).toList());
-    }
-
-    private static StatusException forbidden(Attributes attributes, String reason) {
-        return new StatusException(
-                Status.forbidden(attributes.resource().groupResource(), attributes.name(), reason));
     }
 }

@@ -10,8 +10,6 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.Status;
-import io.myriad.api.StatusException;
 import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.storage.ObjectLookup;
@@ -46,26 +44,27 @@ final class RuntimeClassAdmission implements AdmissionPlugin {
         if (pod == null || !pod.path("spec").has("runtimeClassName")) {
             return;
         }
-        ObjectNode found = find(pod, attributes.name());
+        ObjectNode found = find(pod, attributes);
         if (found == null || !(pod.get("spec") instanceof ObjectNode spec)) {
             return;
         }
         JsonNode overhead = found.path("overhead").path("podFixed");
         if (!overhead.isEmpty()) {
             if (spec.has("overhead") && !same(spec.path("overhead"), overhead)) {
-                throw forbidden(attributes.name(), "Pod's Overhead doesn't match RuntimeClass's defined Overhead");
+                throw attributes
+                        .forbidden("pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead");
             }
             spec.set("overhead", overhead.deepCopy());
         }
-        schedule(spec, found.path("scheduling"), attributes.name());
+        schedule(spec, found.path("scheduling"), attributes);
     }
 
-    private static void schedule(ObjectNode spec, JsonNode scheduling, String podName) {
+    private static void schedule(ObjectNode spec, JsonNode scheduling, Attributes attributes) {
         for (Map.Entry<String, JsonNode> label : scheduling.path("nodeSelector").properties()) {
             ObjectNode selector = spec.withObjectProperty("nodeSelector");
             JsonNode own = selector.get(label.getKey());
             if (own != null && !own.equals(label.getValue())) {
-                throw forbidden(podName, "conflict: runtimeClass.scheduling.nodeSelector[" + label.getKey() + "] = "
+                throw attributes.forbidden("conflict: runtimeClass.scheduling.nodeSelector[" + label.getKey() + "] = "
                         + label.getValue().asString() + "; pod.spec.nodeSelector[" + label.getKey() + "] = "
                         + own.asString());
             }
@@ -85,18 +84,19 @@ final class RuntimeClassAdmission implements AdmissionPlugin {
         if (pod == null || !pod.path("spec").has("overhead")) {
             return;
         }
-        ObjectNode found = find(pod, attributes.name());
+        ObjectNode found = find(pod, attributes);
         JsonNode overhead = found == null ? MissingNode.getInstance() : found.path("overhead").path("podFixed");
         if (overhead.isEmpty()) {
-            throw forbidden(attributes.name(), "Pod Overhead set without corresponding RuntimeClass defined Overhead");
+            throw attributes
+                    .forbidden("pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead");
         }
         if (!same(pod.path("spec").path("overhead"), overhead)) {
-            throw forbidden(attributes.name(), "Pod's Overhead doesn't match RuntimeClass's defined Overhead");
+            throw attributes.forbidden("pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead");
         }
     }
 
     /** Returns the pod's RuntimeClass, or null if it specifies none. */
-    private @Nullable ObjectNode find(ObjectNode pod, String podName) {
+    private @Nullable ObjectNode find(ObjectNode pod, Attributes attributes) {
         String name = pod.path("spec").path("runtimeClassName").stringValue("");
         if (name.isEmpty()) {
             return null;
@@ -106,7 +106,7 @@ final class RuntimeClassAdmission implements AdmissionPlugin {
             found = lookup.current(CLASSES, "", name);
         }
         if (found == null) {
-            throw forbidden(podName, "RuntimeClass \"" + name + "\" not found");
+            throw attributes.forbidden("pod rejected: RuntimeClass \"" + name + "\" not found");
         }
         return found;
     }
@@ -115,9 +115,5 @@ final class RuntimeClassAdmission implements AdmissionPlugin {
         return one.size() == other.size() && one.propertyStream().allMatch(amount -> other.has(amount.getKey())
                 && Quantity.parse(amount.getValue().asString()).equals(
                         Quantity.parse(other.path(amount.getKey()).asString())));
-    }
-
-    private static StatusException forbidden(String podName, String reason) {
-        return new StatusException(Status.forbidden("pods", podName, "pod rejected: " + reason));
     }
 }

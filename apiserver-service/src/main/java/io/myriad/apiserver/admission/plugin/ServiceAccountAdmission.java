@@ -8,8 +8,6 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.Status;
-import io.myriad.api.StatusException;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.authorization.PodReferences;
@@ -55,7 +53,7 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
         String name = spec.path("serviceAccountName").stringValue("");
         // Also set the deprecated alias of serviceAccountName, for old clients.
         spec.put("serviceAccount", name);
-        ObjectNode account = requiredAccount(attributes.namespace(), pod);
+        ObjectNode account = requiredAccount(attributes, pod);
         if (mountsToken(account, spec)) {
             mountToken(spec);
         }
@@ -144,19 +142,19 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
             return;
         }
         String reason = switch (attributes.subresource()) {
-            case "" -> attributes.operation() == Operation.CREATE ? forbidden(attributes.namespace(), pod) : "";
+            case "" -> attributes.operation() == Operation.CREATE ? forbidden(attributes, pod) : "";
             case "ephemeralcontainers" -> MountableSecrets.ephemeralViolation(
-                    requiredAccount(attributes.namespace(), pod), pod.path("spec"));
+                    requiredAccount(attributes, pod), pod.path("spec"));
             default -> "";
         };
         if (!reason.isEmpty()) {
-            throw new StatusException(Status.forbidden("pods", attributes.name(), reason));
+            throw attributes.forbidden(reason);
         }
     }
 
-    private String forbidden(String namespace, ObjectNode pod) {
+    private String forbidden(Attributes attributes, ObjectNode pod) {
         if (!Pods.isMirror(pod)) {
-            return MountableSecrets.violation(requiredAccount(namespace, pod), pod.path("spec"));
+            return MountableSecrets.violation(requiredAccount(attributes, pod), pod.path("spec"));
         }
         if (!pod.path("spec").path("serviceAccountName").stringValue("").isEmpty()) {
             return "a mirror pod may not reference service accounts";
@@ -171,13 +169,14 @@ final class ServiceAccountAdmission implements AdmissionPlugin {
     }
 
     /** Returns the pod's service account. Looked up in both phases, because a later plugin may have changed it. */
-    private ObjectNode requiredAccount(String namespace, ObjectNode pod) {
+    private ObjectNode requiredAccount(Attributes attributes, ObjectNode pod) {
         String name = pod.path("spec").path("serviceAccountName").stringValue("");
+        String namespace = attributes.namespace();
         ObjectNode account = account(namespace, name);
         if (account == null) {
-            throw new StatusException(Status.forbidden("pods", pod.path("metadata").path("name").stringValue(""),
+            throw attributes.forbidden(
                     "error looking up service account " + namespace + "/" + name + ": serviceaccount \"" + name
-                            + "\" not found"));
+                            + "\" not found");
         }
         return account;
     }

@@ -140,7 +140,7 @@ public final class MutatingPolicies implements ReinvocablePlugin {
     }
 
     private static StatusException refusal(AdmissionPlugin.Attributes write, List<Failure> failures) {
-        Status forbidden = Status.forbidden(write.resource().groupResource(), ValidatingPolicies.name(write), "");
+        Status forbidden = write.forbidden("").status();
         Status.Details details = forbidden.details();
         List<Status.Cause> causes = failures.stream().map(failure -> new Status.Cause("", failure.text, "")).toList();
         return new StatusException(new Status(StatusReason.FORBIDDEN.code(), failures.getFirst().reason,

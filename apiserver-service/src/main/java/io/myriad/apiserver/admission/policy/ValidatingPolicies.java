@@ -7,12 +7,10 @@ import java.util.Map;
 import java.util.Set;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.admission.AdmittedObjects;
 import io.myriad.cel.CostBudget;
@@ -143,7 +141,7 @@ public final class ValidatingPolicies implements AdmissionPlugin {
     }
 
     private static StatusException refusal(Attributes write, Denied denied) {
-        Status forbidden = Status.forbidden(write.resource().groupResource(), name(write), denied.text);
+        Status forbidden = write.forbidden(denied.text).status();
         Status.Details details = forbidden.details();
         Status.Details with = details == null
                 ? null
@@ -151,17 +149,5 @@ public final class ValidatingPolicies implements AdmissionPlugin {
                         List.of(new Status.Cause("", denied.text, "")), details.retryAfterSeconds());
         return new StatusException(
                 new Status(denied.reason.code(), denied.reason, forbidden.message(), with));
-    }
-
-    /** Returns the name for error messages. With {@code generateName}, the request attributes have none yet. */
-    static String name(Attributes write) {
-        if (!write.name().isEmpty()) {
-            return write.name();
-        }
-        JsonNode metadata = write.object() == null
-                ? Nodes.FACTORY.missingNode()
-                : write.object().path("metadata");
-        String name = metadata.path("name").asString(metadata.path("generateName").asString(""));
-        return name.isEmpty() ? "Unknown" : name;
     }
 }

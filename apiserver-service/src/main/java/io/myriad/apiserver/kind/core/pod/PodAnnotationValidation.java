@@ -17,6 +17,7 @@ final class PodAnnotationValidation {
     static final String SECCOMP_PREFIX = "container.seccomp.security.alpha.kubernetes.io/";
     private static final String DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
     private static final String MIRROR = "kubernetes.io/config.mirror";
+    private static final String SECCOMP = "seccomp";
     private static final String LOCALHOST = "localhost/";
     private static final List<String> CONTAINER_LISTS = List.of("initContainers", "containers", "ephemeralContainers");
 
@@ -34,16 +35,19 @@ final class PodAnnotationValidation {
             String text = annotation.text();
             if (key.equals(MIRROR) && spec.path("nodeName").stringValue("").isEmpty()) {
                 annotation.invalid("must set spec.nodeName if mirror pod annotation is set");
+            } else if (key.equals(TolerationsAnnotation.KEY) && !text.isEmpty()) {
+                TolerationsAnnotation.validate(annotations, text);
             } else if (key.equals(DELETION_COST) && !isCost(text)) {
                 annotation.invalid("must be a 32bit integer");
             } else if (key.equals(SECCOMP_POD) || key.startsWith(SECCOMP_PREFIX)) {
                 seccomp(annotations.at(key));
             } else if (key.startsWith(APP_ARMOR_PREFIX)) {
-                if (!containers.contains(key.substring(APP_ARMOR_PREFIX.length()))) {
-                    annotation.fresh().invalid("container not found");
+                String container = key.substring(APP_ARMOR_PREFIX.length());
+                if (!containers.contains(container)) {
+                    annotation.on(StringNode.valueOf(container)).invalid("container not found");
                 }
                 if (!List.of("", "runtime/default", "unconfined").contains(text) && !text.startsWith(LOCALHOST)) {
-                    annotation.fresh().invalid("invalid AppArmor profile name");
+                    annotation.fresh().invalid("invalid AppArmor profile name: " + annotation.value());
                 }
             }
         });
@@ -74,7 +78,8 @@ final class PodAnnotationValidation {
         for (String key : keys) {
             boolean fixed = key.equals(MIRROR) || key.startsWith(APP_ARMOR_PREFIX);
             if (fixed && !annotations.value().path(key).equals(before.path(key))) {
-                annotations.key(key).forbidden("may not be added, changed or removed");
+                annotations.key(key).forbidden((before.has(key) ? "may not remove or update " : "may not add ")
+                        + (key.equals(MIRROR) ? "mirror pod annotation" : "AppArmor annotations"));
             }
         }
     }
@@ -85,39 +90,40 @@ final class PodAnnotationValidation {
             return;
         }
         Check ofPod = spec.at("securityContext");
-        match(annotations.path(SECCOMP_POD), ofPod.at("seccompProfile"), ofPod.at("seccompProfile").value());
+        match(SECCOMP, annotations.path(SECCOMP_POD), ofPod.at("seccompProfile"), ofPod.at("seccompProfile").value());
         boolean windows = spec.at("os").at("name").is("windows");
         for (String list : CONTAINER_LISTS) {
             spec.at(list).items(container -> {
                 String name = container.at("name").text();
                 Check context = container.at("securityContext");
-                match(annotations.path(SECCOMP_PREFIX + name), context.at("seccompProfile"),
+                match(SECCOMP, annotations.path(SECCOMP_PREFIX + name), context.at("seccompProfile"),
                         context.at("seccompProfile").value());
                 if (!windows) {
                     Check profile = context.at("appArmorProfile");
-                    match(annotations.path(APP_ARMOR_PREFIX + name), profile,
+                    match("apparmor", annotations.path(APP_ARMOR_PREFIX + name), profile,
                             profile.present() ? profile.value() : ofPod.at("appArmorProfile").value());
                 }
             });
         }
     }
 
-    private static void match(JsonNode annotation, Check place, JsonNode profile) {
+    private static void match(String kind, JsonNode annotation, Check place, JsonNode profile) {
         if (!annotation.isString() || !profile.isObject()) {
             return;
         }
         String text = annotation.stringValue();
         boolean sameType = switch (profile.path("type").stringValue("")) {
             case "Unconfined" -> text.equals("unconfined");
-            case "RuntimeDefault" -> text.equals("runtime/default") || text.equals("docker/default");
+            case "RuntimeDefault" ->
+                text.equals("runtime/default") || (kind.equals(SECCOMP) && text.equals("docker/default"));
             case "Localhost" -> text.startsWith(LOCALHOST);
             default -> true;
         };
         if (!sameType) {
-            place.at("type").forbidden("type in annotation and field must match");
+            place.at("type").forbidden(kind + " type in annotation and field must match");
         } else if (text.startsWith(LOCALHOST)
                 && !text.substring(LOCALHOST.length()).equals(profile.path("localhostProfile").stringValue(""))) {
-            place.at("localhostProfile").forbidden("profile in annotation and field must match");
+            place.at("localhostProfile").forbidden(kind + " profile in annotation and field must match");
         }
     }
 }
