@@ -18,12 +18,14 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.tree.Nodes;
+import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.model.pool.NodePool;
 import io.myriad.model.pool.NodePools;
+import io.myriad.model.pool.NodeSizes;
 import io.myriad.model.pool.PoolNodes;
 import io.myriad.model.pool.PoolOwnership;
 import io.myriad.model.pool.ResourceSlices;
@@ -77,28 +79,76 @@ public final class PoolReconciler {
         return members;
     }
 
+    /** Returns the warnings about implausible sizes of the pools' nodes. */
+    List<String> sizeWarnings() {
+        Map<String, String> defaults = new HashMap<>();
+        defaultNode.apply(pools.defaultPool().nodeName(0)).path("status").path("capacity")
+                .forEachEntry((name, quantity) -> defaults.put(name, quantity.asString()));
+        return NodeSizes.warnings(pools.all(), defaults);
+    }
+
     /** Whether a simulator of this installation has applied its pools to the cluster's current data before. */
     boolean isOwner() {
         try {
-            return ownership.isRecordedIn(api.get(OWNERSHIP));
+            return ownership.isRecordedIn(ownershipRecord());
         } catch (StatusException e) {
-            if (!List.of(StatusReason.NOT_FOUND, StatusReason.FORBIDDEN).contains(e.status().reason())) {
+            if (e.status().reason() != StatusReason.FORBIDDEN) {
                 throw e;
             }
             return false;
         }
     }
 
-    /** Lets later starts delete surplus Nodes. Call it after the {@link #nodeChanges} are made. */
-    void recordOwnership() {
+    /** Whether this simulator's entry is missing from the ownership record, as it is after a restore. */
+    boolean isRestored() {
+        return !ownershipRecord().path("data").has(ownership.key());
+    }
+
+    private ObjectNode ownershipRecord() {
+        try {
+            return api.get(OWNERSHIP);
+        } catch (StatusException e) {
+            if (e.status().reason() != StatusReason.NOT_FOUND) {
+                throw e;
+            }
+            return Nodes.FACTORY.objectNode();
+        }
+    }
+
+    /**
+     * Lets later starts delete surplus Nodes. Call it after the {@link #nodeChanges} or {@link #retentions} are made.
+     *
+     * @return false if the simulator lacks the permission
+     */
+    boolean recordOwnership() {
         try {
             api.apply(OWNERSHIP, ownership.key(), ownership.configMap());
+            return true;
         } catch (StatusException e) {
             if (e.status().reason() != StatusReason.FORBIDDEN) {
                 throw e;
             }
             log.warn("Nodes will not be deleted when their pool shrinks: {}", e.getMessage());
+            return false;
         }
+    }
+
+    /** Returns the changes that label the Nodes, of all shards, that no pool has. */
+    List<Runnable> retentions() {
+        Map<String, Member> members = members(pools.all());
+        List<Runnable> changes = new ArrayList<>();
+        api.list(NODES, Selection.METADATA, node -> {
+            String name = node.name();
+            if (!members.containsKey(name) && !isRetainedOrForeign(node)) {
+                changes.add(() -> retain(name));
+            }
+        });
+        return changes;
+    }
+
+    private boolean isRetainedOrForeign(ApiObject node) {
+        return node.labels().containsKey(PoolNodes.RETAINED_LABEL)
+                || !poolNodes.mayBeRegisteredByPool(node.name(), node.annotations());
     }
 
     /**
@@ -113,8 +163,7 @@ public final class PoolReconciler {
         api.list(NODES, Selection.METADATA, node -> {
             String name = node.name();
             Member member = members.get(name);
-            if (member == null && (node.labels().containsKey(PoolNodes.RETAINED_LABEL)
-                    || !poolNodes.mayBeRegisteredByPool(name, node.annotations()))) {
+            if (member == null && isRetainedOrForeign(node)) {
                 foreign.add(name);
             } else if (member == null && !owner) {
                 foreign.add(name);

@@ -17,7 +17,7 @@ import io.myriad.api.wait.Backoff;
 
 /**
  * Applies the pools to a cluster once after the simulator has started, with retries. Later changes to Nodes and
- * ResourceSlices are the user's, and are left alone.
+ * ResourceSlices are the user's, and are left alone. After a restore of the store, it labels the Nodes that no pool has.
  */
 public final class PoolSync implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PoolSync.class);
@@ -29,11 +29,14 @@ public final class PoolSync implements AutoCloseable {
     private static final long REGISTRATION_POLL_MILLIS = 50;
     /** The devices of registered Nodes are published after this many polls, even if other Nodes are missing. */
     private static final int REGISTRATION_POLLS_MAX = 100;
+    /** The simulator may get the ownership record, but not watch it. */
+    private static final long RESTORE_POLL_MILLIS = 3_000;
 
     private final PoolReconciler reconciler;
     private final BooleanSupplier registered;
     private final Thread thread = Thread.ofVirtual().name("node-pools").unstarted(this::run);
     private boolean nodesApplied;
+    private boolean ownershipRecorded;
     private volatile boolean settled;
 
     /** @param registered whether all Nodes of this process are registered */
@@ -43,6 +46,7 @@ public final class PoolSync implements AutoCloseable {
     }
 
     public void start() {
+        reconciler.sizeWarnings().forEach(warning -> log.warn("Implausible size: {}", warning));
         thread.start();
     }
 
@@ -58,8 +62,28 @@ public final class PoolSync implements AutoCloseable {
                 Thread.sleep(RETRIES.delayMillis(retries));
             }
             settled = true;
+            while (ownershipRecorded) {
+                Thread.sleep(RESTORE_POLL_MILLIS);
+                retainRestoredNodes();
+            }
         } catch (InterruptedException e) {
             // The simulator is stopping.
+        }
+    }
+
+    private void retainRestoredNodes() throws InterruptedException {
+        boolean restored = false;
+        try {
+            restored = reconciler.isRestored();
+            if (restored) {
+                apply(reconciler.retentions());
+                ownershipRecorded = reconciler.recordOwnership();
+            }
+        } catch (RuntimeException e) {
+            // A failed poll is not logged, since the nodes' own requests report an unavailable API server.
+            if (restored && !Thread.currentThread().isInterrupted()) {
+                log.warn("Failed to label the retained Nodes, and will retry: {}", e.getMessage());
+            }
         }
     }
 
@@ -69,9 +93,7 @@ public final class PoolSync implements AutoCloseable {
                 if (!nodesApplied) {
                     boolean owner = reconciler.isOwner();
                     apply(reconciler.nodeChanges(owner));
-                    if (!owner) {
-                        reconciler.recordOwnership();
-                    }
+                    ownershipRecorded = owner || reconciler.recordOwnership();
                     nodesApplied = true;
                 }
             } catch (StatusException e) {

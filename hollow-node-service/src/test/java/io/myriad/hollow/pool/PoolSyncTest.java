@@ -120,6 +120,21 @@ final class PoolSyncTest {
     }
 
     @Test
+    void aRunningSimulatorRetainsRestoredNodes() {
+        start(3, GPU.formatted(1, 1));
+        copy("node-0", "node-7");
+        Map<String, ObjectNode> snapshot = Map.copyOf(objects);
+
+        start(2, "", () -> {
+            objects.putAll(snapshot);
+            objects.remove(OWNERSHIP);
+            Await.until("the restore is noticed", () -> objects.containsKey(OWNERSHIP));
+        });
+
+        assertThat(retained()).containsExactly("gpu-0", "node-2");
+    }
+
+    @Test
     void restoredNodesAreRetainedUntilAPoolHasThemAgain() {
         start(3, GPU.formatted(2, 1));
         objects.remove(OWNERSHIP);
@@ -193,6 +208,10 @@ final class PoolSyncTest {
 
     /** Registers the missing Nodes, as the kubelets do, and applies the pools. */
     private void start(int nodes, String list) {
+        start(nodes, list, () -> {});
+    }
+
+    private void start(int nodes, String list, Runnable whileRunning) {
         NodePools pools = NodePools.parse("test",
                 "apiVersion: config.myriad.io/v1alpha1\nkind: NodePools\npools: [" + list + "]",
                 NodePool.ofDefault(nodes, prefix));
@@ -210,6 +229,7 @@ final class PoolSyncTest {
                 () -> true)) {
             sync.start();
             Await.until("the pools are applied", sync::isSettled);
+            whileRunning.run();
         }
     }
 

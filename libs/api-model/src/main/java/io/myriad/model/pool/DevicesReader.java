@@ -57,7 +57,8 @@ final class DevicesReader {
                 .forEach((key, value) -> attributes.put(qualifiedName(key, value), attribute(value)));
         Map<String, String> capacity = new TreeMap<>();
         fields.apply("capacity").entries(ATTRIBUTES_MAX).forEach(
-                (key, value) -> capacity.put(qualifiedName(key, value), PoolReader.quantity(value).canonical()));
+                (key, value) -> capacity.put(qualifiedName(key, value),
+                        PoolReader.quantity(value, "a quantity such as 8 or 80Gi").canonical()));
         if (attributes.size() + capacity.size() > ATTRIBUTES_MAX) {
             throw item.invalid("has more than " + ATTRIBUTES_MAX + " attributes and capacities together");
         }

@@ -106,7 +106,9 @@ final class PoolReader {
         if (name.equals("pods")) {
             return Integer.toString(field.number(1, PODS_MAX));
         }
-        Quantity quantity = quantity(field);
+        Quantity quantity = quantity(field, name.equals("cpu")
+                ? "a number of cores, such as 8, 0.5 or 500m"
+                : name.contains("/") ? "a whole number, such as 8" : "a quantity such as 512Mi or 64Gi");
         if (name.equals("cpu") || name.equals("memory")) {
             field.check(field.text(), quantity.signum() > 0, "must be greater than 0");
         } else if (name.contains("/")) {
@@ -126,18 +128,18 @@ final class PoolReader {
         return (isCpu ? quantity : Quantity.of(quantity.value(), quantity.format())).canonical();
     }
 
-    static Quantity quantity(Field field) {
+    /** @param expected describes valid values, such as "a quantity such as 64Gi" */
+    static Quantity quantity(Field field, String expected) {
         String text = field.text();
+        Quantity quantity;
         try {
-            Quantity quantity = Quantity.parse(text);
-            if (quantity.signum() >= 0 && quantity.compareTo(QUANTITY_MAX) <= 0) {
-                return quantity;
-            }
+            quantity = Quantity.parse(text);
         } catch (IllegalArgumentException e) {
-            // Reported below, like a quantity out of range.
+            throw field.invalid("'" + text + "' is not valid: must be " + expected);
         }
-        throw field.invalid("'" + text + "' is not valid: must be a quantity from 0 to " + QUANTITY_MAX.canonical()
-                + ", such as 8, 500m or 64Gi");
+        field.check(text, quantity.signum() >= 0, "must not be negative");
+        field.check(text, quantity.compareTo(QUANTITY_MAX) <= 0, "is too large; must be " + expected);
+        return quantity;
     }
 
     private static Map<String, String> labels(Field field, Map<String, String> derived) {
