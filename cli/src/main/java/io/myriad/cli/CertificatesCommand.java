@@ -49,7 +49,7 @@ final class CertificatesCommand implements Action {
         Path directory = Path.of(Commands.argument(arguments)).toAbsolutePath().normalize();
         Pki.Request request = new Pki.Request(hosts, apiServerHosts,
                 server(arguments.matchedOptionValue(Commands.SERVER, "")),
-                "myriad-" + Commands.clusterName(arguments, session));
+                "myriad-" + Commands.clusterNameQuietly(arguments, session));
         try (HostCluster host = secretName.isEmpty()
                 ? null
                 : HostCluster.ofPod(session.environment(), Commands.SECRET)) {

@@ -102,11 +102,11 @@ final class Commands {
             Map.entry("delete clusters", List.of("myriad delete clusters one two", "myriad delete clusters --all")),
             Map.entry("scale nodes", List.of("myriad scale nodes 500", "myriad scale nodes 16 --pool gpu")),
             Map.entry("nodes fail", List.of("myriad nodes fail node-3 node-4",
-                    "myriad nodes fail topology.kubernetes.io/zone=zone-a",
+                    "myriad nodes fail -l topology.kubernetes.io/zone=zone-a",
                     "myriad nodes fail myriad.io/pool=gpu --kind memory-pressure",
                     "myriad nodes fail node-3 --kind reboot --duration 2m --output json")),
             Map.entry("nodes recover",
-                    List.of("myriad nodes recover node-3", "myriad nodes recover myriad.io/simulated=true")),
+                    List.of("myriad nodes recover node-3", "myriad nodes recover --all")),
             Map.entry("restart", List.of("myriad restart apiserver", "myriad restart store-2 --name ha --kill")),
             Map.entry("logs", List.of("myriad logs apiserver", "myriad logs scheduler -f")),
             Map.entry("kubectl", List.of("myriad kubectl get pods -A", "myriad kubectl --name ha logs deploy/web")),
@@ -129,7 +129,8 @@ final class Commands {
         CommandSpec root = group("myriad", "A Kubernetes control plane for ten thousand nodes.");
         root.addSubcommand("create", with(group("create", "Create a cluster."), "cluster", create()));
         root.addSubcommand("get",
-                group("get", "Get clusters, node pools or a kubeconfig.").addSubcommand("clusters", getClusters())
+                group("get", "Get clusters, node pools or a kubeconfig.")
+                        .addSubcommand("clusters", GetClustersCommand.spec())
                         .addSubcommand("pools", getPools()).addSubcommand("kubeconfig", getKubeconfig()));
         root.addSubcommand("start",
                 named(command(new StartCommand(), "Start a stopped cluster.")).addOption(waiting()));
@@ -236,10 +237,6 @@ final class Commands {
         spec.addOption(text(FROM, "SOURCE",
                 "start as a copy of another cluster, without its secrets: a kubeconfig context, a YAML or JSON dump, or an etcd snapshot"));
         return spec.addOption(kubeconfig());
-    }
-
-    private static CommandSpec getClusters() {
-        return command(new GetClustersCommand(), "List the clusters on this machine.").addOption(outputOption());
     }
 
     private static CommandSpec getPools() {
@@ -464,14 +461,32 @@ final class Commands {
         return flags;
     }
 
-    /** Returns the name of the target cluster: from the flag, else the environment variable, else the default. */
+    /** Returns the name of the target cluster, and says so if that is the default although kubectl uses another. */
     static String clusterName(ParseResult arguments, Session session) {
+        return givenName(arguments, session).orElseGet(() -> {
+            String name = Setting.NAME.defaultValue();
+            session.clusters().currentInsteadOf(name, kubeconfigs(arguments, session))
+                    .ifPresent(other -> session.progress().line("This command acts on cluster \"" + name
+                            + "\", but kubectl uses \"" + other + "\". For that one, add " + NAME + " " + other
+                            + " or set " + Setting.NAME.variable() + "=" + other + "."));
+            return name;
+        });
+    }
+
+    /** Returns the name of the target cluster: from the flag, else the environment variable, else the default. */
+    static String clusterNameQuietly(ParseResult arguments, Session session) {
+        return givenName(arguments, session).orElse(Setting.NAME.defaultValue());
+    }
+
+    private static Optional<String> givenName(ParseResult arguments, Session session) {
         String flag = arguments.matchedOptionValue(NAME, "");
         if (!flag.isEmpty()) {
-            return Setting.NAME.check(flag, NAME);
+            return Optional.of(Setting.NAME.check(flag, NAME));
         }
         String variable = session.environment().getOrDefault(Setting.NAME.variable(), "");
-        return variable.isEmpty() ? Setting.NAME.defaultValue() : Setting.NAME.check(variable, Setting.NAME.variable());
+        return variable.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Setting.NAME.check(variable, Setting.NAME.variable()));
     }
 
     /** Returns the value of an option that names a file. */

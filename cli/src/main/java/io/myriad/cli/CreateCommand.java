@@ -28,6 +28,7 @@ import io.myriad.cli.snapshot.Clone;
 import io.myriad.cli.snapshot.SnapshotFile;
 import io.myriad.cli.terminal.Progress;
 import io.myriad.files.FileErrors;
+import io.myriad.model.pool.NodePools;
 
 /** {@code create cluster}. If it fails or is interrupted, everything it has created is removed. */
 final class CreateCommand implements Action {
@@ -77,6 +78,12 @@ final class CreateCommand implements Action {
                 }
                 checkServices(settings, state.cluster(), session);
                 progress.line("Creating cluster \"" + settings.name() + "\" ...");
+                NodePools pools = settings.size().pools();
+                if (!pools.others().isEmpty() && !PoolOptions.read(arguments).isEmpty()) {
+                    progress.line("The flags for nodes apply only to the pool default, which has "
+                            + Lifecycle.nodes(pools.defaultPool().count())
+                            + ". The other pools keep their definitions.");
+                }
                 if (source.isPresent()) {
                     ClusterDirectory directory = state.cluster().directory();
                     progress.line(
@@ -94,8 +101,7 @@ final class CreateCommand implements Action {
                     rollBack(lifecycle);
                 }
             }
-            progress.line("Set kubectl's context to \"" + state.cluster().contextName()
-                    + "\". You can now use your cluster with:\n");
+            progress.line(lifecycle.contextMessage() + " You can now use your cluster with:\n");
             String context = " --context " + state.cluster().contextName();
             progress.line("    kubectl get nodes" + context);
             if (source.isPresent()) {
@@ -106,6 +112,11 @@ final class CreateCommand implements Action {
             } else {
                 progress.line("    kubectl create deployment web --image=nginx --replicas=3" + context);
                 progress.line("    kubectl get pods -o wide" + context);
+            }
+            if (!settings.name().equals(Setting.NAME.defaultValue())
+                    && !settings.name().equals(session.environment().get(Setting.NAME.variable()))) {
+                progress.line("\nOther myriad commands need " + Commands.NAME + " " + settings.name() + ", or "
+                        + Setting.NAME.variable() + "=" + settings.name() + ", to act on this cluster.");
             }
             if (!session.isOnPath("kubectl")) {
                 progress.line(

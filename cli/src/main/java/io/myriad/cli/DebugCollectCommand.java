@@ -43,6 +43,7 @@ final class DebugCollectCommand implements Action {
                         System.getProperty("os.arch")),
                 Runtime.getRuntime().availableProcessors() + " processors", "");
         try (Installation installation = InstallationOptions.open(arguments, session)) {
+            session.progress().replacing(file);
             List<String> errors = DebugArchive.write(file, installation, versions, session.progress());
             if (!errors.isEmpty()) {
                 session.progress()

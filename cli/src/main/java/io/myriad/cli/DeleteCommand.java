@@ -21,6 +21,12 @@ final class DeleteCommand implements Action {
         Clusters clusters = session.clusters();
         Optional<Path> kubeconfig = Commands.file(arguments, Commands.KUBECONFIG);
         List<String> named = arguments.matchedPositionalValue(0, List.<String>of());
+        if (Commands.isSet(arguments, Commands.ALL)
+                && (!named.isEmpty() || arguments.hasMatchedOption(Commands.NAME))) {
+            throw new UserError(
+                    Commands.ALL + " would also delete the clusters that you did not name; give either names or "
+                            + Commands.ALL);
+        }
         List<String> names = Commands.isSet(arguments, Commands.ALL)
                 ? clusters.namesWithRemnants()
                 : named.isEmpty() ? List.of(Commands.clusterName(arguments, session)) : named;
@@ -46,7 +52,7 @@ final class DeleteCommand implements Action {
             state = clusters.load(name);
         } catch (UserError e) {
             if (!clusters.exists(name)) {
-                throw e;
+                throw new UserError(clusters.notFound(name), e);
             }
             // After an interrupted creation or deletion, or with a corrupt state file, delete whatever exists.
             session.progress().step("Deleting the remains of cluster \"" + name + "\"", step -> {

@@ -44,6 +44,7 @@ final class ExportAssetsCommand implements Action {
         Path directory = Files.createDirectories(Path.of(Commands.argument(arguments)).toAbsolutePath());
         JavaCommand java = BuildCopy.copy(session.java().get(), directory.resolve(LIBRARIES));
         for (Map.Entry<String, ServiceKind> program : PROGRAMS.entrySet()) {
+            session.progress().replacing(directory.resolve(program.getKey()));
             TextFile.replace(directory.resolve(program.getKey()), launcher(program.getKey(), program.getValue(), java),
                     "rwxr-xr-x");
         }

@@ -9,10 +9,12 @@ import java.util.stream.Stream;
 
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.terminal.Json;
 import io.myriad.cli.terminal.TextTable;
 import io.myriad.model.pool.NodePool;
 import io.myriad.model.pool.NodePools;
+import io.myriad.model.pool.NodeSizes;
 import io.myriad.model.pool.NodeTemplate;
 
 /** {@code get pools}. */
@@ -20,19 +22,20 @@ final class GetPoolsCommand implements Action {
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
-        NodePools pools = session.clusters().load(Commands.clusterName(arguments, session)).cluster().size().pools();
+        Cluster cluster = session.clusters().load(Commands.clusterName(arguments, session)).cluster();
         switch (Commands.output(arguments)) {
-            case json -> session.terminal().out().println(Json.of(json(pools)));
-            case text -> session.terminal().out().print(table(pools));
+            case json -> session.terminal().out().println(Json.of(json(cluster.size().pools())));
+            case text -> session.terminal().out().print(table(cluster));
         }
     }
 
-    static TextTable table(NodePools pools) {
+    static TextTable table(Cluster cluster) {
         TextTable table = new TextTable("POOL", "NODES", "NAMES", "ZONES", "RESOURCES");
-        for (NodePool pool : pools.all()) {
+        for (NodePool pool : cluster.size().pools().all()) {
             NodeTemplate template = pool.template();
             Stream<String> resources = Stream.concat(
-                    template.resources().entrySet().stream().map(entry -> entry.getKey() + "=" + entry.getValue()),
+                    NodeSizes.resources(pool, cluster.defaultNodeResources()).entrySet().stream()
+                            .map(entry -> entry.getKey() + "=" + entry.getValue()),
                     template.devices().stream().map(devices -> devices.driver() + "=" + devices.count()));
             table.row(pool.name(), Integer.toString(pool.count()), pool.namePattern().toString(),
                     list(template.zones().stream()), list(resources));

@@ -38,6 +38,7 @@ import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.TransportException;
 import io.myriad.files.FileErrors;
 import io.myriad.files.TextFile;
+import io.myriad.model.pool.NodeSizes;
 
 /**
  * Starts, restarts and deletes a cluster. The caller holds the cluster's lock.
@@ -60,6 +61,7 @@ final class Lifecycle {
     private final Cluster cluster;
     private final Supervisor supervisor;
     private ClusterState state;
+    private boolean contextMerged;
     /** The background task that issues the user's certificate; already complete if none is needed. */
     private volatile FutureTask<@Nullable Void> user = done();
 
@@ -89,6 +91,7 @@ final class Lifecycle {
      */
     void start(Duration waitLimit, boolean moved) throws IOException, InterruptedException {
         int exits = supervisor.exits().size();
+        warnOfNodeSizes();
         progress.step("Generating certificates", step -> {
             boolean started = false;
             try {
@@ -191,9 +194,22 @@ final class Lifecycle {
         String own = Files.readString(cluster.directory().pki().kubeconfig(Pki.Identity.ADMIN));
         try {
             new KubeconfigFile(state.kubeconfig()).merge(own);
+            contextMerged = true;
         } catch (IOException e) {
             notMerged(FileErrors.describe(e));
         }
+    }
+
+    /** Says whether the start has changed kubectl's current context. */
+    String contextMessage() {
+        return contextMerged
+                ? "Set kubectl's context to \"" + cluster.contextName() + "\"."
+                : "kubectl's context is unchanged.";
+    }
+
+    private void warnOfNodeSizes() {
+        NodeSizes.warnings(cluster.size().pools().all(), cluster.defaultNodeResources())
+                .forEach(warning -> progress.line("Warning: " + warning));
     }
 
     private void notMerged(String reason) {
@@ -241,15 +257,24 @@ final class Lifecycle {
         if (wanted == 0) {
             return;
         }
-        progress.step("Waiting for " + nodes(wanted) + " to be ready", step -> {
+        NodeCount count = progress.step("Waiting for " + nodes(wanted) + " to be ready", step -> {
             try (ApiClient client = AdminClients.of(cluster)) {
-                pollNodes(client, exits, limit.plus(longestNodeStart()), step);
+                NodeCount all = pollNodes(client, exits, limit.plus(longestNodeStart()), step);
+                if (all.ready() < all.total()) {
+                    step.endAs("Ready nodes: " + all.ready() + " of " + all.total());
+                }
+                return all;
             }
-            return "";
         });
+        if (count.ready() < count.total()) {
+            progress.line("Did not wait for " + nodes(count.total() - count.ready())
+                    + " in an outage or outside the pools. To end all outages: "
+                    + cluster.command("nodes recover --all"));
+        }
     }
 
-    private void pollNodes(ApiClient client, int exits, Duration limit, Progress.Step step)
+    /** Waits until each node of the pools is ready or in an outage, and then counts all nodes. */
+    private NodeCount pollNodes(ApiClient client, int exits, Duration limit, Progress.Step step)
             throws IOException, InterruptedException {
         PoolReadiness readiness = new PoolReadiness(client, cluster.size().pools());
         int wanted = cluster.size().nodes();
@@ -260,12 +285,12 @@ final class Lifecycle {
             String problem = "";
             try {
                 ready = readiness.settled();
+                if (ready >= wanted) {
+                    return NodeCount.of(client);
+                }
             } catch (StatusException | TransportException e) {
                 // A busy API server responds late, or closes connections with a slow handshake.
                 problem = " (" + e.getMessage() + ")";
-            }
-            if (ready >= wanted) {
-                return;
             }
             step.detail("(" + ready + ")");
             failOnExit(exits);
@@ -386,6 +411,9 @@ final class Lifecycle {
         boolean whole = alone || !gracefully || newBuild;
         // Check all services of the process, since it applies every change to its arguments.
         ServiceCheck.run(session, cluster, process.components().stream().map(Component::kind));
+        if (component.kind() == ServiceKind.HOLLOW_NODES) {
+            warnOfNodeSizes();
+        }
         String title = "Restarting " + component.name()
                 + (alone || !whole ? "" : " and everything else in " + process.name())
                 + (newBuild ? " with the new build" : "");
@@ -436,6 +464,7 @@ final class Lifecycle {
     /** Runs the simulators with the cluster's current pools and, unless the limit is zero, waits for the nodes. */
     void restartSimulators(String title, Duration waitLimit) throws IOException, InterruptedException {
         List<Component> simulators = cluster.components(ServiceKind.HOLLOW_NODES).toList();
+        warnOfNodeSizes();
         progress.step(title, step -> {
             writeBootstrapObjects(false); // the first simulator adds the kind Stage
             writeArguments();

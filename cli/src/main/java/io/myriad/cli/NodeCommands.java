@@ -2,22 +2,32 @@ package io.myriad.cli;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.cli.api.Lists;
+import io.myriad.cli.api.NodeCount;
 import io.myriad.cli.api.NodeOutages;
 import io.myriad.cli.cluster.AdminClients;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.Durations;
 import io.myriad.cli.terminal.Json;
 import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.Resources;
+import io.myriad.control.client.Selection;
 import io.myriad.model.simulation.NodeOutage;
+import io.myriad.model.simulation.SimulatedNodes;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.group;
@@ -29,6 +39,9 @@ import static io.myriad.cli.CommandSpecs.text;
 final class NodeCommands {
     private static final String KIND = "--kind";
     private static final String DURATION = "--duration";
+    private static final String SELECTOR = "--selector";
+    /** The resource in kubectl's {@code node/NAME}. */
+    private static final Pattern RESOURCE_PREFIX = Pattern.compile("^(nodes?|no)/");
 
     private NodeCommands() {}
 
@@ -38,33 +51,43 @@ final class NodeCommands {
                         + NodeOutage.UNREACHABLE.text() + ")"))
                 .addOption(text(DURATION, "DURATION",
                         "how long a reboot takes, such as 90s or 2m (" + NodeOutage.REBOOT_SECONDS_DEFAULT + "s)"));
-        CommandSpec recover = selecting(command(NodeCommands::recover, "End the outage of simulated nodes."));
+        CommandSpec recover = selecting(command(NodeCommands::recover, "End the outage of simulated nodes."))
+                .addOption(CommandSpecs.flag(Commands.ALL, "end the outages of all simulated nodes"));
         return group("nodes", "Make simulated nodes fail and recover.").addSubcommand("fail", fail)
                 .addSubcommand("recover", recover);
     }
 
     private static CommandSpec selecting(CommandSpec spec) {
         return named(spec).addOption(outputOption())
+                .addOption(OptionSpec.builder("-l", SELECTOR).type(List.class).auxiliaryTypes(String.class).arity("1")
+                        .paramLabel("SELECTOR").description("a label selector, as in kubectl").build())
                 .addPositional(PositionalParamSpec.builder().paramLabel("SELECTOR").type(List.class)
-                        .auxiliaryTypes(String.class).index("0..*").arity("1..*").required(true)
+                        .auxiliaryTypes(String.class).index("0..*").arity("0..*")
                         .description(
-                                "the name of a node, or a label selector such as topology.kubernetes.io/zone=zone-a")
+                                "NAME or node/NAME, or a label selector such as topology.kubernetes.io/zone=zone-a")
                         .build());
     }
 
     private static void fail(ParseResult arguments, Session session) throws IOException, InterruptedException {
         NodeOutage outage = kind(arguments.matchedOptionValue(KIND, NodeOutage.UNREACHABLE.text()));
         Duration duration = duration(arguments, outage);
+        List<String> selectors = selectors(arguments);
         try (ApiClient client = client(arguments, session)) {
-            List<String> nodes = new NodeOutages(client).fail(selectors(arguments), outage, duration);
+            List<String> nodes = new NodeOutages(client).fail(withPlainNames(selectors, client), outage, duration);
             print(arguments, session, nodes, outage.text(), "Started the outage '" + outage.text() + "' of ");
+        }
+        if (outage == NodeOutage.UNREACHABLE && Commands.output(arguments) == Commands.OutputFormat.text) {
+            session.progress().line("An unreachable node stays Ready until its heartbeats are missed, by default for"
+                    + " about 50 seconds. " + KIND + " not-ready takes effect at once.");
         }
     }
 
     private static void recover(ParseResult arguments, Session session) throws IOException, InterruptedException {
+        List<String> selectors = selectors(arguments);
         try (ApiClient client = client(arguments, session)) {
-            print(arguments, session, new NodeOutages(client).recover(selectors(arguments)), null,
-                    "Ended the outage of ");
+            List<String> nodes = new NodeOutages(client)
+                    .recover(selectors.isEmpty() ? allInOutage(client) : withPlainNames(selectors, client));
+            print(arguments, session, nodes, null, "Ended the outage of ");
         }
     }
 
@@ -92,8 +115,39 @@ final class NodeCommands {
                         DURATION + " must be a duration of at most a year, such as 90s or 2m, not '" + text + "'"));
     }
 
+    /** Returns the names and label selectors, of which there are none only with {@code --all}. */
     private static List<String> selectors(ParseResult arguments) {
-        return arguments.matchedPositionalValue(0, List.<String>of());
+        List<String> selectors = new ArrayList<>(arguments.matchedPositionalValue(0, List.<String>of()));
+        selectors.addAll(arguments.matchedOptionValue(SELECTOR, List.<String>of()));
+        if (selectors.isEmpty() != Commands.isSet(arguments, Commands.ALL)) {
+            throw new UserError(arguments.commandSpec().findOption(Commands.ALL) == null
+                    ? "specify the names of nodes, or -l SELECTOR"
+                    : "specify either nodes, by name or with -l SELECTOR, or " + Commands.ALL);
+        }
+        return selectors;
+    }
+
+    /** Replaces {@code node/NAME} by the name if there is such a node. Otherwise it may be the key of a label. */
+    private static List<String> withPlainNames(List<String> selectors, ApiClient client) {
+        if (selectors.stream().noneMatch(RESOURCE_PREFIX.asPredicate())) {
+            return selectors;
+        }
+        Set<String> names = Set.copyOf(NodeCount.names(client));
+        return selectors.stream().map(selector -> {
+            String name = RESOURCE_PREFIX.matcher(selector).replaceFirst("");
+            return names.contains(name) ? name : selector;
+        }).toList();
+    }
+
+    /** Returns selectors for all simulated nodes in an outage: their label, and the names of those without it. */
+    private static List<String> allInOutage(ApiClient client) {
+        return Lists.all(client, ApiPath.of(Resources.NODES), Selection.METADATA, node -> node).stream()
+                .filter(node -> node.annotations().containsKey(NodeOutage.ANNOTATION)
+                        && SimulatedNodes.isMarked(node.labels(), node.annotations()))
+                .map(node -> "true".equals(node.labels().get(SimulatedNodes.LABEL))
+                        ? SimulatedNodes.LABEL + "=true"
+                        : node.name())
+                .distinct().toList();
     }
 
     private static ApiClient client(ParseResult arguments, Session session) throws IOException {

@@ -31,6 +31,11 @@ final class ScaleNodesCommand implements Action {
         Clusters clusters = session.clusters();
         try (Clusters.Lock lock = clusters.lock(name)) {
             ClusterState state = clusters.loadRunning(name);
+            List<NodePool> others = state.cluster().size().pools().others();
+            if (!arguments.hasMatchedOption(POOL) && !others.isEmpty()) {
+                session.progress().line("This scales only the pool " + NodePool.DEFAULT + ". Choose another with "
+                        + POOL + ": " + names(others));
+            }
             scale(session, state, pool(state.cluster(), arguments.matchedOptionValue(POOL, NodePool.DEFAULT)), nodes,
                     wait);
         }
@@ -39,7 +44,11 @@ final class ScaleNodesCommand implements Action {
     private static NodePool pool(Cluster cluster, String name) {
         NodePools pools = cluster.size().pools();
         return pools.named(name).orElseThrow(() -> new UserError("cluster '" + cluster.name() + "' has no pool '" + name
-                + "'; it has: " + pools.all().stream().map(NodePool::name).collect(Collectors.joining(", "))));
+                + "'; it has: " + names(pools.all())));
+    }
+
+    private static String names(List<NodePool> pools) {
+        return pools.stream().map(NodePool::name).collect(Collectors.joining(", "));
     }
 
     /** Changes the size of a pool of a running cluster. The caller holds the cluster's lock. */
@@ -60,8 +69,8 @@ final class ScaleNodesCommand implements Action {
                 + Lifecycle.nodes(pool.count()) + " to " + Lifecycle.nodes(nodes), wait);
         if (pools.nodes() > JavaCommand.SMALL_CLUSTER_NODES
                 && cluster.size().nodes() <= JavaCommand.SMALL_CLUSTER_NODES) {
-            session.progress().line("The services keep the settings of a small cluster. To adapt them to the new size,"
-                    + " run 'myriad stop' and 'myriad start'.");
+            session.progress().line("The services keep the settings of a small cluster. To adapt them to the new size, "
+                    + cluster.restartAdvice() + ".");
         }
         if (nodes < pool.count()) {
             SurplusNodes.delete(resized, pool, nodes, session.progress());

@@ -15,6 +15,7 @@ import io.myriad.cli.installation.Installation;
 import io.myriad.cli.settings.Setting;
 import io.myriad.cli.snapshot.Backup;
 import io.myriad.cli.snapshot.Restore;
+import io.myriad.cli.snapshot.RestoredNodes;
 import io.myriad.cli.snapshot.SnapshotFile;
 import io.myriad.cli.snapshot.SnapshotManifest;
 import io.myriad.cli.terminal.Json;
@@ -62,7 +63,7 @@ final class SnapshotCommands {
         Duration limit = Commands.waitLimit(arguments, DEFAULT_WAIT);
         try (SnapshotFile snapshot = SnapshotFile.open(Path.of(Commands.argument(arguments)), VersionCommand.version());
                 Clusters.Lock _ = InstallationOptions.isLocal(arguments)
-                        ? session.clusters().lock(Commands.clusterName(arguments, session))
+                        ? session.clusters().lock(Commands.clusterNameQuietly(arguments, session))
                         : null;
                 Installation installation = InstallationOptions.open(arguments, session)) {
             boolean newKeys = new Restore(installation, snapshot, session.progress(), session.random().nextLong() | 1,
@@ -70,6 +71,10 @@ final class SnapshotCommands {
             session.progress().line("Restored " + installation.description() + " to " + snapshot.manifest().created()
                     + "."
                     + (newKeys ? " It now has the snapshot's keys, so copies of its kubeconfig need renewing." : ""));
+            if (InstallationOptions.isLocal(arguments)) {
+                RestoredNodes.report(session.clusters().load(Commands.clusterNameQuietly(arguments, session)).cluster(),
+                        session.progress());
+            }
         }
     }
 

@@ -28,10 +28,12 @@ final class StartCommand implements Action {
             Supervisor supervisor = state.cluster().directory().supervisor();
             if (supervisor.supervisor().isPresent()) {
                 if (lifecycle.isReady()) {
-                    throw new UserError("cluster '" + name + "' is already running; see 'myriad status'");
+                    throw new UserError("cluster '" + name + "' is already running; see '"
+                            + state.cluster().command("status") + "'");
                 }
                 session.progress().line("Cluster \"" + name + "\" is already starting ...");
                 lifecycle.resume(wait);
+                session.progress().line(lifecycle.contextMessage());
                 return;
             }
             if (supervisor.isAnythingAlive()) {
@@ -55,7 +57,9 @@ final class StartCommand implements Action {
             Files.deleteIfExists(state.cluster().directory().initialSnapshot());
             ServiceCheck.run(session, state.cluster(), state.cluster().components().map(Component::kind));
             session.progress().line("Starting cluster \"" + name + "\" ...");
-            new Lifecycle(session, state).start(wait, copy);
+            lifecycle = new Lifecycle(session, state);
+            lifecycle.start(wait, copy);
+            session.progress().line(lifecycle.contextMessage());
         }
     }
 }

@@ -75,7 +75,7 @@ final class StatusCommand implements Action {
                 cluster.directory().pki().invalid(session.clock().instant()).ifPresent(reason -> session.terminal()
                         .out()
                         .println("\nClients are rejected: " + reason
-                                + ". To renew it, run 'myriad stop' and 'myriad start'."));
+                                + ". To renew it, " + cluster.restartAdvice() + "."));
             }
         }
     }
@@ -116,7 +116,7 @@ final class StatusCommand implements Action {
         }
         text.append(table);
         if (cluster.size().definesPools()) {
-            text.append('\n').append(GetPoolsCommand.table(cluster.size().pools()));
+            text.append('\n').append(GetPoolsCommand.table(cluster));
         }
         services.forEach(service -> service.problem().ifPresent(problem -> text.append('\n')
                 .append(service.component().name()).append(" is not ready: ").append(problem).append('\n')));
@@ -126,7 +126,8 @@ final class StatusCommand implements Action {
         }
         if (running && guard.isEmpty()) {
             text.append(
-                    "\nThe supervisor is not running: failed processes are not restarted. To fix this, run 'myriad stop' and 'myriad start'.\n");
+                    "\nThe supervisor is not running: failed processes are not restarted. To fix this, "
+                            + cluster.restartAdvice() + ".\n");
         }
         if (!exits.isEmpty()) {
             text.append("\nProcess exits, latest last:\n");

@@ -14,7 +14,10 @@ final class StopCommand implements Action {
         String name = Commands.clusterName(arguments, session);
         Clusters clusters = session.clusters();
         try (Clusters.Lock lock = clusters.lock(name)) {
-            new Lifecycle(session, clusters.load(name)).stop(Lifecycle.STOP_GRACE);
+            Lifecycle lifecycle = new Lifecycle(session, clusters.load(name));
+            boolean wasRunning = clusters.isRunning(name);
+            lifecycle.stop(Lifecycle.STOP_GRACE);
+            session.progress().line("Cluster \"" + name + (wasRunning ? "\" is stopped." : "\" was already stopped."));
         }
     }
 }

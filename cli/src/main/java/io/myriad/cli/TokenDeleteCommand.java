@@ -23,5 +23,6 @@ final class TokenDeleteCommand implements Action {
         try (ApiClient client = AdminClients.of(cluster)) {
             new BootstrapTokens(client).delete(id);
         }
+        session.progress().line("Deleted the token " + id + ".");
     }
 }

@@ -292,7 +292,8 @@ final class FrontTest {
         program(bin.resolve("kubectl"), "#!/bin/sh\necho \"$KUBECONFIG $*\"\nexit 7\n");
 
         assertThat(myriad("kubectl", "get", "pods").err())
-                .isEqualTo("myriad: cluster 'myriad' not found; to list clusters: myriad get clusters\n");
+                .isEqualTo("myriad: cluster 'myriad' not found; to list clusters: myriad get clusters;"
+                        + " to create it: myriad create cluster --name myriad\n");
         for (String[] given : new String[][]{{"kubectl", "--name", "ha", "get", "pods", "-l", "a b"},
                 {"kubectl", "--name=ha", "--", "get", "pods", "-l", "a b"}}) {
             Result result = myriad(given);

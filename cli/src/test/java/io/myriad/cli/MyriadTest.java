@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -31,6 +32,8 @@ import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.JavaCommand;
 import io.myriad.cli.cluster.Port;
 import io.myriad.cli.process.ProcessIdentity;
+import io.myriad.cli.settings.ClusterSettings;
+import io.myriad.cli.settings.ExtraFlags;
 import io.myriad.cli.terminal.Terminal;
 import io.myriad.testing.Await;
 
@@ -324,6 +327,35 @@ final class MyriadTest {
     }
 
     @Test
+    void saysWhichClusterAndPoolACommandActsOn() throws Exception {
+        Path pools = Files.writeString(directory.resolve("pools.yaml"),
+                "apiVersion: config.myriad.io/v1alpha1\nkind: NodePools\npools: [{name: gpu, count: 0}]");
+        session.clusters().create(ClusterSettings.resolve(Map.of(), Map.of(), Optional.empty())
+                .with(ExtraFlags.NONE.plus("hollow-nodes", new ExtraFlags.Flag("cpu", "4"))), kubeconfig,
+                session.random());
+        assertThat(myriad("create", "cluster", "--name", "ha", "--nodes", "0", "--pools", pools.toString(),
+                "--node-memory", "16")).as(err()).isZero();
+        assertThat(err()).contains("Warning: each node of pool 'default' has only 16 bytes of memory",
+                "apply only to the pool default", "need --name ha");
+
+        assertThat(complaint("scale", "nodes", "3")).contains("kubectl uses \"ha\"", "running one with --name: ha");
+        assertThat(complaint("scale", "nodes", "3", "--name", "myriad")).doesNotContain("kubectl uses");
+        assertThat(myriad("scale", "nodes", "0", "--name", "ha")).as(err()).isZero();
+        assertThat(err()).contains("Choose another with --pool: gpu", "only 16 bytes");
+        assertThat(complaint("start", "--name", "ha")).contains("see 'myriad status --name ha'");
+        assertThat(complaint("delete", "cluster", "--name", "ha", "--all")).contains("either names or --all");
+        assertThat(complaint("delete", "clusters", "ha", "--all")).contains("either names or --all");
+        assertThat(complaint("nodes", "recover")).contains("or --all");
+        assertThat(complaint("nodes", "recover", "node-0", "--all")).contains("or --all");
+        assertThat(complaint("nodes", "fail")).contains("-l SELECTOR");
+
+        Files.writeString(kubeconfig, "a: [");
+        assertThat(output("get", "pools")).contains("cpu=4,memory=256Gi,pods=110");
+        assertThat(output("get", "clusters")).isEqualTo("ha\nmyriad\n");
+        assertThat(output("get", "clusters", "-o", "wide")).containsPattern("ha +running.*\nmyriad +stopped");
+    }
+
+    @Test
     void restartStartsTheNewBuild() throws Exception {
         assertThat(myriad("create", "cluster", "--nodes", "0")).as(err()).isZero();
         ProcessIdentity process = cluster().directory().supervisor().process("all-in-one").orElseThrow();
@@ -507,12 +539,14 @@ final class MyriadTest {
         assertThat(complaint("scale", "nodes")).startsWith("myriad: Missing required parameter: 'N'");
         assertThat(complaint("status", "-o", "xml")).contains("'xml'");
         assertThat(complaint("start", "--wait", "soon")).startsWith("myriad: --wait: 'soon' is not valid");
-        assertThat(complaint("stop")).isEqualTo("myriad: cluster 'myriad' not found\n");
+        assertThat(complaint("stop"))
+                .isEqualTo("myriad: cluster 'myriad' not found. Create it with: myriad create cluster --name myriad\n");
         assertThat(complaint("restart", "store", "--kill", "--graceful")).contains("mutually exclusive");
         assertThat(complaint("restart", "store", "--wait", "soon")).contains("--wait", "must be a duration");
         assertThat(complaint("create", "cluster", "--listen", "198.51.100.1")).startsWith(
                 "myriad: the API server cannot listen on 198.51.100.1: this machine has the addresses ");
-        assertThat(complaint("token", "create")).isEqualTo("myriad: cluster 'myriad' not found\n");
+        assertThat(complaint("token", "create"))
+                .isEqualTo("myriad: cluster 'myriad' not found. Create it with: myriad create cluster --name myriad\n");
         assertThat(complaint("token", "create", "--ttl", "soon")).startsWith("myriad: --ttl: 'soon' is not valid: ");
         assertThat(complaint("token", "delete", "ABCDEF")).startsWith("myriad: 'ABCDEF' is not a token: must be an id");
         assertThat(complaint("bench", "lease", "--rate", "0"))

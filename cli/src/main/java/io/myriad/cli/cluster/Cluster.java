@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import io.myriad.cli.settings.ClusterSize;
 import io.myriad.cli.settings.ExtraFlags;
+import io.myriad.cli.settings.Setting;
 
 /**
  * A cluster, derived from its settings and ports. An immutable value; {@link ClusterState} persists it.
@@ -41,6 +42,23 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
     /** Returns the name of the context, cluster and user in kubeconfig files. */
     public String contextName() {
         return contextName(name);
+    }
+
+    /** Returns a command line for messages, such as {@code myriad stop --name ha}. */
+    public String command(String words) {
+        return "myriad " + words + (name.equals(Setting.NAME.defaultValue()) ? "" : " --name " + name);
+    }
+
+    /** Returns the advice to stop and start the cluster, as part of a sentence. */
+    public String restartAdvice() {
+        return "run '" + command("stop") + "' and '" + command("start") + "'";
+    }
+
+    /** Returns the resources of nodes whose pool sets none: the simulator's defaults, or the user's flags for it. */
+    public Map<String, String> defaultNodeResources() {
+        Map<String, String> resources = new HashMap<>(ClusterSize.NODE_RESOURCES);
+        extraFlags.of(ServiceKind.HOLLOW_NODES.key()).forEach(flag -> resources.replace(flag.name(), flag.value()));
+        return resources;
     }
 
     /** Returns the context name for a cluster name. */

@@ -17,6 +17,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 import io.myriad.cli.error.UserError;
+import io.myriad.cli.kubeconfig.UserKubeconfig;
 import io.myriad.cli.settings.ClusterSettings;
 import io.myriad.cli.settings.ClusterSize;
 import io.myriad.files.TextFile;
@@ -134,11 +135,36 @@ public final class Clusters {
      */
     public ClusterState load(String name) throws IOException {
         if (!Files.exists(directory(name).state())) {
-            List<String> names = names();
-            throw new UserError("cluster '" + name + "' not found"
-                    + (names.isEmpty() ? "" : "; existing clusters: " + String.join(", ", names)));
+            throw new UserError(
+                    notFound(name) + (names().isEmpty() ? ". Create" : ". Choose one with --name, or create")
+                            + " it with: myriad create cluster --name " + name);
         }
         return ClusterState.read(directory(name));
+    }
+
+    /** Says that a cluster does not exist, and which ones do. */
+    public String notFound(String name) throws IOException {
+        List<String> names = names();
+        return "cluster '" + name + "' not found"
+                + (names.isEmpty() ? "" : "; existing clusters: " + String.join(", ", names));
+    }
+
+    /** Whether any process of a cluster is running. */
+    public boolean isRunning(String name) throws IOException {
+        return directory(name).supervisor().isAnythingAlive();
+    }
+
+    /** Returns the cluster of kubectl's current context, if it is one of these and not the named one. */
+    public Optional<String> currentInsteadOf(String name, List<Path> kubeconfigs) {
+        try {
+            List<String> others = names().stream().filter(other -> !other.equals(name)).toList();
+            // Most users have one cluster, and need not wait for the kubeconfig parser to load.
+            String context = others.isEmpty() ? "" : UserKubeconfig.contextName(kubeconfigs, "");
+            return others.stream().filter(other -> Cluster.contextName(other).equals(context)).findFirst();
+        } catch (IOException | RuntimeException e) {
+            // Commands for local clusters work with any content of the user's kubeconfig.
+            return Optional.empty();
+        }
     }
 
     /**
@@ -149,7 +175,16 @@ public final class Clusters {
     public ClusterState loadRunning(String name) throws IOException {
         ClusterState state = load(name);
         if (state.cluster().directory().supervisor().supervisor().isEmpty()) {
-            throw new UserError("cluster '" + name + "' is not running; start it with: myriad start --name " + name);
+            List<String> running = new ArrayList<>();
+            for (String other : names()) {
+                if (!other.equals(name) && isRunning(other)) {
+                    running.add(other);
+                }
+            }
+            throw new UserError("cluster '" + name + "' is not running; start it with: myriad start --name " + name
+                    + (running.isEmpty()
+                            ? ""
+                            : "; or choose a running one with --name: " + String.join(", ", running)));
         }
         return state;
     }

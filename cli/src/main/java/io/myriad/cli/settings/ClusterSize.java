@@ -21,6 +21,8 @@ public record ClusterSize(NodePools pools, int stores, int apiservers, int contr
         boolean separate) {
     /** The nodes of the default pool are named {@code node-0}, {@code node-1}, and so on. */
     public static final String NODE_NAME_PREFIX = "node-";
+    /** The defaults of the simulator's flags of these names. */
+    public static final Map<String, String> NODE_RESOURCES = Map.of("cpu", "32", "memory", "256Gi", "pods", "110");
 
     /** Creates the size of a cluster that defines no pools, and has a simulator only if it has nodes. */
     public ClusterSize(int nodes, int stores, int apiservers, int controllers, int schedulers, boolean separate) {

@@ -41,6 +41,7 @@ public record Backup(Installation installation, Progress progress, String versio
                         source.count().getHeader().getRevision(), source.count().getCount());
                 archive.add(SnapshotFile.MANIFEST, manifest.toJson());
                 addKeysAndSettings(archive, pki, new ClusterDirectory(scratch.directory("cluster")));
+                progress.replacing(file);
                 progress.step("Saving " + manifest.keys() + " keys of " + installation.description(), step -> {
                     addData(archive, member, step);
                     archive.finish();

@@ -1,6 +1,8 @@
 package io.myriad.cli.terminal;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -35,6 +37,13 @@ public final class Progress {
         terminal.err().println(text);
     }
 
+    /** Says that a file is about to be replaced, if it exists. */
+    public void replacing(Path file) {
+        if (Files.isRegularFile(file)) {
+            line("Replacing the existing file " + file + " ...");
+        }
+    }
+
     /** Runs a step and shows its progress. */
     public <T> T step(String title, Work<T> work) throws IOException, InterruptedException {
         Step step = new Step(title);
@@ -51,7 +60,7 @@ public final class Progress {
 
     /** A running step. */
     public final class Step {
-        private final String title;
+        private volatile String title;
         private final long startNanos = System.nanoTime();
         private final Thread animation = Thread.ofPlatform().daemon().name("progress").unstarted(this::animate);
         private volatile String detail = "";
@@ -64,6 +73,11 @@ public final class Progress {
         /** Sets the step's progress detail, which is shown only on terminals. */
         public void detail(String text) {
             detail = text.isEmpty() ? "" : " " + text;
+        }
+
+        /** Replaces the title in the step's last line, for an outcome that the title would misstate. */
+        public void endAs(String outcome) {
+            title = outcome;
         }
 
         /** Makes the step end with ✗ although its work returns. */

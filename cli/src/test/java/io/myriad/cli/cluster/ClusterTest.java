@@ -266,7 +266,8 @@ final class ClusterTest {
 
         assertThat(clusters().names()).containsExactly("a", "b");
         assertThatExceptionOfType(UserError.class).isThrownBy(() -> clusters().load("c"))
-                .withMessage("cluster 'c' not found; existing clusters: a, b");
+                .withMessage("cluster 'c' not found; existing clusters: a, b. Choose one with --name, or"
+                        + " create it with: myriad create cluster --name c");
     }
 
     @Test

@@ -63,13 +63,15 @@ class NodePoolsTest {
             assertThat(client.leases().inNamespace("kube-node-lease").withName("gpu-3").get()).isNull();
 
             // As after a Helm upgrade, the simulators only find other pools when they start.
-            client.nodes().withName("node-0").edit(node -> new NodeBuilder(node).editMetadata()
-                    .addToAnnotations("myriad.io/fail", "not-ready").endMetadata().build());
+            cluster.run("nodes", "fail", "node/node-0", "--kind", "not-ready");
+            Await.until("node-0 fails", TestCluster.PATIENCE, () -> !client.nodes().withName("node-0").isReady());
             cluster.run("stop");
             Path state = cluster.directory().resolve("cluster.yaml");
             Files.writeString(state, Files.readString(state).replace("tier: first", "tier: second")
                     .replace("name: gpu\n  count: 2", "name: gpu\n  count: 1"));
-            cluster.run("start");
+            assertThat(cluster.run("start")).contains("Ready nodes: 3 of 4", "nodes recover --all --name pools");
+            assertThat(cluster.run("nodes", "recover", "-l", "myriad.io/pool=gpu")).contains("No node was changed");
+            assertThat(cluster.run("nodes", "recover", "--all")).contains("Ended the outage of node node-0");
 
             assertThat(names(client)).containsExactly("gpu-0", "gpu-4", "node-0", "node-1");
             assertThat(nodesWithSlices(client)).containsExactly("gpu-0");
@@ -77,9 +79,12 @@ class NodePoolsTest {
                     "second");
 
             String pools = cluster.run("get", "pools");
-            cluster.run("snapshot", "save", "pools.zip");
+            assertThat(cluster.run("snapshot", "save", "pools.zip")).doesNotContain("Replacing");
+            assertThat(cluster.run("snapshot", "save", "pools.zip")).contains("Replacing the existing file pools.zip");
+            cluster.run("scale", "nodes", "3");
             cluster.run("scale", "nodes", "0", "--pool", "gpu");
-            cluster.run("snapshot", "restore", "pools.zip");
+            assertThat(cluster.run("snapshot", "restore", "pools.zip")).contains("Retained Nodes that no pool has: 1.",
+                    "2 of the 3 Nodes of pool default");
             cluster.run("restart", "hollow-nodes-1");
             cluster.run("restart", "hollow-nodes-2");
 
