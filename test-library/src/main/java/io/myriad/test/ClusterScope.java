@@ -56,8 +56,8 @@ public abstract sealed class ClusterScope extends ClusterAccess implements AutoC
     }
 
     /**
-     * Makes present and future pods fail. When the fault ends they recover, after a kubelet's back-off. A pod that already
-     * has a failure keeps it.
+     * Makes present and future pods fail. When the fault ends they recover, after a kubelet's back-off. Of the open faults
+     * that select a pod, the latest applies; when the last ends, the pod has its own annotations again.
      *
      * @param labelSelector such as {@code app=shop}; empty for all pods
      */

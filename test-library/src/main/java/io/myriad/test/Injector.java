@@ -4,9 +4,11 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -16,7 +18,9 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * @param scope the test's namespace; for a class, the cluster
  * @param cleanup runs after the test or class
  */
-record Injector(MyriadCluster cluster, ClusterScope scope, Cleanup cleanup) {
+@SuppressWarnings("deprecation") // Before version 5.13, JUnit closes only a CloseableResource.
+record Injector(MyriadCluster cluster, ClusterScope scope,
+        Cleanup cleanup) implements AutoCloseable, ExtensionContext.Store.CloseableResource {
     static boolean supports(Class<?> type, AnnotatedElement target) {
         return target.isAnnotationPresent(TestNamespace.class) || target.isAnnotationPresent(Kubeconfig.class)
                 || (target.getAnnotations().length == 0 && (type == MyriadCluster.class || type == MyriadNamespace.class
@@ -38,16 +42,35 @@ record Injector(MyriadCluster cluster, ClusterScope scope, Cleanup cleanup) {
         return type == MyriadCluster.class ? cluster : Clients.create(type, scope.kubeconfig(), cleanup);
     }
 
-    /** Sets the fields of an instance, or without one the static fields, until the cleanup runs. */
-    void injectFields(Class<?> type, @Nullable Object instance) {
-        for (Field field : ReflectionSupport.findFields(type, each -> supports(each.getType(), each),
-                HierarchyTraversalMode.TOP_DOWN)) {
-            if (Modifier.isStatic(field.getModifiers()) == (instance == null) && !Modifier.isFinal(field.getModifiers())
-                    && ReflectionSupport.tryToReadFieldValue(field, instance).toOptional().isEmpty()) {
-                set(field, instance, value(field.getType(), field));
-                cleanup.add(() -> set(field, instance, null));
-            }
-        }
+    /** Returns an injector for code that belongs to no single test, whose values last until the given cleanup runs. */
+    Injector withoutNamespace(Cleanup until) {
+        return new Injector(cluster, cluster, until);
+    }
+
+    /** Returns the static or the instance fields of a class that can receive a value. */
+    static List<Field> fields(Class<?> type, boolean isStatic) {
+        return ReflectionSupport.findFields(type, field -> supports(field.getType(), field)
+                && Modifier.isStatic(field.getModifiers()) == isStatic && !Modifier.isFinal(field.getModifiers()),
+                HierarchyTraversalMode.TOP_DOWN);
+    }
+
+    /** Sets a field until the cleanup runs, and returns its new value. */
+    Object inject(Field field, @Nullable Object instance) {
+        Object previous = get(field, instance);
+        Object value = value(field.getType(), field);
+        set(field, instance, value);
+        cleanup.add(() -> set(field, instance, previous));
+        return value;
+    }
+
+    /** JUnit calls this for contexts that end without a callback, such as that of a disabled class. */
+    @Override
+    public void close() {
+        cleanup.run();
+    }
+
+    static @Nullable Object get(Field field, @Nullable Object instance) {
+        return ReflectionSupport.tryToReadFieldValue(field, instance).toOptional().orElse(null);
     }
 
     private static void set(Field field, @Nullable Object instance, @Nullable Object value) {

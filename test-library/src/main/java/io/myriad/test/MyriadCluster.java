@@ -36,7 +36,8 @@ public final class MyriadCluster extends ClusterScope {
     }
 
     /**
-     * Makes nodes fail until the fault is closed. This affects all tests that use the cluster.
+     * Makes nodes fail until the fault is closed. This affects all tests that use the cluster. Of the open faults of a
+     * node, the latest applies.
      *
      * @param selector the name of a node, or a label selector
      */

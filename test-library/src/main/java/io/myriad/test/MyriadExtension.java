@@ -1,7 +1,12 @@
 package io.myriad.test;
 
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -14,6 +19,7 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestInstances;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
@@ -28,10 +34,23 @@ final class MyriadExtension
             ParameterResolver,
             InvocationInterceptor {
     private static final String REPORTED = "reported";
+    private static final String STARTED = "started";
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        injector(context).injectFields(context.getRequiredTestClass(), null);
+        Injector injector = injector(context);
+        StaticFields.inject(context.getRequiredTestClass(), injector);
+        // Only the per-class lifecycle has instances yet. Enclosing classes are responsible for their own.
+        Set<Object> own = Collections.newSetFromMap(new IdentityHashMap<>());
+        own.addAll(instances(context));
+        for (var outer = context.getParent(); outer.isPresent(); outer = outer.get().getParent()) {
+            instances(outer.get()).forEach(own::remove);
+        }
+        own.forEach(instance -> InstanceFields.of(instance, injector.cleanup()).injectForClass(injector));
+    }
+
+    private static List<Object> instances(ExtensionContext context) {
+        return context.getTestInstances().map(TestInstances::getAllInstances).orElse(List.of());
     }
 
     /** Field initializers, such as that of Java Operator SDK's extension, create clients. */
@@ -44,10 +63,12 @@ final class MyriadExtension
     }
 
     @Override
-    public void beforeEach(ExtensionContext context) {
+    public void beforeEach(ExtensionContext context) throws InterruptedException {
+        store(context).put(STARTED, true);
         Injector injector = injector(context);
-        context.getRequiredTestInstances().getAllInstances()
-                .forEach(instance -> injector.injectFields(instance.getClass(), instance));
+        for (Object instance : instances(context)) {
+            InstanceFields.of(instance, injector.cleanup()).injectForTest(injector);
+        }
     }
 
     @Override
@@ -59,7 +80,12 @@ final class MyriadExtension
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return injector(context).value(parameter.getParameter().getType(), parameter.getParameter());
+        Injector injector = injector(context);
+        // A factory of @MethodSource has the context of a test method, but serves all its invocations.
+        if (store(context).get(STARTED) == null && parameter.getDeclaringExecutable() instanceof Method) {
+            injector = injector.withoutNamespace(injector.cleanup());
+        }
+        return injector.value(parameter.getParameter().getType(), parameter.getParameter());
     }
 
     /** Reports before {@code @AfterEach} methods and other extensions delete objects. */
@@ -78,7 +104,7 @@ final class MyriadExtension
     public void afterAll(ExtensionContext context) {
         Injector injector = store(context).remove(Injector.class, Injector.class);
         if (injector != null) {
-            injector.cleanup().run();
+            injector.close();
         }
     }
 

@@ -21,6 +21,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Those with another framework's annotation, such as {@code @Mock}, are left alone. Clients use the test's namespace; in
  * static fields, constructors and {@code @BeforeAll} methods they use {@code default}.
  *
+ * <p>With the per-class lifecycle, instance fields other than the namespace are also set in {@code @BeforeAll} and
+ * {@code @AfterAll} methods. Tests that share an instance with a field for a namespace, client or kubeconfig run one at a
+ * time; use parameters to run them concurrently.
+ *
  * <p>In a Spring test the cluster belongs to the application context, and stops with it. The cluster and the clients are
  * primary beans, and the property {@code myriad.kubeconfig} is the path of a kubeconfig file.
  */

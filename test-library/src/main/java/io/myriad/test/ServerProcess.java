@@ -57,7 +57,7 @@ final class ServerProcess implements AutoCloseable {
         for (int attempt = 1;; attempt++) {
             ServerProcess server = launch(installation, work);
             try {
-                server.call(start);
+                server.call(start).forEach(warning -> System.err.println("Myriad: warning: " + warning));
                 return server;
             } catch (MyriadException e) {
                 server.close();
@@ -80,7 +80,7 @@ final class ServerProcess implements AutoCloseable {
                 "-Djava.io.tmpdir=" + directory, "-Duser.home=" + directory, "io.myriad.testserver.TestServer",
                 directory.toString());
         // Variables such as JAVA_TOOL_OPTIONS and SPRING_PROFILES_ACTIVE are meant for the test.
-        builder.environment().keySet().removeIf(name -> !name.contains("LD_"));
+        builder.environment().keySet().removeIf(name -> !isForDynamicLinker(name));
         builder.environment().put("LC_ALL", "C.UTF-8");
         try {
             ServerProcess server = new ServerProcess(builder.start(), directory);
@@ -90,6 +90,11 @@ final class ServerProcess implements AutoCloseable {
             directory.toFile().delete();
             throw new MyriadException(e.getMessage() + "; on Linux the server needs glibc, which Alpine lacks", e);
         }
+    }
+
+    /** Whether the server's runtime may need an environment variable to find its shared libraries. */
+    static boolean isForDynamicLinker(String variable) {
+        return variable.matches("(DY)?LD_.*|NIX_LD(_.*)?");
     }
 
     private void follow() {

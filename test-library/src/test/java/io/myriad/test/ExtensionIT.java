@@ -35,7 +35,7 @@ class ExtensionIT {
     private static final Set<MyriadCluster> CLUSTERS = ConcurrentHashMap.newKeySet();
     private static final int PARALLEL_TESTS = 4;
 
-    private static TestExecutionSummary run(Class<?> type) {
+    static TestExecutionSummary run(Class<?> type) {
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
         String parallel = "junit.jupiter.execution.parallel.";
         LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
@@ -46,7 +46,7 @@ class ExtensionIT {
         return listener.getSummary();
     }
 
-    private static void assertPasses(Class<?> type) {
+    static void assertPasses(Class<?> type) {
         TestExecutionSummary summary = run(type);
         assertThat(summary.getFailures()).map(TestExecutionSummary.Failure::getException).isEmpty();
         assertThat(summary.getTestsSucceededCount()).isPositive();

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -51,6 +52,12 @@ class InstallationTest {
         work.install(artifact("3", 1));
         assertThat(old).doesNotExist();
         assertThat(recent).exists();
+    }
+
+    @Test
+    void passesOnlyTheVariablesOfTheDynamicLinker() {
+        assertThat(List.of("LD_LIBRARY_PATH", "DYLD_LIBRARY_PATH", "BUILD_ID", "OLD_TOKEN", "LDAP_PASSWORD"))
+                .filteredOn(ServerProcess::isForDynamicLinker).containsExactly("LD_LIBRARY_PATH", "DYLD_LIBRARY_PATH");
     }
 
     @Test

@@ -57,6 +57,30 @@ class WholeClusterIT {
     }
 
     @Test
+    void theLatestOpenPodFaultApplies() {
+        Fault first = namespace.failPods("app=db", PodFailure.NEVER_READY);
+        Fault second = namespace.failPods("app=db", PodFailure.IMAGE_PULL);
+        PodResource pod = database();
+        await().untilAsserted(() -> assertThat(namespace.describe()).contains("ImagePull"));
+        namespace.failPods("app=db", PodFailure.NEVER_READY).close();
+        assertThat(pod.get().getMetadata().getAnnotations()).containsEntry("myriad.io/fail", "image-pull");
+        second.close();
+        assertThat(pod.get().getMetadata().getAnnotations()).containsEntry("myriad.io/fail", "readiness");
+        first.close();
+        assertThat(pod.get().getMetadata().getAnnotations()).isEmpty();
+    }
+
+    @Test
+    void aNodeFailsUntilItsLastFaultEnds(MyriadCluster cluster) {
+        var node = client.nodes().withName("gpu-0");
+        try (Fault first = cluster.failNodes("gpu-0", NodeFailure.DISK_PRESSURE)) {
+            cluster.failNodes("myriad.io/pool=gpu", NodeFailure.MEMORY_PRESSURE).close();
+            assertThat(node.get().getMetadata().getAnnotations()).containsEntry("myriad.io/fail", "disk-pressure");
+        }
+        assertThat(node.get().getMetadata().getAnnotations()).doesNotContainKey("myriad.io/fail");
+    }
+
+    @Test
     void failsAndRecoversTheNodesOfAPool(MyriadCluster cluster) {
         assertThat(client.nodes().resources()).hasSize(3).allMatch(node -> node.isReady());
         try (Fault failure = cluster.failNodes("myriad.io/pool=gpu", NodeFailure.NOT_READY)) {

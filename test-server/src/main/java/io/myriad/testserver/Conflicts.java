@@ -1,7 +1,8 @@
 package io.myriad.testserver;
 
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
@@ -9,12 +10,13 @@ import io.myriad.api.StatusException;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.registry.Updater;
 
-/** The pending conflicts. Each rejects one update or patch. */
+/** The pending conflicts. Each rejects one update or patch, the oldest first. */
 final class Conflicts {
-    private final Map<Object, ResourceMatcher> pending = new ConcurrentHashMap<>();
+    private final Map<Long, ResourceMatcher> pending = new ConcurrentSkipListMap<>();
+    private final AtomicLong lastKey = new AtomicLong();
 
     Undo add(ResourceMatcher matcher) {
-        Object key = new Object();
+        long key = lastKey.incrementAndGet();
         pending.put(key, matcher);
         return () -> pending.remove(key);
     }

@@ -13,13 +13,12 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.apiserver.http.call.QueryParameters;
 import io.myriad.apiserver.http.call.RequestInterceptor;
-import io.myriad.cli.api.NodeCount;
-import io.myriad.cli.api.NodeOutages;
 import io.myriad.cli.cluster.ClusterDirectory;
 import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.error.UserError;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.Discovery;
+import io.myriad.model.pool.NodeSizes;
 import io.myriad.model.simulation.NodeOutage;
 
 /**
@@ -32,6 +31,7 @@ final class Operations {
     private final ClusterDirectory directory;
     private final Map<String, Undo> handles = new ConcurrentHashMap<>();
     private final AtomicLong lastHandle = new AtomicLong();
+    private final NodeFailures nodes = new NodeFailures();
     private volatile @Nullable ControlPlane controlPlane;
 
     Operations(ClusterDirectory directory) {
@@ -56,7 +56,8 @@ final class Operations {
             case "webhooks" -> webhooks(Integer.parseInt(in.text("port")), manifests(in), namespace);
             case "fail-pods" -> List.of(hold(interceptor().pods.fail(clientWithNodes(), namespace,
                     LabelSelector.parse(in.text("selector")), in.text("failure"))));
-            case "fail-nodes" -> failNodes(in.all("selector"), NodeOutage.valueOf(in.text("failure")));
+            case "fail-nodes" -> List.of(
+                    hold(nodes.fail(clientWithNodes(), in.all("selector"), NodeOutage.valueOf(in.text("failure")))));
             case "conflict" -> List.of(hold(interceptor().conflicts.add(matcher(in, namespace))));
             case "expire-watches" -> List.of(Integer.toString(interceptor().watches.expire(matcher(in, namespace))));
             case "outage" -> List.of(hold(interceptor().outages.begin(Duration.parse(in.text("duration")))));
@@ -70,9 +71,10 @@ final class Operations {
         };
     }
 
+    /** Returns warnings for the author of the test. */
     private List<String> start(ClusterOptions options) throws IOException {
         controlPlane = ControlPlane.start(directory, options);
-        return List.of();
+        return NodeSizes.warnings(options.pools().all(), Map.of());
     }
 
     private List<String> createNamespace(String prefix) throws IOException, InterruptedException {
@@ -103,13 +105,6 @@ final class Operations {
             relay.close();
             throw e;
         }
-    }
-
-    private List<String> failNodes(List<String> selectors, NodeOutage outage) throws IOException, InterruptedException {
-        ApiClient client = clientWithNodes();
-        NodeOutages outages = new NodeOutages(client);
-        List<String> failed = outages.fail(selectors, outage, null);
-        return List.of(hold(() -> outages.recover(NodeCount.names(client).stream().filter(failed::contains).toList())));
     }
 
     private ApiClient clientWithNodes() {

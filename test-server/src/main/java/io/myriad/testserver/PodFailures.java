@@ -1,45 +1,32 @@
 package io.myriad.testserver;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
-
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.SequencedMap;
 
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
-import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 
 /**
  * Makes present and future pods fail by annotating them. A new pod is annotated before the scheduler binds it, so its
- * node never sees it healthy. One that names its node is annotated at its first status update.
+ * node never sees it healthy. One that names its node is annotated at its first status update. Of the faults that
+ * select a pod, the latest applies.
  */
 final class PodFailures {
     private static final ApiPath PODS = ApiPath.of(Resources.PODS);
     private static final String FAIL = "myriad.io/fail";
 
-    private final List<Rule> rules = new ArrayList<>();
+    /** The open faults, oldest first. Each has its own key, since two may be equal. */
+    private final SequencedMap<Object, Rule> rules = new LinkedHashMap<>();
 
     private record Rule(ApiClient client, String namespace, LabelSelector selector, Map<String, String> annotations) {
-        void annotate(ApiObject pod, boolean failing) {
-            if (selector.matches(pod.labels()) && annotations.keySet().stream()
-                    .anyMatch(key -> pod.annotations().containsKey(key) != failing)) {
-                ObjectNode patch = JsonNodeFactory.instance.objectNode();
-                ObjectNode values = patch.putObject("metadata").putObject("annotations");
-                annotations.forEach((key, value) -> values.put(key, failing ? value : null));
-                Installer.unlessDeleted(
-                        () -> client.patch(PODS.in(pod.namespace()).named(pod.name()), PatchType.MERGE, patch));
-            }
-        }
-
-        void annotateAll(boolean failing) {
-            client.list(PODS.in(namespace), Selection.METADATA, 0, "").items().forEach(pod -> annotate(pod, failing));
+        boolean covers(String podNamespace) {
+            return namespace.isEmpty() || namespace.equals(podNamespace);
         }
     }
 
@@ -52,14 +39,31 @@ final class PodFailures {
             case "OUT_OF_MEMORY" -> Map.of(FAIL, "oom");
             default -> throw new IllegalArgumentException("unknown pod failure " + failure);
         });
-        rule.annotateAll(true);
-        rules.add(rule);
-        return () -> recover(rule);
+        Object key = new Object();
+        rules.put(key, rule);
+        try {
+            annotateAll(rule);
+        } catch (RuntimeException e) {
+            recover(key, rule);
+            throw e;
+        }
+        return () -> recover(key, rule);
     }
 
-    private synchronized void recover(Rule rule) {
-        rules.remove(rule);
-        rule.annotateAll(false);
+    private synchronized void recover(Object key, Rule rule) {
+        rules.remove(key);
+        annotateAll(rule);
+    }
+
+    private void annotateAll(Rule changed) {
+        changed.client.list(PODS.in(changed.namespace), Selection.METADATA, 0, "").items()
+                .forEach(pod -> annotate(changed.client, pod));
+    }
+
+    private void annotate(ApiClient client, ApiObject pod) {
+        FaultAnnotations.apply(client, PODS, pod, rules.reversed().values().stream()
+                .filter(rule -> rule.covers(pod.namespace()) && rule.selector.matches(pod.labels())).findFirst()
+                .map(Rule::annotations).orElse(Map.of()));
     }
 
     void beforeWrite(RequestInfo request) {
@@ -70,10 +74,7 @@ final class PodFailures {
     }
 
     private synchronized void applyRules(ApiPath pod) {
-        for (Rule rule : rules) {
-            if (rule.namespace.isEmpty() || rule.namespace.equals(pod.namespace())) {
-                rule.annotate(ApiObject.of(rule.client.get(pod)), true);
-            }
-        }
+        rules.values().stream().filter(rule -> rule.covers(pod.namespace())).findFirst()
+                .ifPresent(rule -> annotate(rule.client, ApiObject.of(rule.client.get(pod))));
     }
 }
