@@ -67,7 +67,7 @@ class WholeClusterIT {
         second.close();
         assertThat(pod.get().getMetadata().getAnnotations()).containsEntry("myriad.io/fail", "readiness");
         first.close();
-        assertThat(pod.get().getMetadata().getAnnotations()).isEmpty();
+        assertThat(pod.get().getMetadata().getAnnotations()).containsOnlyKeys("myriad.io/log");
     }
 
     @Test
