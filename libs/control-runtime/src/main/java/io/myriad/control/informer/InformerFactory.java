@@ -1,5 +1,6 @@
 package io.myriad.control.informer;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +41,13 @@ public final class InformerFactory implements AutoCloseable {
     private volatile FailureListener failures = (resource, key, failure) -> {};
 
     public InformerFactory(ApiClient client, MeterRegistry registry) {
-        this(client, registry, System::nanoTime, () -> ThreadLocalRandom.current().nextLong(), 100, 30_000);
+        this(client, registry, Duration.ofSeconds(30));
+    }
+
+    /** Creates a factory whose backoff after failed lists and watches grows up to the given time. */
+    public InformerFactory(ApiClient client, MeterRegistry registry, Duration backoffMax) {
+        this(client, registry, System::nanoTime, () -> ThreadLocalRandom.current().nextLong(), 100,
+                backoffMax.toMillis());
     }
 
     InformerFactory(ApiClient client, MeterRegistry registry, LongSupplier nanoTime, RandomGenerator random,
@@ -90,6 +97,12 @@ public final class InformerFactory implements AutoCloseable {
     public synchronized boolean watchesWhole(GroupVersionResource resource) {
         return members.keySet().stream().anyMatch(spec -> spec.resource().equals(resource)
                 && spec.namespace().isEmpty() && spec.selection().equals(Selection.ALL));
+    }
+
+    /** Whether an informer has synced, and has caught up since its watch last failed. */
+    public synchronized boolean isCurrent(Informer<?> informer) {
+        return members.values().stream()
+                .anyMatch(member -> member.informer == informer && member.reflector.freshness.isCurrent());
     }
 
     /** Starts all informers that are not running yet. */

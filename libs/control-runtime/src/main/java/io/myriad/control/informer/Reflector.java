@@ -97,6 +97,7 @@ final class Reflector implements AutoCloseable {
     final LongAdder lists = new LongAdder();
     final LongAdder watches = new LongAdder();
     final LongAdder failures = new LongAdder();
+    final Freshness freshness;
     private boolean watchList = true;
     private String resourceVersion = "";
     private volatile boolean started;
@@ -110,6 +111,7 @@ final class Reflector implements AutoCloseable {
         this.path = path;
         this.selection = selection;
         this.timing = timing;
+        this.freshness = new Freshness(timing.nanoTime);
         this.backoff = new Backoff(timing.backoffFirstMillis, timing.backoffMaxMillis);
     }
 
@@ -146,6 +148,7 @@ final class Reflector implements AutoCloseable {
             resume();
             return;
         }
+        freshness.interrupted();
         sinks.forEach(Sink::listRequested);
         if (watchList) {
             watch(true);
@@ -164,6 +167,7 @@ final class Reflector implements AutoCloseable {
     }
 
     private void pause() {
+        freshness.interrupted();
         failures.increment();
         timing.afterNanos.accept(backoff.jitteredNanos(retries++, 0.5, timing.random), this::proceed);
     }
@@ -215,6 +219,7 @@ final class Reflector implements AutoCloseable {
     private void listed(String version) {
         resourceVersion = version;
         sinks.forEach(sink -> sink.listEnded(version));
+        freshness.listed();
     }
 
     // ---- watch
@@ -235,6 +240,7 @@ final class Reflector implements AutoCloseable {
                 resourceVersion = "";
                 proceed();
             } else {
+                freshness.resuming(version);
                 watch(false);
             }
         });
@@ -267,6 +273,13 @@ final class Reflector implements AutoCloseable {
         }
 
         @Override
+        public void opened() {
+            if (!listing) {
+                freshness.reached(resourceVersion);
+            }
+        }
+
+        @Override
         public void event(EventType type, ApiObject object) {
             if (stopped) {
                 return;
@@ -285,6 +298,7 @@ final class Reflector implements AutoCloseable {
                 case DELETED -> tell(Sink::deleted, object);
                 case BOOKMARK -> sinks.forEach(sink -> sink.progressed(object.resourceVersion()));
             }
+            freshness.reached(resourceVersion);
         }
 
         private void initial(EventType type, ApiObject object) {

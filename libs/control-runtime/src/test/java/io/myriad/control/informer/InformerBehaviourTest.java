@@ -137,6 +137,36 @@ class InformerBehaviourTest {
     }
 
     @Test
+    void isNotCurrentFromABrokenWatchUntilItHasCaughtUp() throws Exception {
+        assertThat(factory.isCurrent(informer)).isFalse();
+        Call first = begin();
+        Await.until("the list is current", () -> factory.isCurrent(informer));
+
+        first.cut();
+        tellVersion(server.next(), 12);
+        Call second = server.next();
+        assertThat(factory.isCurrent(informer)).isFalse();
+
+        second.event("ADDED", object("c", 12));
+        Await.until("the watch has caught up", () -> factory.isCurrent(informer));
+    }
+
+    @Test
+    void aReplayEndsAtTheServersVersionOrWithAPause() {
+        Freshness freshness = new Freshness(aheadNanos::get);
+        freshness.resuming("12");
+        freshness.reached("11");
+        assertThat(freshness.isCurrent()).isFalse();
+        aheadNanos.addAndGet(Freshness.QUIET_NANOS);
+        assertThat(freshness.isCurrent()).isTrue();
+
+        freshness.interrupted();
+        assertThat(freshness.isCurrent()).isFalse();
+        freshness.reached("12");
+        assertThat(freshness.isCurrent()).isTrue();
+    }
+
+    @Test
     void aWatchThatStartsWithWhatThereIs() throws Exception {
         factory.start();
         Call call = server.next();
