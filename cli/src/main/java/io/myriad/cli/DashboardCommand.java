@@ -24,7 +24,7 @@ import static io.myriad.cli.CommandSpecs.named;
 import static io.myriad.cli.CommandSpecs.outputOption;
 import static io.myriad.cli.CommandSpecs.text;
 
-/** {@code dashboard}: runs the dashboard service until it is interrupted, and opens its page. */
+/** {@code dashboard}: opens the page, and runs its service until it is interrupted or its cluster is deleted. */
 final class DashboardCommand implements Action {
     private static final String CONTEXT = "--context";
     private static final String PORT = "--port";
@@ -63,8 +63,12 @@ final class DashboardCommand implements Action {
             show(session.progress().step("Starting the dashboard", _ -> dashboard.awaitLink()), arguments, session);
             session.progress()
                     .line("The link works once; run this command again for another one. Press Ctrl-C to stop.");
-            dashboard.awaitExit();
+            dashboard.awaitDeletion();
         }
+        String deleted = target instanceof DashboardTarget.Local local
+                ? "cluster '" + local.cluster().name() + "'"
+                : target.directory().toString();
+        session.progress().line("The dashboard has stopped, because " + deleted + " was deleted.");
     }
 
     private static DashboardTarget target(ParseResult arguments, Session session) throws IOException {

@@ -3,8 +3,10 @@ package io.myriad.cli.dashboard;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,11 +25,13 @@ public final class DashboardProcess implements AutoCloseable {
     public static final int DEFAULT_PORT = 8480;
     private static final Duration START_LIMIT = Duration.ofMinutes(3);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final Duration DELETION_POLL_INTERVAL = Duration.ofMillis(500);
 
     private final Path directory;
     private final Path link;
     private final Path log;
     private final FileChannel lock;
+    private final @Nullable Object lockKey;
     private @Nullable Process process;
 
     public DashboardProcess(Path directory) throws IOException {
@@ -36,6 +40,7 @@ public final class DashboardProcess implements AutoCloseable {
         this.link = directory.resolve("link");
         this.log = directory.resolve("dashboard.log");
         this.lock = FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        this.lockKey = readLockKey();
     }
 
     /** Returns the usual port, at which open pages reconnect; or 0 if it is in use. */
@@ -63,8 +68,11 @@ public final class DashboardProcess implements AutoCloseable {
     public String awaitLink() throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         while (!Files.exists(link)) {
+            if (isDeleted()) {
+                throw new UserError(directory + " was deleted while the dashboard was starting");
+            }
             if (process != null && !process.isAlive()) {
-                awaitExit();
+                throw failure(process.exitValue());
             }
             if (System.nanoTime() - startNanos > START_LIMIT.toNanos()) {
                 throw new UserError(
@@ -75,11 +83,32 @@ public final class DashboardProcess implements AutoCloseable {
         return Files.readString(link).strip();
     }
 
-    /** Waits until the command is interrupted, and fails if the service exits first. */
-    public void awaitExit() throws IOException, InterruptedException {
-        int exitCode = Objects.requireNonNull(process).waitFor();
+    /** Waits until the directory is deleted, as it is with its cluster. Fails if the service exits first. */
+    public void awaitDeletion() throws IOException, InterruptedException {
+        Process service = Objects.requireNonNull(process);
+        while (!isDeleted()) {
+            if (service.waitFor(DELETION_POLL_INTERVAL) && !isDeleted()) {
+                throw failure(service.exitValue());
+            }
+        }
+    }
+
+    /** A new cluster of the same name has the same paths, but another lock file. */
+    private boolean isDeleted() throws IOException {
+        try {
+            return !Objects.equals(lockKey, readLockKey());
+        } catch (NoSuchFileException e) {
+            return true;
+        }
+    }
+
+    private @Nullable Object readLockKey() throws IOException {
+        return Files.readAttributes(directory.resolve("lock"), BasicFileAttributes.class).fileKey();
+    }
+
+    private UserError failure(int exitCode) throws IOException {
         List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of();
-        throw new UserError(exitCode == 1 && !lines.isEmpty()
+        return new UserError(exitCode == 1 && !lines.isEmpty()
                 ? lines.getLast()
                 : "the dashboard exited with code " + exitCode + "; see " + log);
     }
@@ -89,7 +118,9 @@ public final class DashboardProcess implements AutoCloseable {
         try (lock) {
             if (process != null) {
                 process.destroyForcibly().onExit().join();
-                Files.deleteIfExists(link);
+                if (!isDeleted()) {
+                    Files.deleteIfExists(link);
+                }
             }
         }
     }
