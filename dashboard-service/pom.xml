@@ -22,6 +22,15 @@
       <groupId>io.myriad</groupId>
       <artifactId>service-starter</artifactId>
     </dependency>
+    <!-- Without Spring Boot's starter, whose auto-configuration would lock the Actuator's port. -->
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-config</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-web</artifactId>
+    </dependency>
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>

@@ -30,6 +30,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 public final class Actions {
     private static final int IN_FLIGHT_MAX = 32;
 
+    /** The number of nodes that an action has changed, or the new size of a pool. */
+    public record Outcome(int nodes) {}
+
     private final ApiClient client;
     private final ClusterWatch cluster;
     private final @Nullable Path scaleScript;
@@ -42,27 +45,25 @@ public final class Actions {
     }
 
     /** Starts an outage of the nodes with a name or labels, and returns their number. */
-    public int fail(String selector, String kind) {
+    public Outcome fail(String selector, String kind) {
         NodeOutage outage = NodeOutage.of(kind);
         if (outage == null) {
             throw refusal("the kind of outage must be one of " + String.join(", ", NodeOutage.texts()));
         }
-        return annotate(select(selector), outage);
+        return new Outcome(annotate(select(selector), outage));
     }
 
     /** Ends the outages of the nodes with a name or labels, and returns the number of those that had one. */
-    public int recover(String selector) {
-        return annotate(select(selector).stream().filter(NodeState::outage).toList(), null);
+    public Outcome recover(String selector) {
+        return new Outcome(annotate(select(selector).stream().filter(NodeState::outage).toList(), null));
     }
 
     /** Returns the pool's size once it is reached. The command validates its arguments, and limits its own waiting time. */
-    public int scale(String pool, String nodes) throws IOException, InterruptedException {
+    public Outcome scale(String pool, String nodes) throws IOException, InterruptedException {
         if (scaleScript == null) {
             throw refusal("only the pools of a local cluster can be scaled here");
         }
-        if (!nodes.matches("\\d{1,6}")) {
-            throw refusal("the size must be a number of nodes");
-        }
+        int size = size(nodes);
         if (!scaling.tryAcquire()) {
             throw refusal("a pool is being scaled; wait until that has finished");
         }
@@ -75,10 +76,27 @@ public final class Actions {
                     throw refusal(lastLine);
                 }
             }
-            return Integer.parseInt(nodes);
+            return new Outcome(size);
         } finally {
             scaling.release();
         }
+    }
+
+    /** Predicts the effect of {@link #fail}, or of {@link #scale} if a pool is given. Changes nothing. */
+    public Impact impact(String selector, String pool, String nodes) {
+        if (pool.isEmpty()) {
+            return Impact.of(cluster.nodes(), select(selector), Long.MAX_VALUE);
+        }
+        List<NodeState> members = cluster.nodes().stream()
+                .filter(node -> node.simulated() && node.simulatedPool().equals(pool)).toList();
+        return Impact.of(cluster.nodes(), members, members.size() - size(nodes));
+    }
+
+    private static int size(String nodes) {
+        if (!nodes.matches("\\d{1,6}")) {
+            throw refusal("the size must be a number of nodes");
+        }
+        return Integer.parseInt(nodes);
     }
 
     private List<NodeState> select(String text) {

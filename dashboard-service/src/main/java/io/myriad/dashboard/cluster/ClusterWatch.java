@@ -1,10 +1,14 @@
 package io.myriad.dashboard.cluster;
 
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
@@ -27,14 +31,19 @@ public final class ClusterWatch implements AutoCloseable {
     /** However many pages are open, a changing cluster is aggregated at most once in this time. */
     private static final long OVERVIEW_MILLIS = 700;
     private static final long CHECK_TIMEOUT_MILLIS = 5_000;
+    /** Diagnoses depend on the time, so unhealthy pods are judged again at this interval even if nothing changes. */
+    private static final long DIAGNOSIS_MILLIS = 5_000;
+    /** A user waits for the page, so broken watches are retried sooner than those of a controller. */
+    private static final Duration BACKOFF_MAX = Duration.ofSeconds(3);
 
     /**
      * The state of the connection to the API server.
      *
      * @param loaded the number of pods and Nodes that were read so far; 0 once they are synced
-     * @param problem why the data is incomplete or stale, or empty
+     * @param problem why the data is stale, or empty
+     * @param unread which resources were never read and why, or empty
      */
-    public record Connection(boolean synced, int loaded, String version, String problem) {}
+    public record Connection(boolean synced, int loaded, String version, String problem, String unread) {}
 
     private final ApiClient client;
     private final InstantSource clock;
@@ -42,12 +51,14 @@ public final class ClusterWatch implements AutoCloseable {
     private final Informer<PodState> pods;
     private final Informer<NodeState> nodes;
     private final List<Informer<WorkloadState>> workloads;
+    private final Informer<Warning> warnings;
     private final List<Informer<?>> all = new ArrayList<>();
     private final PodTotals totals = new PodTotals();
     private final PodFlow flow;
     private final AtomicBoolean changed = new AtomicBoolean();
     private volatile String version = "";
     private volatile String problem = "";
+    private volatile String refusal = "";
     private @Nullable Overview overview;
     private long overviewMillis;
 
@@ -55,12 +66,14 @@ public final class ClusterWatch implements AutoCloseable {
         this.client = client;
         this.clock = clock;
         this.flow = new PodFlow(clock);
-        this.factory = new InformerFactory(client, registry);
+        this.factory = new InformerFactory(client, registry, BACKOFF_MAX);
         this.nodes = factory.informer(InformerSpec.of(Resources.NODES, NodeState::of));
         this.pods = factory.informer(InformerSpec.of(Resources.PODS, PodState::of)).addHandler(totals).addHandler(flow);
-        this.workloads = ControllerInfo.RESOURCES.stream()
+        this.workloads = Stream.concat(ControllerInfo.RESOURCES.stream(), Stream.of(Resources.CRON_JOBS))
                 .map(resource -> factory.informer(InformerSpec.of(resource, WorkloadState::of))).toList();
-        all.addAll(List.of(nodes, pods));
+        this.warnings = factory.informer(
+                InformerSpec.of(Resources.EVENTS, Warning::of).select(Warning.SELECTION).indexed(Warning.BY_UID));
+        all.addAll(List.of(nodes, pods, warnings));
         all.addAll(workloads);
         all.forEach(informer -> informer.addHandler(InformerHandler.ofKey(_ -> changed.set(true))));
     }
@@ -79,8 +92,7 @@ public final class ClusterWatch implements AutoCloseable {
         try {
             version = client.send(ApiRequest.of("GET", "/version").withTimeoutMillis(CHECK_TIMEOUT_MILLIS)).tree()
                     .path("gitVersion").asString("");
-            all.stream().filter(informer -> !informer.synced().isDone())
-                    .forEach(informer -> client.list(ApiPath.of(informer.resource()), Selection.METADATA, 1, ""));
+            refusal = findRefusal();
             problem = "";
         } catch (StatusException e) {
             problem = "The API server refuses a request: " + e.getMessage();
@@ -89,18 +101,43 @@ public final class ClusterWatch implements AutoCloseable {
         }
     }
 
+    private String findRefusal() {
+        try {
+            all.stream().filter(informer -> !factory.isCurrent(informer))
+                    .forEach(informer -> client.list(ApiPath.of(informer.resource()), Selection.METADATA, 1, ""));
+            return "";
+        } catch (StatusException e) {
+            return " The API server refuses a request: " + e.getMessage();
+        }
+    }
+
     public Connection connection() {
         boolean synced = isSynced();
-        return new Connection(synced, synced ? 0 : pods.size() + nodes.size(), version, problem);
+        String stale = describe("Reconnecting; these may be out of date: ",
+                informer -> informer.synced().isDone() && !factory.isCurrent(informer));
+        String unread = synced || !refusal.isEmpty()
+                ? describe("Not read so far: ", informer -> !informer.synced().isDone())
+                : "";
+        String failure = problem;
+        return new Connection(synced, synced ? 0 : pods.size() + nodes.size(), version,
+                failure.isEmpty() ? stale : failure, unread);
+    }
+
+    private String describe(String introduction, Predicate<Informer<?>> affected) {
+        String names = all.stream().filter(affected).map(informer -> informer.resource().resource())
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() ? "" : introduction + names + "." + refusal;
     }
 
     /** Returns the same instance for as long as nothing changes. */
     public synchronized Overview overview() {
-        if (overview == null
-                || (Math.abs(clock.millis() - overviewMillis) >= OVERVIEW_MILLIS && changed.getAndSet(false))) {
+        long age = Math.abs(clock.millis() - overviewMillis);
+        if (overview == null || (age >= OVERVIEW_MILLIS && changed.getAndSet(false))
+                || (age >= DIAGNOSIS_MILLIS && !overview.summary().unhealthyPods().isEmpty())) {
             overviewMillis = clock.millis();
             overview = Overview.of(List.copyOf(nodes.values()),
-                    workloads.stream().flatMap(informer -> informer.values().stream()).toList(), totals.snapshot());
+                    workloads.stream().flatMap(informer -> informer.values().stream()).toList(), totals.snapshot(),
+                    uid -> warnings.byIndex(Warning.BY_UID, uid), overviewMillis);
         }
         return overview;
     }

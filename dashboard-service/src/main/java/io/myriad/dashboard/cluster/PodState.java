@@ -3,9 +3,11 @@ package io.myriad.dashboard.cluster;
 import java.util.List;
 
 import com.github.benmanes.caffeine.cache.Interner;
+import org.jspecify.annotations.Nullable;
 
 import io.myriad.analysis.PodInfo;
 import io.myriad.analysis.Views;
+import io.myriad.analysis.Workload;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.informer.ObjectKey;
@@ -14,11 +16,11 @@ import io.myriad.control.informer.ObjectKey;
  * What the dashboard keeps of a pod.
  *
  * @param status a word such as {@code Running} or {@code CrashLoopBackOff}
+ * @param symptom null if it is healthy or terminating
  */
-public record PodState(PodInfo info, String status, long restarts) {
+public record PodState(PodInfo info, String status, long restarts, @Nullable Symptom symptom) {
     /** The pods of a workload share most of their values. */
     private static final Interner<Object> SHARED = Interner.newWeakInterner();
-    private static final String COMPLETED = "Completed";
 
     /** The groups in which pods are counted. */
     public enum Group {
@@ -27,24 +29,32 @@ public record PodState(PodInfo info, String status, long restarts) {
 
     public static PodState of(ApiObject object) {
         PodInfo pod = PodInfo.of(object);
-        ObjectView status = Views.of(object).at("status");
-        String phase = status.at("phase").text();
-        String reason = status.at("reason").text();
+        ObjectView view = Views.of(object);
+        ObjectView status = view.at("status");
         long restarts = 0;
         for (String list : List.of("initContainerStatuses", "containerStatuses")) {
             for (ObjectView container : status.at(list)) {
                 restarts += container.at("restartCount").integer();
-                reason = reason.isEmpty() ? container.at("state").at("waiting").at("reason").text() : reason;
             }
         }
         if (pod.terminating()) {
-            reason = "Terminating";
-        } else if (phase.equals("Succeeded")) {
-            reason = COMPLETED;
-        } else if (reason.isEmpty()) {
-            reason = pod.phase() == PodInfo.Phase.NOT_READY ? "NotReady" : phase;
+            return new PodState(compact(pod), "Terminating", restarts, null);
         }
-        return new PodState(compact(pod), shared(reason), restarts);
+        if (pod.phase() == PodInfo.Phase.READY || status.at("phase").text().equals("Succeeded")) {
+            return new PodState(compact(pod), pod.phase() == PodInfo.Phase.READY ? "Running" : "Completed", restarts,
+                    null);
+        }
+        Symptom symptom = shared(Symptom.of(pod, view));
+        return new PodState(compact(pod), symptom.status(), restarts, symptom);
+    }
+
+    public Workload id() {
+        return new Workload("Pod", info.key().namespace(), info.key().name());
+    }
+
+    /** Whether it has no controller of a kind that the dashboard reads, so that it is listed as a workload itself. */
+    public boolean isStandalone() {
+        return info.management() != PodInfo.Management.BUILTIN && !info.owner().kind().equals("DaemonSet");
     }
 
     public Group group() {
@@ -55,7 +65,7 @@ public record PodState(PodInfo info, String status, long restarts) {
             case READY -> Group.READY;
             case NOT_READY -> Group.NOT_READY;
             case PENDING -> Group.PENDING;
-            case ENDED -> status.equals(COMPLETED) ? Group.SUCCEEDED : Group.FAILED;
+            case ENDED -> symptom == null ? Group.SUCCEEDED : Group.FAILED;
         };
     }
 

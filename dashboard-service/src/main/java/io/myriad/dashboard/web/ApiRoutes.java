@@ -2,7 +2,6 @@ package io.myriad.dashboard.web;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
@@ -17,16 +16,16 @@ import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
+import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 import io.myriad.analysis.Workload;
-import io.myriad.api.StatusException;
-import io.myriad.control.client.TransportException;
 import io.myriad.dashboard.action.Actions;
 import io.myriad.dashboard.feed.Details;
 import io.myriad.dashboard.feed.Feed;
+import io.myriad.dashboard.feed.Update;
 
 /** The routes below {@code /api}. They serve only the page of the same release. */
 public final class ApiRoutes {
@@ -35,7 +34,7 @@ public final class ApiRoutes {
     private static final Duration STREAM_LIFETIME = Duration.ofHours(1);
 
     private interface Action {
-        int run(Actions actions, UnaryOperator<String> field) throws IOException, InterruptedException;
+        Record run(Actions actions, UnaryOperator<String> field) throws IOException, InterruptedException;
     }
 
     private final Function<Feed.Query, Feed> feeds;
@@ -65,17 +64,19 @@ public final class ApiRoutes {
                 .POST("/api/fail", act((enabled, field) -> enabled.fail(field.apply("selector"), field.apply("kind"))))
                 .POST("/api/recover", act((enabled, field) -> enabled.recover(field.apply("selector"))))
                 .POST("/api/scale", act((enabled, field) -> enabled.scale(field.apply("pool"), field.apply("nodes"))))
+                .POST("/api/impact", act((enabled, field) -> enabled.impact(field.apply("selector"),
+                        field.apply("pool"), field.apply("nodes"))))
                 .build();
     }
 
     private Mono<ServerResponse> stream(ServerRequest request) {
         Feed feed = feeds.apply(new Feed.Query(request.queryParam("group").orElse("zone"),
-                request.queryParam("search").orElse("").strip()));
-        Flux<Map<String, Object>> updates = Flux.defer(() -> streams.tryAcquire()
+                request.queryParam("search").orElse("").strip(), request.queryParam("namespace").orElse("")));
+        Flux<Update> updates = Flux.defer(() -> streams.tryAcquire()
                 ? onDemand(feed::next, Feed.INTERVAL).take(STREAM_LIFETIME).doFinally(_ -> streams.release())
-                : Flux.just(Map.<String, Object>of("refusal",
+                : Flux.error(new ResponseStatusException(HttpStatus.TOO_MANY_REQUESTS,
                         "The dashboard serves at most " + STREAMS_MAX + " pages at a time.")));
-        return ServerResponse.ok().contentType(MediaType.TEXT_EVENT_STREAM).body(updates, Map.class);
+        return ServerResponse.ok().contentType(MediaType.TEXT_EVENT_STREAM).body(updates, Update.class);
     }
 
     /** Computes a value at each interval, except while the subscriber has no demand. */
@@ -83,7 +84,7 @@ public final class ApiRoutes {
         return Flux.interval(Duration.ZERO, interval).onBackpressureLatest().concatMap(_ -> blocking(next), 0);
     }
 
-    private static HandlerFunction<ServerResponse> read(Function<UnaryOperator<String>, Object> reader) {
+    private static HandlerFunction<ServerResponse> read(Function<UnaryOperator<String>, Record> reader) {
         return request -> respond(() -> reader.apply(parameter -> request.queryParam(parameter)
                 .filter(value -> !value.matches("\\.{0,2}") && !value.contains("/"))
                 .orElseThrow(() -> new IllegalArgumentException(parameter + " must be a name"))));
@@ -92,26 +93,19 @@ public final class ApiRoutes {
     private HandlerFunction<ServerResponse> act(Action action) {
         Actions enabled = actions;
         return request -> enabled == null
-                ? failure(HttpStatus.FORBIDDEN.value(), "actions are off; start the dashboard with --actions")
-                : request.formData().flatMap(form -> respond(() -> Map.of("nodes",
-                        action.run(enabled, field -> Objects.toString(form.getFirst(field), "")))));
+                ? Mono.error(new ResponseStatusException(HttpStatus.FORBIDDEN,
+                        "actions are off; start the dashboard with --actions"))
+                : request.formData().flatMap(
+                        form -> respond(
+                                () -> action.run(enabled, field -> Objects.toString(form.getFirst(field), ""))));
     }
 
-    /** The cluster's refusals, such as for a pod that is gone, are results for the page rather than failed requests. */
-    private static Mono<ServerResponse> respond(Callable<Object> work) {
-        return blocking(work).flatMap(result -> ServerResponse.ok().bodyValue(result))
-                .onErrorResume(IllegalArgumentException.class,
-                        e -> failure(HttpStatus.BAD_REQUEST.value(), e.getMessage()))
-                .onErrorResume(e -> e instanceof StatusException || e instanceof TransportException,
-                        e -> failure(HttpStatus.OK.value(), e.getMessage()));
+    private static Mono<ServerResponse> respond(Callable<Record> work) {
+        return blocking(work).flatMap(result -> ServerResponse.ok().bodyValue(result));
     }
 
     /** Runs work on a virtual thread, to its end even if the browser disconnects. */
     static <T> Mono<T> blocking(Callable<T> work) {
         return Mono.fromCallable(work).subscribeOn(Schedulers.fromExecutor(Thread::startVirtualThread)).cache();
-    }
-
-    static Mono<ServerResponse> failure(int code, @Nullable String message) {
-        return ServerResponse.status(code).bodyValue(Map.of("error", String.valueOf(message)));
     }
 }

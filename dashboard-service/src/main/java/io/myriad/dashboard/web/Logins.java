@@ -1,102 +1,66 @@
 package io.myriad.dashboard.web;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HexFormat;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.authentication.ott.OneTimeTokenAuthenticationToken;
+import org.springframework.security.authentication.ott.reactive.OneTimeTokenReactiveAuthenticationManager;
+import org.springframework.security.config.web.server.ServerHttpSecurity;
+import org.springframework.security.core.userdetails.User;
+import org.springframework.security.core.userdetails.UserDetails;
+import org.springframework.security.web.server.authentication.WebFilterChainServerAuthenticationSuccessHandler;
+import org.springframework.web.reactive.function.server.RouterFunction;
+import org.springframework.web.reactive.function.server.RouterFunctions;
+import org.springframework.web.reactive.function.server.ServerResponse;
+import reactor.core.publisher.Mono;
 
-import io.myriad.files.TextFile;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-/** Exchanges one-time links for sessions. A session is its signed expiration time, so it outlives a restart. Thread-safe. */
+/** Exchanges one-time links for sessions. */
 public final class Logins {
     static final Duration SESSION = Duration.ofHours(24);
-    private static final String ALGORITHM = "HmacSHA256";
-    private static final String PRIVATE = "rw-------";
-    private static final int SECRET_BYTES = 32;
-    private static final Pattern COOKIE = Pattern.compile("(\\d{1,18})\\.\\w+");
+    static final String PATH = "/api/session";
+    /** There are no accounts: whoever has a link is this user. */
+    private static final UserDetails VIEWER = new User("viewer", "", List.of());
 
-    private final SecureRandom random = new SecureRandom();
-    private final @Nullable Path directory;
-    private final InstantSource clock;
-    private final SecretKeySpec key;
-    private String url = "";
-    private String token = secret();
+    /** Whether the browser has a session. */
+    record Session(boolean signedIn) {}
+
+    private final OneTimeLinks links;
+    private final SessionCookies sessions;
 
     /** Keeps the key and the link in a directory; without one, links are printed. */
     public Logins(@Nullable Path directory, InstantSource clock) throws IOException {
-        this.directory = directory;
-        this.clock = clock;
-        this.key = new SecretKeySpec((directory == null ? secret() : storedKey(directory)).getBytes(UTF_8), ALGORITHM);
+        this.links = new OneTimeLinks(directory);
+        this.sessions = new SessionCookies(directory, clock, SESSION, VIEWER);
     }
 
-    /** Publishes a new link to the page at this URL, in place of the previous one. */
-    synchronized void publish(String pageUrl) throws IOException {
-        String next = secret();
-        // Browsers do not send the fragment, so neither a proxy's log nor a link preview gets the token.
-        String link = pageUrl + "/#token=" + next;
-        if (directory == null) {
-            System.out.println("One-time link: " + link);
-        } else {
-            TextFile.replace(directory.resolve("link"), link + "\n", PRIVATE);
-        }
-        url = pageUrl;
-        token = next;
+    /** Publishes the first link to the page at this URL. */
+    void publish(String pageUrl) throws IOException {
+        links.publish(pageUrl, VIEWER.getUsername());
     }
 
-    /** Returns a session for the token of the current link, which is then replaced. */
-    synchronized Optional<String> redeem(String candidate) throws IOException {
-        if (!isEqual(token, candidate)) {
-            return Optional.empty();
-        }
-        publish(url);
-        return Optional.of(session(clock.instant().plus(SESSION).toEpochMilli()));
+    /** Adds the login to a filter chain. Whatever its result, the request goes on to {@link #routes}. */
+    ServerHttpSecurity configure(ServerHttpSecurity http) {
+        return http.securityContextRepository(sessions).oneTimeTokenLogin(login -> login
+                .loginProcessingUrl(PATH)
+                .tokenService(links)
+                .authenticationManager(new OneTimeTokenReactiveAuthenticationManager(links, _ -> Mono.just(VIEWER)))
+                // The default converter ignores a form whose Content-Type has a charset, as that of fetch() has.
+                .authenticationConverter(exchange -> exchange.getFormData()
+                        .mapNotNull(form -> form.getFirst("token")).map(OneTimeTokenAuthenticationToken::new))
+                .authenticationSuccessHandler(new WebFilterChainServerAuthenticationSuccessHandler())
+                .authenticationFailureHandler((failed, _) -> failed.getChain().filter(failed.getExchange()))
+                .showDefaultSubmitPage(false)
+                // No request may generate a token, since that would invalidate the published link.
+                .generateRequestResolver(_ -> Mono.empty())
+                .tokenGenerationSuccessHandler((_, _) -> Mono.empty()));
     }
 
-    boolean isValid(String session) {
-        Matcher parts = COOKIE.matcher(session);
-        long expiration = parts.matches() ? Long.parseLong(parts.group(1)) : 0;
-        return expiration > clock.millis() && isEqual(session(expiration), session);
-    }
-
-    private String session(long expiration) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
-            return expiration + "." + HexFormat.of().formatHex(mac.doFinal(Long.toString(expiration).getBytes(UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e); // Every JDK supports the algorithm.
-        }
-    }
-
-    private String storedKey(Path stateDirectory) throws IOException {
-        Path file = Files.createDirectories(stateDirectory).resolve("session-key");
-        if (!Files.exists(file) || Files.size(file) != 2L * SECRET_BYTES) {
-            TextFile.replace(file, secret(), PRIVATE);
-        }
-        return TextFile.readAscii(file);
-    }
-
-    private String secret() {
-        byte[] bytes = new byte[SECRET_BYTES];
-        random.nextBytes(bytes);
-        return HexFormat.of().formatHex(bytes);
-    }
-
-    private static boolean isEqual(String expected, String actual) {
-        return MessageDigest.isEqual(expected.getBytes(UTF_8), actual.getBytes(UTF_8));
+    static RouterFunction<ServerResponse> routes() {
+        return RouterFunctions.route().POST(PATH, request -> request.principal().hasElement()
+                .flatMap(signedIn -> ServerResponse.ok().bodyValue(new Session(signedIn)))).build();
     }
 }

@@ -2,15 +2,14 @@ package io.myriad.dashboard.web;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.util.Locale;
 
 import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
 import org.springframework.boot.web.server.Shutdown;
 import org.springframework.boot.web.server.WebServer;
 import org.springframework.boot.web.server.WebServerException;
 import org.springframework.core.NestedExceptionUtils;
-import org.springframework.web.reactive.function.server.HandlerStrategies;
 import org.springframework.web.reactive.function.server.RouterFunctions;
+import org.springframework.web.server.adapter.WebHttpHandlerBuilder;
 
 import io.myriad.dashboard.properties.PageProperties;
 
@@ -18,23 +17,21 @@ import io.myriad.dashboard.properties.PageProperties;
 public final class PageServer {
     private final PageProperties properties;
     private final Logins logins;
-    private final String externalUrl;
+    private final PageAddress address;
     private final WebServer server;
 
     public PageServer(PageProperties properties, Logins logins, ApiRoutes api) throws IOException {
         this.properties = properties;
         this.logins = logins;
-        // Browsers send origins in lower case, and without the default port.
-        this.externalUrl = properties.externalUrl().toLowerCase(Locale.ROOT).replaceFirst("/$", "")
-                .replaceFirst("^(http:.*):80$|^(https:.*):443$", "$1$2");
+        InetAddress bound = InetAddress.getByName(properties.bindAddress());
+        this.address = PageAddress.of(bound, properties.externalUrl());
         NettyReactiveWebServerFactory factory = new NettyReactiveWebServerFactory(properties.port());
-        factory.setAddress(InetAddress.getByName(properties.bindAddress()));
+        factory.setAddress(bound);
         factory.setShutdown(Shutdown.IMMEDIATE);
-        this.server = factory.getWebServer(
-                RouterFunctions.toHttpHandler(new SessionRoutes(logins).protect(api.routes()).and(StaticFiles.routes()),
-                        HandlerStrategies.builder()
-                                .webFilter(new BrowserFilter(externalUrl, StaticFiles.contentSecurityPolicy()))
-                                .build()));
+        this.server = factory.getWebServer(WebHttpHandlerBuilder
+                .webHandler(RouterFunctions.toWebHandler(Logins.routes().and(api.routes()).and(StaticFiles.routes())))
+                .filter(new PageSecurity(address, logins, StaticFiles.contentSecurityPolicy()).filter())
+                .exceptionHandler(Failure::handle).build());
     }
 
     /** Listens, and publishes the first link. */
@@ -45,8 +42,7 @@ public final class PageServer {
             throw new IOException("cannot listen on " + properties.bindAddress() + ":" + properties.port() + " ("
                     + NestedExceptionUtils.getMostSpecificCause(e).getMessage() + "); choose another --port", e);
         }
-        String host = properties.bindAddress().contains(":") ? "[::1]" : "127.0.0.1";
-        logins.publish(externalUrl.isEmpty() ? "http://" + host + ":" + port() : externalUrl);
+        logins.publish(address.url(port()));
     }
 
     int port() {

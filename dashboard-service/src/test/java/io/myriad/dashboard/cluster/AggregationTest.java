@@ -106,9 +106,9 @@ class AggregationTest {
             Job         | parallelism: 2 | conditions: [{type: Complete, status: "True"}]           | COMPLETE
             """)
     void theHealthOfWorkloads(String kind, String spec, String status, WorkloadState.Health health) {
-        ApiObject workload = object("{apiVersion: %s/v1, kind: %s, metadata: {name: a}, spec: {%s}, status: {%s}}"
-                .formatted(kind.equals("Job") ? "batch" : "apps", kind, spec, status));
+        ClusterFixture cluster = new ClusterFixture();
+        cluster.workload(kind, "a", "", spec, status);
 
-        assertThat(WorkloadState.of(workload).health()).isEqualTo(health);
+        assertThat(cluster.overview().workloads().getFirst().health()).isEqualTo(health);
     }
 }

@@ -21,6 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.reactivestreams.Subscription;
 import reactor.core.publisher.BaseSubscriber;
 
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
 import io.myriad.dashboard.properties.PageProperties;
 import io.myriad.testing.Await;
 
@@ -118,6 +121,44 @@ class PageServerTest {
         assertThat(send(request, "Host: " + host + (origin == null ? "" : "\r\nOrigin: " + origin), ""))
                 .startsWith("HTTP/1.1 " + code).contains("Content-Security-Policy: default-src 'none'")
                 .doesNotContain("unsafe");
+    }
+
+    @Test
+    void refusedRequestsLeaveTheLinkValid() throws IOException {
+        String token = token();
+
+        assertThat(send("POST /ott/generate", OWN, "username=viewer")).startsWith("HTTP/1.1 404");
+        assertThat(send("GET /login", OWN, "")).startsWith("HTTP/1.1 404");
+        assertThat(send("POST /api/session", OWN + "0", token)).startsWith("HTTP/1.1 403");
+        assertThat(send("POST /api/session", OWN, token)).contains("\"signedIn\":true");
+    }
+
+    @Test
+    void aSessionSurvivesAUsedLinkButAdmitsNoOtherOrigin() throws IOException {
+        String session = signIn();
+
+        assertThat(send("POST /api/session", session, "token=used")).contains("\"signedIn\":true");
+        assertThat(send("GET /api/node", session.replace("http://localhost:1", "null"), "")).startsWith("HTTP/1.1 403");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.0.0.0, 127.0.0.1", "192.0.2.5, 192.0.2.5", "::, [::1]", "2001:DB8:0:0::5, [2001:db8::5]"})
+    void theLinkNamesAnAddressOnWhichTheServerListens(String bound, String host) {
+        assertThat(PageAddress.of(InetAddress.ofLiteral(bound), "").url(8480)).isEqualTo("http://" + host + ":8480");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NOT_FOUND, 404", "FORBIDDEN, 403", "UNAUTHORIZED, 502", "INTERNAL_ERROR, 502"})
+    void anErrorOfTheClusterHasAnErrorStatus(StatusReason reason, int code) throws IOException {
+        stop();
+        server = new PageServer(new PageProperties("127.0.0.1", 0, "", directory, 0), new Logins(directory, () -> now),
+                new ApiRoutes(_ -> {
+                    throw new StatusException(Status.of(reason, "refused"));
+                }, null, null));
+        server.start();
+
+        assertThat(send("GET /api/stream", signIn(), "")).startsWith("HTTP/1.1 " + code)
+                .contains("{\"error\":\"refused\"}");
     }
 
     @Test

@@ -81,12 +81,21 @@ public record PendingGroup(Workload workload, long pods, List<String> reasons, S
                 : "waiting for the scheduler '" + placement.scheduler() + "'");
     }
 
-    private static PendingGroup group(Workload workload, long pods, String message) {
+    /** Reduces a scheduler's message to its reasons, that of the most nodes first. Other messages are unchanged. */
+    public static String summary(String message) {
+        return String.join(", ", parts(message));
+    }
+
+    private static List<String> parts(String message) {
         Matcher diagnosis = DIAGNOSIS.matcher(message);
-        List<String> parts = diagnosis.lookingAt()
+        return diagnosis.lookingAt()
                 ? BETWEEN_REASONS.splitAsStream(diagnosis.group(1))
                         .sorted(Comparator.comparingInt(part -> -nodes(part))).toList()
                 : List.of(message);
+    }
+
+    private static PendingGroup group(Workload workload, long pods, String message) {
+        List<String> parts = parts(message);
         return new PendingGroup(workload, pods,
                 parts.stream().map(part -> NAME.matcher(NODES.matcher(part).replaceFirst("")).replaceAll("")).sorted()
                         .toList(),

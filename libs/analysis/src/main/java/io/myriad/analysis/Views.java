@@ -1,5 +1,6 @@
 package io.myriad.analysis;
 
+import java.time.Instant;
 import java.util.Objects;
 
 import io.myriad.api.GroupVersionKind;
@@ -15,6 +16,22 @@ public final class Views {
         return object.bytes()
                 .view(Objects.requireNonNull(
                         Schema.builtin().kind(GroupVersionKind.of(object.apiVersion(), object.kind()))));
+    }
+
+    /** Returns a timestamp in milliseconds since the epoch, or 0 if it is absent. */
+    public static long millis(ObjectView timestamp) {
+        Instant time = timestamp.time();
+        return time == null ? 0 : time.toEpochMilli();
+    }
+
+    /** Returns the element of a list that has a name, otherwise an absent view. */
+    public static ObjectView named(ObjectView list, String name) {
+        for (ObjectView element : list) {
+            if (element.at("name").text().equals(name)) {
+                return element;
+            }
+        }
+        return ObjectView.absent();
     }
 
     /** Returns the condition of a type if it has the given status, otherwise an absent view. */
