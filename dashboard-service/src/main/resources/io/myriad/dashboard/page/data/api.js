@@ -1,5 +1,12 @@
 import { useEffect, useState } from "preact/hooks";
 
+/** @param {Response} response one with an error status, which may be a proxy's */
+export async function failure(response) {
+  /** @type {Partial<Failure>} */
+  const body = await response.json().catch(() => ({}));
+  return body.error ?? `The request has failed with status ${response.status}.`;
+}
+
 /**
  * Calls a route of the service, and never rejects.
  * @template {keyof Responses} R
@@ -12,8 +19,7 @@ export async function call(method, route, parameters) {
   const body = new URLSearchParams(parameters);
   try {
     const response = await (method === "GET" ? fetch(`api/${route}?${body}`) : fetch(`api/${route}`, { method, body }));
-    const value = await response.json();
-    return value.error ? { error: value.error } : { value };
+    return response.ok ? { value: await response.json() } : { error: await failure(response) };
   } catch {
     return { error: "The dashboard service does not respond." };
   }

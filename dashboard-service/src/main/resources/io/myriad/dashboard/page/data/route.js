@@ -7,6 +7,7 @@ const DEFAULTS = {
   group: "zone",
   color: "state",
   search: "",
+  namespace: "",
   sort: "requestsPerSecond",
   open: "",
   container: "",
@@ -38,6 +39,9 @@ export function useRoute() {
   }, []);
   return route;
 }
+
+/** @param {Route} route */
+export const isFiltered = ({ search, namespace }) => search.trim() !== "" || namespace !== "";
 
 /** @param {Reference} object */
 export const opening = ({ namespace, kind, name }) => ({ open: `${namespace}/${kind}/${name}`, container: "" });

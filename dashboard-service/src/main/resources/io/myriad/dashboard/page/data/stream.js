@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { call } from "./api.js";
+import { call, failure } from "./api.js";
 
 const RECONNECT_MILLIS = 2000;
 /** The service sends an update every second, so a stream that is silent for this long is broken. */
@@ -13,11 +13,11 @@ const FLOW_POINTS_MAX = 300;
  * @param {Update} update
  * @returns {Partial<Cluster>}
  */
-function apply(data, { cells: changed = [], removed = [], flow = [], ...sections }) {
+function apply(data, { cells: changed, removed, flow, ...sections }) {
   const cells = data.cells && changed.length + removed.length === 0 ? data.cells : new Map(data.cells);
   for (const name of removed) cells.delete(name);
-  for (const [name, group, health, cpu, memory, gpus, pods, podCount, matched] of changed) {
-    cells.set(name, { name, group, health, cpu, memory, gpus, pods, podCount, matched });
+  for (const [name, group, health, cpu, memory, gpus, pods, podCount, matched, podCapacity, unhealthy] of changed) {
+    cells.set(name, { name, group, health, cpu, memory, gpus, pods, podCount, matched, podCapacity, unhealthy });
   }
   return { ...data, ...sections, cells, flow: [...(data.flow ?? []), ...flow].slice(-FLOW_POINTS_MAX) };
 }
@@ -28,6 +28,17 @@ async function signIn() {
   const { value } = await call("POST", "session", { token });
   if (value && token) history.replaceState(null, "", location.pathname + location.search);
   return value;
+}
+
+/**
+ * Asks why a stream was refused, which an EventSource does not reveal.
+ * @param {string} url
+ */
+async function refusal(url) {
+  const response = await fetch(url).catch(() => undefined);
+  if (response && !response.ok) return failure(response);
+  response?.body?.cancel();
+  return undefined;
 }
 
 /**
@@ -58,18 +69,20 @@ function follow(url, report, signal) {
   };
   async function connect() {
     const mine = close();
-    if (document.hidden) return;
+    if (document.hidden) return report({ status: "connecting" });
     expectUpdate();
     const session = await signIn();
     if (mine !== attempt) return;
     if (!session?.signedIn) return retry(session && "signedOut");
     let data = {};
     source = new EventSource(url);
-    source.onerror = () => retry();
+    source.onerror = async () => {
+      const reason = source?.readyState === EventSource.CLOSED ? await refusal(url) : undefined;
+      if (mine === attempt) retry("disconnected", reason);
+    };
     source.onmessage = (event) => {
       /** @type {Update} */
       const update = JSON.parse(event.data);
-      if (update.refusal) return retry("disconnected", update.refusal);
       expectUpdate();
       data = apply(data, update);
       report({ status: "live", data });
@@ -81,16 +94,16 @@ function follow(url, report, signal) {
 }
 
 /** @param {Route} route */
-export function useStream({ group, search }) {
+export function useStream({ group, search, namespace }) {
   const [stream, setStream] = useState(/** @type {Stream} */ ({ status: "connecting", data: {} }));
   useEffect(() => {
     const controller = new AbortController();
     follow(
-      `api/stream?${new URLSearchParams({ group, search })}`,
+      `api/stream?${new URLSearchParams({ group, search, namespace })}`,
       (change) => setStream((before) => ({ ...before, ...change })),
       controller.signal,
     );
     return () => controller.abort();
-  }, [group, search]);
+  }, [group, search, namespace]);
   return stream;
 }

@@ -1,14 +1,15 @@
-// Arranges groups of nodes as blocks of square cells, as large as the available area allows.
+// Arranges groups of nodes as blocks of cards or of square cells, as large as the available area allows.
 
-/** @typedef {{ name: string, cells: Cell[] }} Group */
+/** @typedef {{ name: string, cells: MapCell[] }} Group */
 /** @typedef {Group & { x: number, y: number, columns: number }} Block */
-/** @typedef {{ pitch: number, height: number, blocks: Block[] }} Layout */
+/** @typedef {{ pitch: number, rowPitch: number, cards: boolean, height: number, blocks: Block[] }} Layout */
 
 export const HEADING = 38;
 const GAP = 16;
 const BLOCK_WIDTH_MIN = 124;
-const PITCH_MAX = 136;
+const PITCH_MAX = 64;
 const PITCH_MIN = 3;
+const CARD = { gap: 6, widthMin: 80, heightMin: 62, heightMax: 420, aspect: 1.3, aspectMin: 0.6, aspectMax: 2.6 };
 const SHELVES_MAX = 10;
 /** The smallest groups beyond this number are merged, since a label may have a value for each node. */
 const GROUPS_MAX = 40;
@@ -18,7 +19,7 @@ const collator = new Intl.Collator("en", { numeric: true });
 const byName = (one, other) => collator.compare(one.name, other.name);
 
 /**
- * @param {Iterable<Cell>} all
+ * @param {Iterable<MapCell>} all
  * @param {string} label
  * @returns {Group[]}
  */
@@ -48,7 +49,43 @@ function pack(groups, width, pitch, rows) {
     height = Math.max(height, y + Math.ceil(group.cells.length / columns) * pitch);
     return block;
   });
-  return { pitch, height, blocks };
+  return { pitch, rowPitch: pitch, cards: false, height, blocks };
+}
+
+/**
+ * Fills the area with cards, in shelves of a given number of blocks that have a given number of columns.
+ * @type {(groups: Group[], width: number, height: number, perShelf: number, columns: number) => Layout}
+ */
+function spread(groups, width, height, perShelf, columns) {
+  const shelves = [...Map.groupBy(groups, (_, index) => Math.floor(index / perShelf)).values()];
+  const rows = (/** @type {Group[]} */ shelf) =>
+    Math.max(...shelf.map(({ cells }) => Math.ceil(cells.length / columns)));
+  const across = (width + CARD.gap - (perShelf - 1) * GAP) / perShelf / columns;
+  const down = (height - shelves.length * HEADING) / shelves.reduce((sum, shelf) => sum + rows(shelf), 0);
+  const rowPitch = Math.floor(Math.min(down, across / CARD.aspectMin, CARD.heightMax));
+  const pitch = Math.floor(Math.min(across, rowPitch * CARD.aspectMax));
+  let bottom = 0;
+  const blocks = shelves.flatMap((shelf) => {
+    const y = bottom + HEADING;
+    bottom = y + rows(shelf) * rowPitch;
+    return shelf.map((group, index) => ({ ...group, x: index * Math.floor(columns * across + GAP), y, columns }));
+  });
+  return { pitch, rowPitch, cards: true, height: bottom, blocks };
+}
+
+/** @type {(groups: Group[], width: number, height: number) => Layout | undefined} */
+function largestCards(groups, width, height) {
+  // The area, less a little for an unusual shape.
+  const score = (/** @type {Layout} */ { pitch, rowPitch }) =>
+    pitch * rowPitch * (1 - Math.abs(Math.log(pitch / rowPitch / CARD.aspect)) / 6);
+  const layouts = [];
+  for (let perShelf = 1; perShelf <= Math.min(groups.length, width / BLOCK_WIDTH_MIN); perShelf++) {
+    for (let columns = 1; columns * perShelf * CARD.widthMin <= width; columns++)
+      layouts.push(spread(groups, width, height, perShelf, columns));
+  }
+  return layouts
+    .filter(({ pitch, rowPitch }) => pitch >= CARD.widthMin && rowPitch >= CARD.heightMin)
+    .sort((one, other) => score(other) - score(one))[0];
 }
 
 /**
@@ -56,6 +93,8 @@ function pack(groups, width, pitch, rows) {
  * @type {(groups: Group[], width: number, height: number) => Layout}
  */
 export function arrange(groups, width, height) {
+  const cards = largestCards(groups, width, height);
+  if (cards) return cards;
   // Whole device pixels keep the edges sharp.
   for (let pixels = Math.floor(PITCH_MAX * devicePixelRatio); pixels >= PITCH_MIN * devicePixelRatio; pixels--) {
     const pitch = pixels / devicePixelRatio;
@@ -70,27 +109,32 @@ export function arrange(groups, width, height) {
   return pack(groups, width, PITCH_MIN + 1, BLOCK_WIDTH_MIN / PITCH_MIN);
 }
 
-/** @type {(block: Block, index: number, pitch: number) => { x: number, y: number }} */
-export const position = ({ x, y, columns }, index, pitch) => ({
-  x: x + (index % columns) * pitch,
-  y: y + Math.floor(index / columns) * pitch,
-});
+/** @type {(block: Block, index: number, layout: Layout) => import("./card.js").Box} */
+export function position({ x, y, columns }, index, { pitch, rowPitch }) {
+  const gap = Math.min(CARD.gap, Math.ceil(Math.min(pitch, rowPitch) / 12));
+  return {
+    x: x + (index % columns) * pitch,
+    y: y + Math.floor(index / columns) * rowPitch,
+    width: pitch - gap,
+    height: rowPitch - gap,
+  };
+}
 
-/** @type {(layout: Layout, x: number, y: number) => Cell | undefined} */
-export function cellAt({ blocks, pitch }, x, y) {
+/** @type {(layout: Layout, x: number, y: number) => MapCell | undefined} */
+export function cellAt({ blocks, pitch, rowPitch }, x, y) {
   const block = blocks.findLast((one) => x >= one.x && x < one.x + one.columns * pitch && y >= one.y);
-  return block?.cells[Math.floor((y - block.y) / pitch) * block.columns + Math.floor((x - block.x) / pitch)];
+  return block?.cells[Math.floor((y - block.y) / rowPitch) * block.columns + Math.floor((x - block.x) / pitch)];
 }
 
 /**
  * @param {Layout} layout
  * @param {string} name
  */
-export function locate({ blocks, pitch }, name) {
-  for (const block of name ? blocks : []) {
+export function locate(layout, name) {
+  for (const block of name ? layout.blocks : []) {
     const index = block.cells.findIndex((cell) => cell.name === name);
     const cell = block.cells[index];
-    if (cell) return { block, cell, ...position(block, index, pitch) };
+    if (cell) return { block, cell, ...position(block, index, layout) };
   }
   return undefined;
 }

@@ -1,11 +1,12 @@
 import { h } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { navigate, node, opening } from "../data/route.js";
-import { badge, div, meter, span } from "../ui/elements.js";
+import { isFiltered, navigate, node, opening } from "../data/route.js";
+import { badge, div, meter, podBadge, span } from "../ui/elements.js";
 import { number, plural } from "../ui/format.js";
 import { useSurface } from "../ui/surface.js";
+import { POD_COLORS } from "./card.js";
 import { arrange, cellAt, groupCells, HEADING, locate } from "./layout.js";
-import { cellSize, paint } from "./paint.js";
+import { paint } from "./paint.js";
 
 /** @type {[Resource, string][]} */
 export const RESOURCES = [
@@ -15,7 +16,7 @@ export const RESOURCES = [
   ["pods", "Pods"],
 ];
 const LONG_HEADING_WIDTH = 170;
-const TOOLTIP = { width: 230, height: 150 };
+const TOOLTIP = { width: 230, height: 190 };
 
 /** @type {(block: import("./layout.js").Block, pitch: number) => Child} */
 function heading({ name, cells, x, y, columns }, pitch) {
@@ -36,31 +37,37 @@ function heading({ name, cells, x, y, columns }, pitch) {
   );
 }
 
-/** @param {Cell} cell */
+/** @param {MapCell} cell */
 function describe(cell) {
   const rows = RESOURCES.filter(([key]) => cell[key] >= 0).map(([key, name]) =>
     div("share", name, meter(cell[key], 100), key === "pods" ? number(cell.podCount) : `${cell[key]}%`),
   );
-  return [h("strong", null, cell.name), badge(cell.health), rows];
+  const pods = POD_COLORS.map(([standing]) => {
+    const count = cell.unhealthy[standing];
+    return count && podBadge(standing, plural(count, `${standing.toLowerCase()} pod`));
+  });
+  return [h("strong", null, cell.name), badge(cell.health), pods, rows];
 }
 
 /**
  * Every node as a cell. The pointer or the arrow keys choose one, and a click or Enter opens it.
- * @param {{ cells: Map<string, Cell>, route: Route, coloring: import("./paint.js").Coloring }} props
+ * @param {{ cells: Map<string, MapCell>, route: Route, coloring: import("./paint.js").Coloring, onLayout: (cards: boolean) => void }} props
  */
-export function NodeMap({ cells, route, coloring }) {
+export function NodeMap({ cells, route, coloring, onLayout }) {
   const { ref, width, height, css } = useSurface();
   const canvas = useRef(/** @type {HTMLCanvasElement | null} */ (null));
   const [pointed, setPointed] = useState("");
   const groups = useMemo(() => groupCells(cells.values(), route.group), [cells, route.group]);
   const layout = useMemo(() => arrange(width ? groups : [], width, height), [groups, width, height]);
+  const filtered = isFiltered(route);
+  useLayoutEffect(() => onLayout(layout.cards), [layout.cards, onLayout]);
   useLayoutEffect(() => {
     const context = canvas.current?.getContext("2d");
     if (!context) return;
     Object.assign(context.canvas, { width: width * devicePixelRatio, height: layout.height * devicePixelRatio });
     context.scale(devicePixelRatio, devicePixelRatio);
-    paint(context, layout, coloring, route.search !== "", css);
-  }, [layout, width, coloring, route.search, css]);
+    paint(context, layout, coloring, filtered, css);
+  }, [layout, width, coloring, filtered, css]);
 
   const current = locate(layout, pointed);
   const under = (/** @type {MouseEvent} */ event) => cellAt(layout, event.offsetX, event.offsetY)?.name ?? "";
@@ -85,15 +92,17 @@ export function NodeMap({ cells, route, coloring }) {
     const index = all.findIndex((cell) => cell.name === pointed) + step;
     setPointed(all[Math.max(0, Math.min(all.length - 1, index))]?.name ?? "");
   };
-  const size = `${cellSize(layout.pitch)}px`;
   const rings = [current, locate(layout, route.open.split("/Node/")[1] ?? "")].map(
     (place) =>
       place &&
-      h("div", { class: "ring", style: { left: `${place.x}px`, top: `${place.y}px`, width: size, height: size } }),
+      h("div", {
+        class: "ring",
+        style: { left: `${place.x}px`, top: `${place.y}px`, width: `${place.width}px`, height: `${place.height}px` },
+      }),
   );
   const tooltip = current && {
     width: `${TOOLTIP.width}px`,
-    left: `${current.x > width / 2 ? Math.max(0, current.x - TOOLTIP.width - 10) : current.x + layout.pitch + 10}px`,
+    left: `${current.x > width / 2 ? Math.max(0, current.x - TOOLTIP.width - 10) : Math.min(current.x + layout.pitch + 10, width - TOOLTIP.width)}px`,
     top: `${Math.max(0, Math.min(current.y, Math.max(height, layout.height) - TOOLTIP.height))}px`,
   };
   return h(

@@ -1,4 +1,4 @@
-import { plural, words } from "../ui/format.js";
+import { fill, mark, paintCard } from "./card.js";
 import { position } from "./layout.js";
 
 /** @typedef {{ resource?: Resource, top: number }} Coloring by state, or by a resource on a scale from 0 to top percent */
@@ -13,70 +13,34 @@ export const HEALTH_COLORS = {
 };
 export const HEAT_STEPS = 8;
 const MARK_SIZE_MIN = 8;
-const TEXT_SIZE_MIN = 72;
-const LINE_HEIGHT = 24;
 
-/** @param {number} pitch */
-export const cellSize = (pitch) => pitch - Math.min(6, Math.ceil(pitch / 12));
+/**
+ * Whether pods fail on a node that is ready.
+ * @param {MapCell} cell
+ */
+export const hasFailingPods = ({ health, unhealthy }) => health !== "NOT_READY" && Boolean(unhealthy.FAILING);
 
-/** @type {(cell: Cell, coloring: Coloring) => string} */
+/** @type {(cell: MapCell, coloring: Coloring) => string} */
 function colorOf(cell, { resource, top }) {
   if (!resource || cell.health === "NOT_READY") return HEALTH_COLORS[cell.health];
-  return cell[resource] < 0 ? "raised" : `heat-${Math.min(HEAT_STEPS, Math.ceil((HEAT_STEPS * cell[resource]) / top))}`;
+  return cell[resource] < 0 ? "line" : `heat-${Math.min(HEAT_STEPS, Math.ceil((HEAT_STEPS * cell[resource]) / top))}`;
 }
 
-/**
- * Marks unhealthy nodes by shape too: a cross if they are not ready, otherwise a slash.
- * @type {(context: CanvasRenderingContext2D, cell: Cell, x: number, y: number, size: number) => void}
- */
-function mark(context, cell, x, y, size) {
-  const [near, far] = [size * 0.28, size * 0.72];
-  context.lineWidth = Math.min(2.5, size / 8);
-  context.beginPath();
-  context.moveTo(x + far, y + near);
-  context.lineTo(x + near, y + far);
-  if (cell.health === "NOT_READY") {
-    context.moveTo(x + near, y + near);
-    context.lineTo(x + far, y + far);
+/** @type {(brush: import("./card.js").Brush, cell: MapCell, color: string, box: import("./card.js").Box) => void} */
+function paintSquare(brush, cell, color, box) {
+  const { context, css } = brush;
+  const { x, y, width: size } = box;
+  if (size < MARK_SIZE_MIN) {
+    context.fillStyle = css(color);
+    context.fillRect(x, y, size, size);
+  } else {
+    fill(brush, color, box, Math.min(8, size / 6));
+    if (cell.health !== "READY") mark(context, cell.health === "NOT_READY", x, y, size);
   }
+  if (!hasFailingPods(cell)) return;
+  fill(brush, "node-down", { x: x + size / 4, y: y + size / 4, width: size / 2, height: size / 2 }, size);
+  context.lineWidth = size / 16;
   context.stroke();
-}
-
-/** @type {(context: CanvasRenderingContext2D, text: string, width: number) => string} */
-function shorten(context, text, width) {
-  let shown = text;
-  for (let start = 1; start < text.length && context.measureText(shown).width > width; start++)
-    shown = `…${text.slice(start)}`;
-  return shown;
-}
-
-/**
- * Writes name, state and allocation into a large cell, in black or white as its fill requires.
- * @type {(context: CanvasRenderingContext2D, cell: Cell, x: number, y: number, size: number, font: string) => void}
- */
-function label(context, cell, x, y, size, font) {
-  const fill = Number.parseInt(String(context.fillStyle).slice(1), 16);
-  const brightness = 0.3 * (fill >> 16) + 0.59 * ((fill >> 8) & 255) + 0.11 * (fill & 255);
-  context.fillStyle = brightness > 130 ? "#0b1520" : "#fff";
-  context.font = `600 13px ${font}`;
-  context.fillText(shorten(context, cell.name, size - 16), x + 9, y + 21);
-  context.font = `12px ${font}`;
-  context.fillText(words(cell.health), x + 9, y + 38);
-  const lines = [
-    { text: plural(cell.podCount, "pod"), percent: cell.pods },
-    { text: `CPU ${Math.max(0, cell.cpu)}%`, percent: cell.cpu },
-    { text: `Memory ${Math.max(0, cell.memory)}%`, percent: cell.memory },
-  ].slice(0, Math.floor((size - 48) / LINE_HEIGHT));
-  const alpha = context.globalAlpha;
-  context.font = `11px ${font}`;
-  for (const [index, { text, percent }] of lines.toReversed().entries()) {
-    const bar = y + size - 12 - index * LINE_HEIGHT;
-    context.globalAlpha = alpha;
-    context.fillText(text, x + 9, bar - 5);
-    context.fillRect(x + 9, bar, ((size - 18) * Math.min(100, Math.max(0, percent))) / 100, 2);
-    context.globalAlpha = alpha / 5;
-    context.fillRect(x + 9, bar, size - 18, 2);
-  }
 }
 
 /**
@@ -86,23 +50,18 @@ function label(context, cell, x, y, size, font) {
  * @param {boolean} searching whether to fade the nodes that do not match
  * @param {(name: string) => string} css
  */
-export function paint(context, { blocks, pitch }, coloring, searching, css) {
-  const size = cellSize(pitch);
+export function paint(context, layout, coloring, searching, css) {
+  const brush = { context, css };
+  const mostPods = layout.cards
+    ? Math.max(...layout.blocks.flatMap(({ cells }) => cells.map((cell) => cell.podCount)))
+    : 0;
   context.strokeStyle = css("surface");
-  for (const block of blocks) {
+  for (const block of layout.blocks) {
     for (const [index, cell] of block.cells.entries()) {
-      const { x, y } = position(block, index, pitch);
+      const box = position(block, index, layout);
       context.globalAlpha = searching && !cell.matched ? 0.16 : 1;
-      context.fillStyle = css(colorOf(cell, coloring));
-      if (size < MARK_SIZE_MIN) {
-        context.fillRect(x, y, size, size);
-        continue;
-      }
-      context.beginPath();
-      context.roundRect(x, y, size, size, Math.min(8, size / 6));
-      context.fill();
-      if (size >= TEXT_SIZE_MIN) label(context, cell, x, y, size, css("font"));
-      else if (cell.health !== "READY") mark(context, cell, x, y, size);
+      if (layout.cards) paintCard(brush, cell, colorOf(cell, coloring), box, mostPods);
+      else paintSquare(brush, cell, colorOf(cell, coloring), box);
     }
   }
 }

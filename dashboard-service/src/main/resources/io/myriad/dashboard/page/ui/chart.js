@@ -5,15 +5,21 @@ import { div, span } from "./elements.js";
 import { clock } from "./format.js";
 import { useSurface } from "./surface.js";
 
-/** @typedef {{ label: string, field: keyof FlowPoint, color: string, dash?: number[] }} Series */
+/** @typedef {{ label: string, field: keyof Point, color: string, dash?: number[] }} Series */
 
 const SPAN_MILLIS_MIN = 60000;
+/** Steps of the vertical axis whose multiples need no rounding. */
+const STEPS = [0.1, 1, 10, 100, 1000, 10000, 100000].flatMap((power) => [power, 2 * power, 5 * power]);
+
+/** @param {number} value */
+export const roundUp = (value) => STEPS.find((step) => step >= Math.max(1, value)) ?? value;
 
 /**
- * A line chart over time. Its legend has the latest values, or those under the pointer.
- * @param {{ points: FlowPoint[], series: Series[], format: (value?: number | null) => string, dots?: boolean }} props
+ * A line chart over time. Its legend has the latest values, or those under the pointer. With `top`, the vertical axis
+ * ends there, so that several charts can share a scale. A compact one has no time axis.
+ * @param {{ points: Point[], series: Series[], format: (value?: number | null) => string, dots?: boolean, top?: number, compact?: boolean }} props
  */
-export function Chart({ points, series, format, dots = false }) {
+export function Chart({ points, series, format, dots = false, top, compact = false }) {
   const { ref, width, height, css } = useSurface();
   const plot = useRef(/** @type {uPlot | null} */ (null));
   const [hovered, setHovered] = useState(-1);
@@ -30,23 +36,30 @@ export function Chart({ points, series, format, dots = false }) {
       width,
       height,
       ms: 1,
-      padding: [8, 24, 0, 0],
+      padding: compact ? [6, 0, 6, 0] : [8, 24, 0, 0],
       legend: { show: false },
       cursor: { y: false, drag: { x: false } },
       hooks: { setCursor: [({ cursor }) => setHovered(cursor.idx ?? -1)] },
       scales: {
         x: { range: (_, min, max) => [Math.min(min, max - SPAN_MILLIS_MIN), max] },
-        y: { range: (_, __, max) => [0, Math.max(1, max * 1.1)] },
+        y: { range: (_, __, max) => [0, top ?? Math.max(1, max * 1.1)] },
       },
       axes: [
-        { ...axis, size: 22, space: 80, grid: { show: false }, values: (_, ticks) => ticks.map(clock) },
-        { ...axis, size: dots ? 52 : 40, space: 26, values: (_, ticks) => ticks.map(format) },
+        { ...axis, show: !compact, size: 22, space: 80, grid: { show: false }, values: (_, ticks) => ticks.map(clock) },
+        {
+          ...axis,
+          size: 12 + 7 * (top ? format(top).length : 6),
+          space: top ? 8 : 26,
+          incrs: top ? [top] : STEPS,
+          values: (_, ticks) => ticks.map(format),
+        },
       ],
       series: [
         {},
         ...series.map(({ color, dash }) => ({
           stroke: css(color),
           dash: dash?.map((length) => length * devicePixelRatio),
+          fill: dots ? undefined : `${css(color)}26`,
           width: 1.75,
           points: { show: dots, size: 3, fill: css(color) },
         })),
@@ -54,13 +67,13 @@ export function Chart({ points, series, format, dots = false }) {
     };
     plot.current = new uPlot(options, [[], ...series.map(() => [])], ref.current);
     return () => plot.current?.destroy();
-  }, [ref, width, height, css, series, format, dots]);
+  }, [ref, width, height, css, series, format, dots, top, compact]);
   useEffect(() => {
     plot.current?.setData([
       points.map(({ time }) => time),
       ...series.map(({ field }) => points.map((point) => point[field])),
     ]);
-  }, [points, series, width, height, css]);
+  }, [points, series, width, height, css, top]);
   const keys = series.map(({ label, field, color, dash }) => {
     const point = points[hovered] ?? points.findLast((one) => one[field] !== null);
     const line = h("path", {

@@ -1,9 +1,15 @@
 // Stateless building blocks. Text is always passed as a child, so it is never parsed as markup.
 import { h } from "preact";
 import { href, navigate, opening } from "../data/route.js";
-import { bytes, number, words } from "./format.js";
+import { bytes, number, plural, words } from "./format.js";
 
-/** @type {Record<NodeHealth | PodGroup | WorkloadHealth, string>} */
+/** @typedef {Counts<"good" | "busy" | "warn" | "bad">} ToneCounts */
+/**
+ * @template T
+ * @typedef {[heading: Child, cell: (row: T) => Child, classes?: string, label?: string]} Column
+ */
+
+/** @type {Record<NodeHealth | Standing | WorkloadHealth, string>} */
 const TONES = {
   READY: "good",
   HEALTHY: "good",
@@ -13,7 +19,9 @@ const TONES = {
   DEGRADED: "warn",
   PRESSURE: "warn",
   FAILING: "warn",
-  PENDING: "warn",
+  BLOCKED: "warn",
+  STARTING: "busy",
+  PAUSED: "idle",
   ROLLING_OUT: "busy",
   TERMINATING: "idle",
   CORDONED: "idle",
@@ -30,6 +38,22 @@ export const span = (classes, ...children) => h("span", { class: classes }, ...c
 
 /** @param {keyof TONES} state */
 export const badge = (state, text = words(state)) => span(`badge ${TONES[state]}`, text);
+
+/**
+ * A failing node is still ready, but a failing pod is not.
+ * @type {(standing: Standing, text: string) => Child}
+ */
+export const podBadge = (standing, text) => badge(standing === "FAILING" ? "NOT_READY" : standing, text);
+
+/** @param {Cause} cause */
+export const cause = ({ reason, message, pods }) =>
+  h(
+    "p",
+    { class: "cause", title: message },
+    h("b", null, reason),
+    pods > 1 && ` (${plural(pods, "pod")})`,
+    message && `: ${message}`,
+  );
 
 /** @type {(title: string, aside: Child, ...children: Child[]) => import("preact").JSX.Element} */
 export const card = (title, aside, ...children) =>
@@ -82,20 +106,27 @@ export function select(label, value, options, choose) {
 export const meter = (part, whole) =>
   span("meter", h("i", { style: { width: `${whole ? Math.min(100, (100 * part) / whole) : 0}%` } }));
 
+/** @param {ToneCounts} counts */
+export const stacked = (counts) =>
+  span(
+    "meter stacked",
+    Object.entries(counts).map(([tone, count]) => count > 0 && h("i", { class: tone, style: { flexGrow: count } })),
+  );
+
 /**
  * Lists the requested share of each resource that exists.
  * @param {{ requested: Usage, allocatable: Usage }} usage
  */
 export function shares({ requested, allocatable }) {
-  /** @type {(name: string, key: keyof Usage, format: (amount: number) => string) => { name: string, part: number, whole: number, text: string }} */
-  const share = (name, key, format) => ({
+  /** @type {(name: string, key: keyof Usage, format: (amount: number) => string, unit?: string) => { name: string, part: number, whole: number, text: string }} */
+  const share = (name, key, format, unit = "") => ({
     name,
     part: requested[key],
     whole: allocatable[key],
-    text: `${format(requested[key])} of ${format(allocatable[key])}`,
+    text: `${format(requested[key])} of ${format(allocatable[key])}${unit}`,
   });
   return [
-    share("CPU", "cpuMillis", (millis) => number(millis / 1000)),
+    share("CPU", "cpuMillis", (millis) => number(millis / 1000), " cores"),
     share("Memory", "memoryBytes", bytes),
     share("GPUs", "gpus", number),
   ].filter(({ whole }) => whole > 0);
@@ -105,7 +136,7 @@ export function shares({ requested, allocatable }) {
  * @template T
  * @param {{ rows: T[], total?: number }} list
  * @param {(row: T) => unknown} identity keeps the keyboard focus on a row when others come and go
- * @param {[heading: Child, cell: (row: T) => Child, classes?: string][]} columns
+ * @param {Column<T>[]} columns on a phone, rows are cards, and numbers follow their label or heading
  */
 export function table({ rows, total = 0 }, identity, columns) {
   const head = h(
@@ -117,7 +148,9 @@ export function table({ rows, total = 0 }, identity, columns) {
     h(
       "tr",
       { key: JSON.stringify(identity(row)) },
-      columns.map(([, cell, classes]) => h("td", { class: classes }, cell(row))),
+      columns.map(([heading, cell, classes, label = heading]) =>
+        h("td", { class: classes, "data-label": label }, cell(row)),
+      ),
     ),
   );
   return div(

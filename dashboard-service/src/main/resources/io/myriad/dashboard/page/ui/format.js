@@ -25,6 +25,13 @@ export function seconds(value) {
 /** @param {number} millis */
 export const clock = (millis) => new Date(millis).toLocaleTimeString("en-GB");
 
+/**
+ * The time of day, with the date unless that is today.
+ * @param {number} millis
+ */
+export const moment = (millis) =>
+  new Date(millis).toDateString() === new Date().toDateString() ? clock(millis) : new Date(millis).toLocaleString("sv");
+
 /** @param {string} constant such as NOT_READY */
 export const words = (constant) => constant.charAt(0) + constant.slice(1).toLowerCase().replaceAll("_", " ");
 

@@ -26,7 +26,7 @@ export function Search({ search }) {
     maxLength: 400,
     spellcheck: false,
     "aria-label": "Search",
-    placeholder: "Search a workload, node or selector",
+    placeholder: "Search name, status or label",
     onInput,
   });
 }

@@ -14,13 +14,14 @@ const COSTS = [
 export function Clients({ cluster, route }) {
   const order = COSTS.find(([cost]) => cost === route.sort)?.[0] ?? "requestsPerSecond";
   const rows = cluster.controlPlane.clients.toSorted((one, other) => other[order] - one[order]);
-  /** @type {[Child, (row: ClientCost) => Child, string][]} */
+  /** @type {import("../ui/elements.js").Column<ClientCost>[]} */
   const columns = COSTS.map(([cost, name, format]) => {
     const most = Math.max(...rows.map((row) => row[cost]));
     return [
       link({ sort: cost }, cost === order ? `${name} ↓` : name, cost === order),
       (row) => div("amount", format(row[cost]), meter(row[cost], most)),
       "number",
+      name,
     ];
   });
   const list = table({ rows }, ({ user, userAgent }) => [user, userAgent], [

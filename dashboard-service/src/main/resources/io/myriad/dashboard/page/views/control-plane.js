@@ -67,7 +67,7 @@ function raftCard({ replicas, members }) {
       "Raft",
       null,
       table({ rows: stores }, ({ name }) => name, [
-        ["Store", ({ name }) => name],
+        ["Store", ({ name }) => name, "name"],
         ["Term", ({ raft }) => number(raft?.term), "number"],
         ["Committed", ({ raft }) => number(raft?.committedIndex), "number"],
         ["Applied", ({ raft }) => number(raft?.appliedIndex), "number"],
@@ -84,7 +84,7 @@ function serversCard({ replicas }) {
     "API servers",
     null,
     table({ rows: replicas.filter(({ service }) => service === "apiserver") }, ({ name }) => name, [
-      ["Server", ({ name }) => name],
+      ["Server", ({ name }) => name, "name"],
       ["Requests/s", ({ load }) => number(load?.requestsPerSecond), "number"],
       ["Watches", ({ load }) => number(load?.watches), "number"],
       ["Rejected/s", ({ load }) => number(load?.rejectedPerSecond), "number"],

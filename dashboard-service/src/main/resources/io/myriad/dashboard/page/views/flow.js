@@ -1,15 +1,18 @@
 import { h } from "preact";
-import { Chart } from "../ui/chart.js";
+import { isFiltered } from "../data/route.js";
+import { Chart, roundUp } from "../ui/chart.js";
 import { card, div, empty, objectLink, span, table } from "../ui/elements.js";
 import { number, seconds } from "../ui/format.js";
 
 /** @type {import("../ui/chart.js").Series[]} */
 const RATES = [
-  { label: "Created", field: "created", color: "accent", dash: [7, 3] },
-  { label: "Scheduled", field: "scheduled", color: "warn", dash: [2, 2] },
+  { label: "Created", field: "created", color: "accent" },
+  { label: "Scheduled", field: "scheduled", color: "node-pressure" },
   { label: "Running", field: "running", color: "good" },
-  { label: "Deleted", field: "deleted", color: "muted", dash: [6, 2, 2, 2] },
+  { label: "Deleted", field: "deleted", color: "muted" },
 ];
+/** The rates are often equal, so their lines would hide each other in one chart. */
+const RATE_CHARTS = RATES.map((series) => [series]);
 
 /** @type {import("../ui/chart.js").Series[]} */
 const LATENCIES = [
@@ -20,7 +23,7 @@ const LATENCIES = [
 /** Controllers create pods in batches, so the rates of single seconds are jagged. */
 const AVERAGED_POINTS = 5;
 
-/** @type {(point: FlowPoint, index: number, all: FlowPoint[]) => FlowPoint} */
+/** @type {(point: Point, index: number, all: Point[]) => Point} */
 function average(point, index, all) {
   const recent = all.slice(Math.max(0, index + 1 - AVERAGED_POINTS), index + 1);
   const means = RATES.map(({ field }) => [
@@ -30,13 +33,13 @@ function average(point, index, all) {
   return { ...point, ...Object.fromEntries(means) };
 }
 
-/** @param {FlowPoint[]} points */
-export const ratesCard = (points) =>
-  card(
-    "Pods per second",
-    span("note", `${AVERAGED_POINTS} s average`),
-    h(Chart, { points: points.map(average), series: RATES, format: number }),
-  );
+/** @param {Point[]} flow */
+export function ratesCard(flow, compact = false) {
+  const points = flow.map(average);
+  const top = roundUp(Math.max(...points.flatMap((point) => RATES.map(({ field }) => point[field] ?? 0))));
+  const charts = RATE_CHARTS.map((series) => h(Chart, { points, series, format: number, top, compact }));
+  return card("Pods per second", span("note", `${AVERAGED_POINTS} s average`), div("rates", charts));
+}
 
 /** @param {ViewProps} props */
 export function Flow({ cluster: { flow, pending }, route }) {
@@ -44,7 +47,7 @@ export function Flow({ cluster: { flow, pending }, route }) {
     ? h(Chart, { points: flow, series: LATENCIES, format: seconds, dots: true })
     : empty("No pod has started recently");
   const groups = table(pending, ({ workload, cause }) => [workload, cause], [
-    ["Workload", ({ workload }) => objectLink(workload)],
+    ["Workload", ({ workload }) => objectLink(workload), "name"],
     ["Namespace", ({ workload }) => workload.namespace, "note"],
     ["Pods", ({ pods }) => number(pods), "number"],
     ["Cause", ({ cause }) => cause, "wide"],
@@ -55,7 +58,7 @@ export function Flow({ cluster: { flow, pending }, route }) {
     card(
       "Pending pods",
       span("note", "By workload and cause"),
-      pending.total ? groups : empty(route.search ? "No pending pod matches the search" : "No pod is pending"),
+      pending.total ? groups : empty(isFiltered(route) ? "No pending pod matches" : "No pod is pending"),
     ),
   );
 }

@@ -1,12 +1,14 @@
 import { h } from "preact";
-import { useMemo } from "preact/hooks";
-import { navigate } from "../data/route.js";
+import { useMemo, useState } from "preact/hooks";
+import { isFiltered, navigate } from "../data/route.js";
+import { POD_COLORS } from "../map/card.js";
 import { NodeMap, RESOURCES } from "../map/node-map.js";
-import { HEALTH_COLORS, HEAT_STEPS } from "../map/paint.js";
+import { HEALTH_COLORS, HEAT_STEPS, hasFailingPods } from "../map/paint.js";
 import { badge, card, div, empty, link, objectLink, select, span } from "../ui/elements.js";
 import { number, plural, words } from "../ui/format.js";
 import { ratesCard } from "./flow.js";
 import { TryIt } from "./try-it.js";
+import { explanation, firstWorkload, progress } from "./workloads.js";
 
 /** @param {string} color */
 const swatch = (color) => h("i", { class: "swatch", style: { background: `var(--${color})` } });
@@ -23,17 +25,30 @@ function legend(counts, { resource, top }) {
   ];
 }
 
-/** @type {(workloads: Rows<WorkloadRow>, search: string) => Child} */
-function attention({ rows }, search) {
-  const subject = search ? "matching workloads" : "workloads";
-  const urgent = rows.filter(({ health }) => !["HEALTHY", "COMPLETE", "IDLE"].includes(health)).slice(0, 20);
-  const items = urgent.map(({ workload, health, ready, desired }) =>
+/** @type {(cells: Map<string, MapCell>, cards: boolean) => Child} */
+function podLegend(cells, cards) {
+  const all = [...cells.values()];
+  if (!cards) {
+    const count = all.filter(hasFailingPods).length;
+    return count > 0 && span("key", h("i", { class: "swatch dot" }), "With failing pods", h("b", null, number(count)));
+  }
+  return POD_COLORS.filter(([standing]) => standing === "READY" || all.some((cell) => cell.unhealthy[standing])).map(
+    ([standing, color]) => span("key", swatch(color), `${words(standing)} pod`),
+  );
+}
+
+/** @type {(cluster: Cluster, filtered: boolean) => Child} */
+function attention({ workloads: { rows }, connection }, filtered) {
+  const subject = [connection.unread && "known", filtered && "matching", "workloads"].filter(Boolean).join(" ");
+  const urgent = rows.filter(({ health }) => !["HEALTHY", "PAUSED", "COMPLETE", "IDLE"].includes(health));
+  const items = urgent.map((row) =>
     h(
       "li",
-      { key: JSON.stringify(workload) },
-      objectLink(workload),
-      span("note", `${number(ready)}/${number(desired)}`),
-      badge(health),
+      { key: JSON.stringify(row.workload) },
+      objectLink(row.workload),
+      span("note", progress(row)),
+      badge(row.health),
+      explanation(row, 1),
     ),
   );
   return card(
@@ -41,13 +56,17 @@ function attention({ rows }, search) {
     link({ view: "workloads" }, "All workloads"),
     items.length
       ? h("ul", { class: "attention" }, items)
-      : empty(rows.length ? `All ${subject} are healthy` : `No ${subject}`),
+      : empty(
+          rows.length ? `All ${subject} are healthy` : `No ${subject}`,
+          !rows.length && !filtered && firstWorkload(),
+        ),
   );
 }
 
 /** @param {ViewProps} props */
 export function Nodes({ cluster, route }) {
   const { cells, choices, matches } = cluster;
+  const [cards, setCards] = useState(false);
   const coloring = useMemo(() => {
     const resource = RESOURCES.find(([key]) => key === route.color)?.[0];
     // The scale ends near the fullest node, so that differences show in a lightly loaded cluster.
@@ -65,21 +84,21 @@ export function Nodes({ cluster, route }) {
     h("nav", { class: "segments", "aria-label": "Color by" }, colors),
   );
   const found =
-    route.search && h("output", null, `Matches: ${plural(matches.pods, "pod")}, ${plural(matches.nodes, "node")}`);
+    isFiltered(route) && h("output", null, `Matches: ${plural(matches.pods, "pod")}, ${plural(matches.nodes, "node")}`);
   return div(
     "overview",
     card(
       "Node map",
       controls,
       cells.size
-        ? h(NodeMap, { cells, route, coloring })
+        ? h(NodeMap, { cells, route, coloring, onLayout: setCards })
         : empty("This cluster has no nodes", "They appear here as soon as they register."),
-      div("legend", legend(cluster.summary.nodes, coloring), found),
+      div("legend", legend(cluster.summary.nodes, coloring), podLegend(cells, cards), found),
     ),
     div(
       "rail",
-      ratesCard(cluster.flow),
-      attention(cluster.workloads, route.search),
+      ratesCard(cluster.flow, true),
+      attention(cluster, isFiltered(route)),
       cluster.settings.actions && h(TryIt, { cluster }),
     ),
   );
