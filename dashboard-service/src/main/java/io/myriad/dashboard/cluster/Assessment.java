@@ -44,16 +44,17 @@ record Assessment(WorkloadState state, List<Diagnosis> pods, Diagnosis.Evidence 
 
     private WorkloadRow replicated() {
         List<Cause> problems = problems();
+        List<Cause> starting = causes(pod -> pod.standing() == Standing.STARTING);
         Optional<Cause> deadline = state.condition("Progressing", "False");
         if (deadline.isPresent() || !state.info().failure().isEmpty()) {
-            return result(Health.FAILED, Stream.concat(problems.stream(), deadline.stream()).toList());
+            List<Cause> delays = problems.isEmpty() ? starting : problems;
+            return result(Health.FAILED, Stream.concat(delays.stream(), deadline.stream()).toList());
         }
         boolean lacking = state.ready() < state.desired();
         Health damaged = lacking && state.ready() == 0 ? Health.DOWN : Health.DEGRADED;
         if (!problems.isEmpty()) {
             return result(damaged, problems);
         }
-        List<Cause> starting = causes(pod -> pod.standing() == Standing.STARTING);
         List<Cause> losses = lacking ? causes(pod -> pod.stranded() || hasJustFailed(pod)) : List.of();
         Rollout rollout = state.rollout();
         if (rollout.hold().isEmpty() && (old() > 0 || rollout.unfinished())) {

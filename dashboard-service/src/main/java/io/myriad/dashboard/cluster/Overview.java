@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.myriad.analysis.ClusterSnapshot;
+import io.myriad.analysis.FailureEvent;
 import io.myriad.analysis.PendingGroup;
 import io.myriad.analysis.PodInfo;
 import io.myriad.analysis.Workload;
@@ -52,7 +53,8 @@ public record Overview(Summary summary, Map<String, NodeUsage> nodes, List<Workl
         Summary summary = new Summary(count(nodes, NodeState::health), pods.counts(),
                 count(unhealthy, Diagnosis::standing), health, sumOfReady(usage, NodeUsage::requested),
                 sumOfReady(usage, NodeUsage::allocatable));
-        return new Overview(summary, usage, rows, pods.standalone(), states, namespaces, PendingGroup.of(troubles),
+        return new Overview(summary, usage, rows, pods.standalone(), states, namespaces,
+                pendingGroups(troubles, rows, unhealthy),
                 troubles, diagnosis);
     }
 
@@ -75,6 +77,23 @@ public record Overview(Summary summary, Map<String, NodeUsage> nodes, List<Workl
                     Usage.of(node.info().allocatable()), standings.getOrDefault(name, Map.of())));
         }
         return usage;
+    }
+
+    /** Groups the pending pods with the same causes from Events as {@code myriad explain pending}. */
+    private static List<PendingGroup> pendingGroups(ClusterSnapshot troubles, List<WorkloadRow> rows,
+            List<Diagnosis> unhealthy) {
+        List<FailureEvent> events = new ArrayList<>();
+        for (WorkloadRow row : rows) {
+            row.causes().stream().filter(cause -> cause.reason().equals("FailedCreate"))
+                    .forEach(cause -> events.add(new FailureEvent(row.workload(), cause.reason(), cause.message())));
+        }
+        for (Diagnosis one : unhealthy) {
+            Cause cause = one.cause();
+            if (cause != null && cause.reason().equals(FailureEvent.FAILED_ATTACH)) {
+                events.add(new FailureEvent(one.pod().id(), cause.reason(), cause.message()));
+            }
+        }
+        return PendingGroup.of(FailureEvent.explain(troubles, events));
     }
 
     private static Usage sumOfReady(Map<String, NodeUsage> nodes, Function<NodeUsage, Usage> amount) {

@@ -108,6 +108,7 @@ class AssessmentTest {
 
         cluster.warning("web", "reason: FailedCreate, message: exceeded quota, lastTimestamp: @40");
         assertRow(Health.DOWN, "FailedCreate (3 pods): exceeded quota");
+        assertThat(cluster.overview().pending().getFirst().cause()).isEqualTo("not created: exceeded quota");
 
         cluster.pod(ownedBy("StatefulSet"), "nodeName: up", "phase: Pending");
         assertRow(Health.STARTING, "Pending: waiting for its kubelet");

@@ -8,6 +8,7 @@ import { useSurface } from "./surface.js";
 /** @typedef {{ label: string, field: keyof Point, color: string, dash?: number[] }} Series */
 
 const SPAN_MILLIS_MIN = 60000;
+const TIME_AXIS_WIDTH_MIN = 240;
 /** Steps of the vertical axis whose multiples need no rounding. */
 const STEPS = [0.1, 1, 10, 100, 1000, 10000, 100000].flatMap((power) => [power, 2 * power, 5 * power]);
 
@@ -16,15 +17,16 @@ export const roundUp = (value) => STEPS.find((step) => step >= Math.max(1, value
 
 /**
  * A line chart over time. Its legend has the latest values, or those under the pointer. With `top`, the vertical axis
- * ends there, so that several charts can share a scale. A compact one has no time axis.
- * @param {{ points: Point[], series: Series[], format: (value?: number | null) => string, dots?: boolean, top?: number, compact?: boolean }} props
+ * ends there, so that several charts can share a scale. A narrow one has no time axis.
+ * @param {{ points: Point[], series: Series[], format: (value?: number | null) => string, dots?: boolean, top?: number }} props
  */
-export function Chart({ points, series, format, dots = false, top, compact = false }) {
+export function Chart({ points, series, format, dots = false, top }) {
   const { ref, width, height, css } = useSurface();
   const plot = useRef(/** @type {uPlot | null} */ (null));
   const [hovered, setHovered] = useState(-1);
   useEffect(() => {
     if (!ref.current || !width) return;
+    const compact = width < TIME_AXIS_WIDTH_MIN;
     const axis = {
       stroke: css("muted"),
       font: `11px ${css("font")}`,
@@ -67,7 +69,7 @@ export function Chart({ points, series, format, dots = false, top, compact = fal
     };
     plot.current = new uPlot(options, [[], ...series.map(() => [])], ref.current);
     return () => plot.current?.destroy();
-  }, [ref, width, height, css, series, format, dots, top, compact]);
+  }, [ref, width, height, css, series, format, dots, top]);
   useEffect(() => {
     plot.current?.setData([
       points.map(({ time }) => time),

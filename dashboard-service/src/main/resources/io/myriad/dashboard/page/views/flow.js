@@ -34,10 +34,10 @@ function average(point, index, all) {
 }
 
 /** @param {Point[]} flow */
-export function ratesCard(flow, compact = false) {
+export function ratesCard(flow) {
   const points = flow.map(average);
   const top = roundUp(Math.max(...points.flatMap((point) => RATES.map(({ field }) => point[field] ?? 0))));
-  const charts = RATE_CHARTS.map((series) => h(Chart, { points, series, format: number, top, compact }));
+  const charts = RATE_CHARTS.map((series) => h(Chart, { points, series, format: number, top }));
   return card("Pods per second", span("note", `${AVERAGED_POINTS} s average`), div("rates", charts));
 }
 

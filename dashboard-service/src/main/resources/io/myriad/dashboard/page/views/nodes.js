@@ -97,7 +97,7 @@ export function Nodes({ cluster, route }) {
     ),
     div(
       "rail",
-      ratesCard(cluster.flow, true),
+      ratesCard(cluster.flow),
       attention(cluster, isFiltered(route)),
       cluster.settings.actions && h(TryIt, { cluster }),
     ),
