@@ -97,6 +97,8 @@
     <preact.version>10.28.0</preact.version>
     <uplot.version>1.6.30</uplot.version>
     <playwright.version>1.62.0</playwright.version>
+    <!-- LiveDashboardTest has this version in the path of a resource. -->
+    <axe-core.version>4.6.3</axe-core.version>
     <helm-java.version>0.0.21</helm-java.version>
     <archunit.version>1.5.0</archunit.version>
     <jetcd.version>0.8.6</jetcd.version>

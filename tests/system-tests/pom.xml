@@ -112,6 +112,12 @@
           <version>${playwright.version}</version>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>org.webjars.npm</groupId>
+          <artifactId>axe-core</artifactId>
+          <version>${axe-core.version}</version>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -1,6 +1,7 @@
 package io.myriad.system;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,12 +27,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.testing.Await;
 import io.myriad.testing.Peers;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** {@code myriad dashboard} in headless Chromium, which is {@code $CHROMIUM} or Debian's. */
@@ -47,7 +51,7 @@ class LiveDashboardTest {
               ownerReferences: [{apiVersion: example.com/v1, kind: <i>, name: "MARKUP", uid: a, controller: true}]
             spec:
               nodeName: node-0
-              containers: [{name: app, image: app, command: [sh, -c, "echo 'MARKUP'; sleep infinity"]}]
+              containers: [{name: app, image: app, command: [sh, -c, "echo '\\e[31mred\\e[0m MARKUP'; sleep infinity"]}]
             ---
             apiVersion: v1
             kind: Event
@@ -61,6 +65,30 @@ class LiveDashboardTest {
             spec:
               containers: [{name: app, image: "MARKUP", resources: {requests: {cpu: 1000}}}]
             """.replace("MARKUP", MARKUP);
+    private static final String FAILING = """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: pay, namespace: kube-public}
+            spec:
+              selector: {matchLabels: {app: pay}}
+              template:
+                metadata: {labels: {app: pay}, annotations: {myriad.io/fail: oom}}
+                spec: {containers: [{name: app, image: "pay:2"}]}
+            ---
+            apiVersion: batch/v1
+            kind: CronJob
+            metadata: {name: backup, namespace: kube-public}
+            spec:
+              schedule: "@daily"
+              suspend: true
+              jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: app, image: app}]}}}}
+            """;
+    private static final String LAYOUT_FAULTS = """
+            () => [...document.querySelectorAll('main, aside, .segments, tbody tr')].filter(element =>
+                element.scrollWidth > element.clientWidth + 1 || element.getBoundingClientRect().right > innerWidth
+                || (element.matches('tr') && element.clientHeight > 150)).map(element => element.outerHTML)""";
+    private static final String AXE_VIOLATIONS = """
+            async () => (await axe.run({preload: false})).violations.map(one => one.id + ': ' + one.nodes[0].html)""";
     private static final String HAS_RED_PIXELS = """
             () => {
               const canvas = document.querySelector('.map canvas');
@@ -153,7 +181,7 @@ class LiveDashboardTest {
                         .equals(JsonMapper.shared().readTree(myriad.run("explain", "pending", "--output=json"))
                                 .at("/pending/0/cause").asString()));
         view("view=workloads");
-        element("td a").hasText(new String[]{"huge", "web"});
+        element("td a").hasText(new String[]{"huge", "marked", "web"});
     }
 
     @Test
@@ -166,7 +194,7 @@ class LiveDashboardTest {
         element(".group[title=zone-b]").containsText("3 of 3 not ready");
         assertThat(page.evaluate(HAS_RED_PIXELS)).isEqualTo(true);
         assertThat(kubectl.run("get", "nodes").lines()).filteredOn(line -> line.contains("NotReady")).hasSize(3);
-        labeled("Needs attention").containsText("Degraded");
+        labeled("Needs attention").containsText(Pattern.compile("Degraded.*NodeNotReady"));
 
         field("Action").selectOption("Recover");
         run("Recovered 3 nodes");
@@ -176,8 +204,101 @@ class LiveDashboardTest {
     }
 
     @Test
+    void showsWhyAWorkloadIsDown() {
+        kubectl.runWith(FAILING, "create", "-f-");
+        try {
+            labeled("Needs attention").containsText("OOMKilled: container app exited with code 137");
+            view("view=workloads");
+            field("Namespace").selectOption("kube-public");
+            element("td a").hasText(new String[]{"pay", "backup"});
+            field("Search").fill("OOMKilled");
+            element("td a").hasText(new String[]{"pay"});
+
+            page.locator("td a").click();
+            labeled("State").containsText("New replicas1Old replicas0Imagepay:2");
+            page.locator("aside td.name a").click();
+            labeled("Containers").containsText("Last state: OOMKilled, exit code 137");
+        } finally {
+            page.close();
+            kubectl.runWith(FAILING, "delete", "--cascade=foreground", "-f-");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"390, light", "1440, dark"})
+    void fitsTheScreenAndIsAccessible(int width, String theme) throws IOException {
+        try (InputStream axe = getClass()
+                .getResourceAsStream("/META-INF/resources/webjars/axe-core/4.6.3/axe.min.js")) {
+            page.addInitScript(new String(axe.readAllBytes(), UTF_8));
+        }
+        // Only the first complete update is applied, so that the page does not change while it is examined.
+        page.addInitScript("""
+                const parse = JSON.parse;
+                let first;
+                JSON.parse = text => {
+                  const value = parse(text);
+                  if (value?.summary) first ??= value;
+                  return value?.cells && first && value !== first ? {cells: [], removed: [], flow: []} : value;
+                };""");
+        page.setViewportSize(width, 844);
+        for (String query : List.of("view=nodes", "view=workloads", "view=clients", "view=control-plane",
+                "open=/Node/node-0", "view=flow&open=default/Deployment/web", "open=default/Pod/marked")) {
+            view(query + "&theme=" + theme);
+            page.locator(query.contains("open=") ? "aside .events" : ".card").first().waitFor();
+
+            assertThat(page.evaluate(LAYOUT_FAULTS)).as(query).isEqualTo(List.of());
+            assertThat(page.evaluate(AXE_VIOLATIONS)).as(query).isEqualTo(List.of());
+        }
+        // Playwright refuses to click what the panel covers.
+        field("Search").click();
+        field("Connection").click();
+    }
+
+    @Test
+    void followsAClusterThroughTheLossOfAllNodesARestartAndItsDeletion() throws Exception {
+        Path other = Files.createDirectory(home.resolve("other"));
+        try (TestCluster small = TestCluster.create(other, "myriad", "--nodes=2");
+                Running command = dashboard(myriad.with("MYRIAD_HOME", other.resolve("myriad").toString()),
+                        "--actions", "--port=0")) {
+            link = link(command.output());
+            page.navigate(link.toString());
+            element("button.primary").isDisabled();
+            field("Target").selectOption("all nodes");
+            run("Fail all working nodes?");
+            page.keyboard().press("Enter");
+            labeled("Try it").containsText("Nothing was changed");
+
+            field("Target").selectOption("node-0");
+            run("Outage of 1 node");
+            labeled("CPU requested").containsText("of 32 coresexcludes failed nodes");
+            field("Target").selectOption("node-1");
+            run("Fail all working nodes?");
+            page.locator("dialog .danger").click();
+            labeled("Nodes ready").containsText("0 of 2");
+            view("open=/Node/node-1");
+            element("aside option").hasText(new String[]{"Recover"});
+            view("view=nodes");
+            field("Action").selectOption("Recover");
+            run("Recovered 2 nodes");
+
+            small.run("stop");
+            labeled("Connection").hasText("Stale");
+            small.run("start");
+            labeled("Connection").hasText("Live");
+
+            page.close();
+            small.run("delete", "cluster");
+            Await.until("the command ends", TestCluster.PATIENCE, () -> !command.isAlive());
+            assertThat(command.output()).contains("cluster 'myriad' was deleted");
+        }
+    }
+
+    @Test
     void scalesAPool() {
         field("Action").selectOption("Scale");
+        field("Size").fill("200");
+        field("Target").selectOption("default");
+        labeled("Size").hasValue("9");
         for (String size : List.of("12", "9")) {
             field("Size").fill(size);
             element(".command").hasText("myriad scale nodes " + size + " --pool=default");
@@ -212,7 +333,8 @@ class LiveDashboardTest {
     void markupIsShownAsText() {
         view("open=default/Pod/marked");
         element("aside .legend").containsText("<i>" + MARKUP);
-        labeled("Log").containsText(MARKUP);
+        labeled("Log").containsText("red " + MARKUP);
+        element(".log .bad").hasText("red");
         labeled("Events").containsText(MARKUP);
         view("open=default/Pod/huge");
         labeled("Containers").containsText(MARKUP);
@@ -254,7 +376,7 @@ class LiveDashboardTest {
                         && one.path("bytesPerSecond").asDouble() > 0);
         assertThat(clients).filteredOn(one -> one.path("user").asString().equals("myriad:dashboard-actions"))
                 .singleElement()
-                .matches(one -> one.path("watches").asInt() == 8);
+                .matches(one -> one.path("watches").asInt() == 10);
     }
 
     @Test
@@ -301,7 +423,11 @@ class LiveDashboardTest {
     }
 
     private static Running dashboard(String flag, String port) throws IOException {
-        Running running = myriad.start(Files.createTempFile(home, "dashboard", ".log"), "dashboard", "--no-browser",
+        return dashboard(myriad, flag, port);
+    }
+
+    private static Running dashboard(Program program, String flag, String port) throws IOException {
+        Running running = program.start(Files.createTempFile(home, "dashboard", ".log"), "dashboard", "--no-browser",
                 flag, port);
         Await.until("the dashboard prints its link", TestCluster.PATIENCE,
                 () -> !running.isAlive() || LINK.matcher(running.output()).find());
