@@ -145,6 +145,10 @@ final class NodeStatusWriter {
             NodeStatus.conditions(status, health, condition -> presumedNotReady || changes(condition), context.now());
             events = health.conditions().stream().filter(this::isNotable).map(NodeHealth.Condition::event).toList();
         }
+        if (!corrects) {
+            // After a restore of the store, the Node may have an outage that the watch has not shown yet.
+            NodeObjects.requireVersion(patch, node);
+        }
         context.api().patchStatus(kubelet.index, kubelet.name, patch);
         inFlight = new Update(health, events, bootId, node.version(), corrects, presumedNotReady);
     }

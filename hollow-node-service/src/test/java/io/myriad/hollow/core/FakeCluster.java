@@ -203,7 +203,7 @@ final class FakeCluster {
         /** The pods that each watch has shown, by the index of its kubelet. */
         final Map<Integer, Map<String, PodView>> watched = new HashMap<>();
         private final Map<Integer, String> watchedNodes = new HashMap<>();
-        private final Queue<NodeInput> inbox = new ArrayDeque<>();
+        final Queue<NodeInput> inbox = new ArrayDeque<>();
         private final NodeStateReader reader = new NodeStateReader();
         private final Shard shard;
         private final int port;

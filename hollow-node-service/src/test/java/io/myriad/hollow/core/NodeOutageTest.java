@@ -44,6 +44,16 @@ final class NodeOutageTest {
         }
     }
 
+    @Test
+    void aHeartbeatDoesNotOverwriteAnOutageThatTheWatchHasNotShown() {
+        cluster.annotate(NODE, "'myriad.io/fail':'unreachable'");
+        cluster.markUnknown(NODE);
+        simulator.inbox.clear();
+        cluster.passSeconds(900);
+
+        assertThat(FakeCluster.condition(cluster.node(NODE), "Ready")).isEqualTo("Unknown");
+    }
+
     private List<String> eventsOf(String object) {
         return cluster.events.stream().filter(event -> event.startsWith(object + " "))
                 .map(event -> event.split("[ :]", -1)[1]).filter(reason -> !reason.equals("Starting")).toList();
