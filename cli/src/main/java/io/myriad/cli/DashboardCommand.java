@@ -17,6 +17,7 @@ import io.myriad.cli.dashboard.DashboardProcess;
 import io.myriad.cli.dashboard.DashboardTarget;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.terminal.Json;
+import io.myriad.cli.terminal.Progress;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.flag;
@@ -59,8 +60,9 @@ final class DashboardCommand implements Action {
             }
             JavaCommand java = session.java().get();
             dashboard.start(java, target.flags(java, Commands.isSet(arguments, ACTIONS)),
-                    arguments.matchedOptionValue(PORT, DashboardProcess.defaultPort()));
-            show(session.progress().step("Starting the dashboard", _ -> dashboard.awaitLink()), arguments, session);
+                    arguments.matchedOptionValue(PORT, DashboardProcess.defaultPort()), target.mayPrompt());
+            Progress progress = target.mayPrompt() ? session.progress().withoutAnimation() : session.progress();
+            show(progress.step("Starting the dashboard", _ -> dashboard.awaitLink()), arguments, session);
             session.progress()
                     .line("The link works once; run this command again for another one. Press Ctrl-C to stop.");
             dashboard.awaitDeletion();

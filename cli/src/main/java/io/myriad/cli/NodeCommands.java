@@ -15,7 +15,6 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.api.Lists;
 import io.myriad.cli.api.NodeCount;
 import io.myriad.cli.api.NodeOutages;
 import io.myriad.cli.cluster.AdminClients;
@@ -24,6 +23,7 @@ import io.myriad.cli.settings.Durations;
 import io.myriad.cli.terminal.Json;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.Lists;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.model.simulation.NodeOutage;

@@ -33,6 +33,7 @@ import io.myriad.cli.whatif.WhatIfResponse;
 import io.myriad.files.TextFile;
 import io.myriad.model.pool.NodePool;
 import io.myriad.model.pool.NodePools;
+import io.myriad.model.pool.NodeSizes;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.named;
@@ -116,8 +117,8 @@ final class WhatIfCommand implements Action {
                 && (Files.isDirectory(report.get()) || !Files.isWritable(report.get().resolveSibling(".")))) {
             throw new UserError(REPORT + ": " + report.get() + " must be a file in a writable directory");
         }
-        WhatIfResponse response = simulate(request(source, arguments, local), settings(arguments, local, session),
-                session);
+        WhatIfResponse response = simulate(request(source, arguments, local, session),
+                settings(arguments, local, session), session);
         if (report.isPresent()) {
             TextFile.replace(report.get(), response.html(), "rw-r--r--");
             session.progress().line("Wrote the report to " + report.get() + ".");
@@ -156,7 +157,8 @@ final class WhatIfCommand implements Action {
         return value;
     }
 
-    private static WhatIfRequest request(ImportSource source, ParseResult arguments, Optional<Cluster> local) {
+    private static WhatIfRequest request(ImportSource source, ParseResult arguments, Optional<Cluster> local,
+            Session session) {
         Function<String, List<String>> values = option -> arguments.matchedOptionValue(option, List.<String>of());
         Map<String, Integer> addNodes = new LinkedHashMap<>();
         for (String value : values.apply(ADD_NODES)) {
@@ -172,6 +174,7 @@ final class WhatIfCommand implements Action {
                 ? local.stream().flatMap(cluster -> cluster.size().pools().others().stream())
                         .filter(pool -> pool.count() == 0).toList()
                 : PoolSettings.read(Path.of(file)).pools().others();
+        NodeSizes.warnings(pools, Map.of()).forEach(warning -> session.progress().line("Warning: " + warning));
         Duration wait = Commands.waitLimit(arguments, DEFAULT_WAIT);
         if (!wait.isPositive()) {
             throw new UserError(Setting.WAIT.flag() + " must be positive");

@@ -10,6 +10,10 @@ import io.myriad.starter.ServiceApplication;
 @MyriadService(flags = DashboardFlags.class)
 public class DashboardApplication {
     public static void main(String... arguments) {
+        // The command reserves standard error for the prompts of credential plugins, and reads failures from the log.
+        if (Boolean.getBoolean("myriad.errors-to-output")) {
+            System.setErr(System.out);
+        }
         ServiceApplication.run(DashboardApplication.class, arguments);
     }
 }

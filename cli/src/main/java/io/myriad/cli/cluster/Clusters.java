@@ -159,7 +159,7 @@ public final class Clusters {
         try {
             List<String> others = names().stream().filter(other -> !other.equals(name)).toList();
             // Most users have one cluster, and need not wait for the kubeconfig parser to load.
-            String context = others.isEmpty() ? "" : UserKubeconfig.contextName(kubeconfigs, "");
+            String context = others.isEmpty() ? "" : UserKubeconfig.context(kubeconfigs, "").name();
             return others.stream().filter(other -> Cluster.contextName(other).equals(context)).findFirst();
         } catch (IOException | RuntimeException e) {
             // Commands for local clusters work with any content of the user's kubeconfig.

@@ -53,7 +53,8 @@ public final class DashboardProcess implements AutoCloseable {
         return lock.tryLock() != null;
     }
 
-    public void start(JavaCommand java, List<String> flags, int port) throws IOException {
+    /** Starts the service. If it may prompt, it gets the standard input and error of this process. */
+    public void start(JavaCommand java, List<String> flags, int port, boolean mayPrompt) throws IOException {
         Files.deleteIfExists(link);
         List<String> command = new ArrayList<>(java.ofDashboard());
         command.addAll(flags);
@@ -61,7 +62,11 @@ public final class DashboardProcess implements AutoCloseable {
         command.addAll(List.of("--spring.config.location=classpath:/", "--port=" + port, "--management-port=0",
                 "--state-dir=" + directory,
                 "--parent-pid=" + ProcessHandle.current().pid()));
-        process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(!mayPrompt);
+        if (mayPrompt) {
+            builder.inheritIO().command().add(1, "-Dmyriad.errors-to-output=true");
+        }
+        process = builder.redirectOutput(log.toFile()).start();
     }
 
     /** Returns the current one-time link, once the service listens. */

@@ -29,6 +29,11 @@ public sealed interface DashboardTarget {
     /** Returns the service's flags for this cluster, and writes the files that they name. */
     List<String> flags(JavaCommand java, boolean actions) throws IOException;
 
+    /** Whether a credential plugin may prompt on the terminal. */
+    default boolean mayPrompt() {
+        return false;
+    }
+
     /** A cluster of {@code create cluster}. */
     record Local(Cluster cluster) implements DashboardTarget {
         @Override
@@ -42,7 +47,7 @@ public sealed interface DashboardTarget {
             Path kubeconfig = pki.kubeconfig(actions ? Pki.Identity.DASHBOARD_ACTIONS : Pki.Identity.DASHBOARD);
             if (!Files.exists(kubeconfig)) {
                 throw new UserError("cluster '" + cluster.name()
-                        + "' was started by an older release; run 'myriad stop' and 'myriad start'");
+                        + "' was started by an older release; " + cluster.restartAdvice());
             }
             Path script = directory().resolve("scale.sh");
             List<String> scale = new ArrayList<>(java.ofCommand());
@@ -61,7 +66,7 @@ public sealed interface DashboardTarget {
     }
 
     /** A context of the user's kubeconfig files. */
-    record Context(List<Path> files, String name, Path directory) implements DashboardTarget {
+    record Context(List<Path> files, String name, boolean mayPrompt, Path directory) implements DashboardTarget {
         /** Finds the named context, or the current one if the name is empty. */
         public static Context find(List<Path> files, String wanted, Path dashboards) throws IOException {
             if (!wanted.isEmpty() && !UserKubeconfig.contexts(files).contains(wanted)) {
@@ -69,7 +74,7 @@ public sealed interface DashboardTarget {
             }
             KubeContext context = UserKubeconfig.context(files, wanted);
             String identity = context.file().toRealPath() + "\n" + context.name();
-            return new Context(files, context.name(),
+            return new Context(files, context.name(), context.hasPlugin(),
                     dashboards.resolve(UUID.nameUUIDFromBytes(identity.getBytes(UTF_8)).toString()));
         }
 

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.myriad.api.StatusException;
-import io.myriad.cli.api.Lists;
 import io.myriad.cli.api.Polling;
 import io.myriad.cli.cluster.AdminClients;
 import io.myriad.cli.cluster.Cluster;
@@ -16,6 +15,7 @@ import io.myriad.cli.error.UserError;
 import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.Lists;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.control.client.TransportException;
