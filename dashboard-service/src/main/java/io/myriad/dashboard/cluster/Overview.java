@@ -85,12 +85,12 @@ public record Overview(Summary summary, Map<String, NodeUsage> nodes, List<Workl
         List<FailureEvent> events = new ArrayList<>();
         for (WorkloadRow row : rows) {
             row.causes().stream().filter(cause -> cause.reason().equals("FailedCreate"))
-                    .forEach(cause -> events.add(new FailureEvent(row.workload(), cause.reason(), cause.message())));
+                    .forEach(cause -> events.add(new FailureEvent(row.workload(), cause.reason(), cause.message(), 0)));
         }
         for (Diagnosis one : unhealthy) {
             Cause cause = one.cause();
             if (cause != null && cause.reason().equals(FailureEvent.FAILED_ATTACH)) {
-                events.add(new FailureEvent(one.pod().id(), cause.reason(), cause.message()));
+                events.add(new FailureEvent(one.pod().id(), cause.reason(), cause.message(), 0));
             }
         }
         return PendingGroup.of(FailureEvent.explain(troubles, events));
