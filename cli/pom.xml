@@ -78,10 +78,6 @@
         </exclusion>
         <exclusion>
           <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-model-autoscaling</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
           <artifactId>kubernetes-model-flowcontrol</artifactId>
         </exclusion>
         <exclusion>
