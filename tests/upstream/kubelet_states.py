@@ -10,10 +10,23 @@ BRIEF_SECONDS = 4
 DELETED = "deleted"
 # The last container has ended, and the phase follows once the sandbox is stopped. How long that takes depends on the machine's load.
 STOPPING_SANDBOX = re.compile(r"(Pending|Running)(?!.* Running ).* !Ready\(Pod(Failed|Completed)\)")
+# What differs between two runs or two nodes in a message, and what stands for it.
+VARYING = [(r"\bk\d{6}\b|(?<=_)k\d{6}", "default"), (r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "UID"), (r"\b[0-9a-f]{64}\b", "ID"),
+           (r"\b10(\.\d+){3}", "IP"), (r"/[\w./-]*/kubelet/pods/", "/var/lib/kubelet/pods/"), ("/run/myriad-host/", "/run/"),
+           (r"(/containers/\w+/)[0-9a-f]{8}", r"\1ID"), (r"kube-api-access-\w{5}", "kube-api-access"), (r"/\.\.\d{4}_[\d_.]+/[\w.]+", "/..data/token"),
+           (r" \(current usage: .*\)", ""), (r"/fd/\d+", "/fd/13"), (r" kube-api-access]", "]")]
+# The waiting reasons of a container whose last run has ended.
+BETWEEN_RUNS = ("CrashLoopBackOff", "RunContainerError")
+
+
+def quote(message: str) -> str:
+    for pattern, replacement in VARYING:
+        message = re.sub(pattern, replacement, message)
+    return json.dumps(message)
 
 
 def termination(terminated: Json) -> str:
-    message = json.dumps(terminated["message"]) if terminated.get("message") else ""
+    message = quote(terminated["message"]) if terminated.get("message") else ""
     return f"{terminated.get('reason', '')}({terminated['exitCode']}){message}"
 
 
@@ -21,7 +34,7 @@ def describe_container(status: Json) -> str:
     state, last = status["state"], status.get("lastState", {}).get("terminated")
     waiting = state.get("waiting", {}).get("reason")
     # A kubelet reports a container in back-off as terminated until it happens to sync the pod again.
-    terminated = last if waiting == "CrashLoopBackOff" else state.get("terminated")
+    terminated = last if waiting in BETWEEN_RUNS else state.get("terminated")
     words = [status["name"], termination(terminated) if terminated else waiting or "Running"]
     words += [flag for flag in ("started", "ready") if status.get(flag)]
     if status["restartCount"]:
@@ -62,6 +75,16 @@ def states(versions: list[tuple[float, Json]]) -> list[str]:
 
 def event_reasons(events: list[Json]) -> str:
     return " ".join(["events:", *sorted({event["reason"] for event in events})])
+
+
+def messages(pod: Json, events: list[Json]) -> list[str]:
+    """The messages of the kubelet's warnings, and of the containers that are still waiting for their first run."""
+    found = [event for event in events if event["type"] == "Warning"]
+    for status in pod["status"].get("initContainerStatuses", []) + pod["status"].get("containerStatuses", []):
+        waiting = status["state"].get("waiting", {})
+        if waiting.get("message") and waiting["reason"] not in BETWEEN_RUNS:
+            found.append(waiting)
+    return sorted({f"message: {one['reason']} {quote(one['message'])}" for one in found})
 
 
 def comparable(lines: list[str]) -> list[str]:

@@ -589,3 +589,568 @@ within-memory-limit:
 throttled-not-killed:
   annotations: {myriad.io/cpu: "4"}
   containers: [{sh: "while :; do :; done", resources: {limits: {cpu: 50m}}}]
+
+# --- Programs that cannot be executed ---
+
+command-line-as-program:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: [sleep 3600]}]
+command-line-with-path:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: ["/bin/sh -c 'echo hi'"]}]
+command-line-of-two-lines:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: ["echo \"a\"\nsleep 5\n"]}]
+command-empty:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: [""]}]
+command-is-option:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: [--port=80]}]
+command-is-built-in:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: [exit, "0"]}]
+command-is-assignment:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: [MODE=a, sleep, "900"]}]
+command-is-undefined-variable:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: [$(PROGRAM)]}]
+command-is-directory:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: [/tmp]}]
+command-bash-in-busybox:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: [bash, -c, sleep 900]}]
+command-bash-by-path-in-busybox:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: [/bin/bash, -c, sleep 900]}]
+command-absent-from-busybox:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: [./server]}]
+command-with-nul:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: [echo, "a\0b"]}]
+command-line-restarts:
+  messages: true
+  seconds: 24
+  containers: [{command: [sleep 3600]}]
+command-line-as-argument:
+  messages: true
+  restartPolicy: Never
+  containers: [{args: [sleep 3600]}]
+command-line-from-variable:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: [$(LINE)], env: [{name: LINE, value: sleep 3600}]}]
+command-line-of-init:
+  messages: true
+  restartPolicy: Never
+  initContainers: [{command: [sh -c, "true"]}]
+  containers: [{sh: sleep 900}]
+command-line-beside-running:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: [sleep 3600]}, {sh: sleep 900}]
+command-outside-path:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: [sleep, "900"], env: [{name: PATH, value: "$(PATH):/opt/bin"}]}]
+command-hidden-by-volume:
+  messages: true
+  restartPolicy: Never
+  volumes: [{name: data, emptyDir: {}}]
+  containers: [{command: [/bin/sleep, "900"], volumeMounts: [{name: data, mountPath: /bin}]}]
+bash-in-script-of-busybox:
+  messages: true
+  restartPolicy: Never
+  containers: [{sh: sleep 6; bash -c true}]
+script-executable:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: script-executable}, data: {run.sh: "#!/bin/sh\nsleep 900\n"}}]
+  volumes: [{name: data, configMap: {name: script-executable, defaultMode: 0755}}]
+  containers: [{command: [/data/run.sh], volumeMounts: [{name: data, mountPath: /data}]}]
+script-executable-in-projection:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: script-executable-in-projection}, data: {run.sh: "#!/bin/sh\nsleep 900\n"}}]
+  volumes: [{name: data, projected: {defaultMode: 0755, sources: [{configMap: {name: script-executable-in-projection}}]}}]
+  containers: [{command: [/data/run.sh], volumeMounts: [{name: data, mountPath: /data}]}]
+script-not-executable:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: script-not-executable}, data: {run.sh: "#!/bin/sh\nsleep 900\n"}}]
+  volumes: [{name: data, configMap: {name: script-not-executable}}]
+  containers: [{command: [/data/run.sh], volumeMounts: [{name: data, mountPath: /data}]}]
+script-not-executable-in-shell:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: script-not-executable-in-shell}, data: {run.sh: "#!/bin/sh\nsleep 900\n"}}]
+  volumes: [{name: data, configMap: {name: script-not-executable-in-shell}}]
+  containers: [{sh: sleep 6; /data/run.sh, volumeMounts: [{name: data, mountPath: /data}]}]
+script-executable-only-by-root:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: script-executable-only-by-root}, data: {run.sh: "#!/bin/sh\nsleep 900\n"}}]
+  volumes: [{name: data, configMap: {name: script-executable-only-by-root, defaultMode: 0744}}]
+  containers: [{command: [/data/run.sh], volumeMounts: [{name: data, mountPath: /data}], securityContext: {runAsUser: 1000, runAsGroup: 1000}}]
+script-absent-from-config-map:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: script-absent-from-config-map}, data: {a: b}}]
+  volumes: [{name: data, configMap: {name: script-absent-from-config-map, defaultMode: 0755}}]
+  containers: [{command: [/data/run.sh], volumeMounts: [{name: data, mountPath: /data}]}]
+script-of-absent-key:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: script-of-absent-key}, data: {a: b}}]
+  volumes: [{name: data, configMap: {name: script-of-absent-key, defaultMode: 0755}}]
+  containers: [{command: [/run.sh], volumeMounts: [{name: data, mountPath: /run.sh, subPath: c}]}]
+script-absent-from-empty-dir:
+  messages: true
+  restartPolicy: Never
+  volumes: [{name: data, emptyDir: {}}]
+  containers: [{command: [/data/run.sh], volumeMounts: [{name: data, mountPath: /data}]}]
+script-without-interpreter:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: script-without-interpreter}, data: {run.sh: sleep 900}}]
+  volumes: [{name: data, configMap: {name: script-without-interpreter, defaultMode: 0755}}]
+  containers: [{command: [/data/run.sh], volumeMounts: [{name: data, mountPath: /data}]}]
+script-with-carriage-returns:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: script-with-carriage-returns}, data: {run.sh: "#!/bin/sh\r\nsleep 900\r\n"}}]
+  volumes: [{name: data, configMap: {name: script-with-carriage-returns, defaultMode: 0755}}]
+  containers: [{command: [/data/run.sh], volumeMounts: [{name: data, mountPath: /data}]}]
+script-for-bash-in-busybox:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: script-for-bash-in-busybox}, data: {run.sh: "#!/bin/bash\nsleep 900\n"}}]
+  volumes: [{name: data, configMap: {name: script-for-bash-in-busybox, defaultMode: 0755}}]
+  containers: [{command: [/data/run.sh], volumeMounts: [{name: data, mountPath: /data}]}]
+working-directory-relative:
+  messages: true
+  restartPolicy: Never
+  containers: [{sh: sleep 900, workingDir: app}]
+working-directory-absent:
+  messages: true
+  restartPolicy: Never
+  containers: [{sh: sleep 900, workingDir: /app}]
+working-directory-is-file:
+  messages: true
+  restartPolicy: Never
+  containers: [{sh: sleep 900, workingDir: /etc/hosts}]
+working-directory-absent-from-config-map:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: working-directory-absent-from-config-map}, data: {a: b}}]
+  volumes: [{name: data, configMap: {name: working-directory-absent-from-config-map}}]
+  containers: [{sh: sleep 900, workingDir: /data/app, volumeMounts: [{name: data, mountPath: /data}]}]
+
+# --- Probes and hooks that cannot run ---
+
+readiness-unknown-port-name:
+  messages: true
+  terminationGracePeriodSeconds: 1
+  containers: [{sh: sleep 900, ports: [{name: web, containerPort: 80}], readinessProbe: {httpGet: {port: http}, periodSeconds: 2}}]
+readiness-command-line:
+  messages: true
+  terminationGracePeriodSeconds: 1
+  containers: [{sh: sleep 900, readinessProbe: {exec: {command: [cat /etc/hosts]}, periodSeconds: 2}}]
+liveness-unknown-port-name:
+  messages: true
+  terminationGracePeriodSeconds: 1
+  containers: [{sh: sleep 900, ports: [{name: web, containerPort: 80}], livenessProbe: {tcpSocket: {port: http}, periodSeconds: 2}}]
+liveness-command-line:
+  messages: true
+  terminationGracePeriodSeconds: 1
+  containers: [{sh: sleep 900, livenessProbe: {exec: {command: [echo ok]}, periodSeconds: 2}}]
+startup-unknown-port-name:
+  messages: true
+  terminationGracePeriodSeconds: 1
+  containers: [{sh: sleep 900, ports: [{name: web, containerPort: 80}], startupProbe: {httpGet: {port: http}, periodSeconds: 2}}]
+startup-command-line:
+  messages: true
+  terminationGracePeriodSeconds: 1
+  containers: [{sh: sleep 900, startupProbe: {exec: {command: [echo ok]}, periodSeconds: 2}}]
+readiness-port-name-of-other-container:
+  messages: true
+  containers: [{sh: sleep 900, ports: [{name: web, containerPort: 80}]}, {sh: sleep 900, readinessProbe: {tcpSocket: {port: web}, periodSeconds: 2}}]
+readiness-absent-from-busybox:
+  messages: true
+  containers: [{sh: sleep 900, readinessProbe: {exec: {command: [curl, localhost]}, periodSeconds: 2}}]
+readiness-script-not-executable:
+  messages: true
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: readiness-script-not-executable}, data: {run.sh: "#!/bin/sh\nsleep 900\n"}}]
+  volumes: [{name: data, configMap: {name: readiness-script-not-executable}}]
+  containers: [{sh: sleep 900, readinessProbe: {exec: {command: [/data/run.sh]}, periodSeconds: 2}, volumeMounts: [{name: data, mountPath: /data}]}]
+readiness-script-without-interpreter:
+  messages: true
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: readiness-script-without-interpreter}, data: {run.sh: exit 0}}]
+  volumes: [{name: data, configMap: {name: readiness-script-without-interpreter, defaultMode: 0755}}]
+  containers: [{sh: sleep 900, readinessProbe: {exec: {command: [/data/run.sh]}, periodSeconds: 2}, volumeMounts: [{name: data, mountPath: /data}]}]
+readiness-expands-only-literal-variables:
+  messages: true
+  containers: [{sh: sleep 900, env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}], readinessProbe: {exec: {command: [test, -n, $(POD)]}, periodSeconds: 2}}]
+post-start-unknown-port-name:
+  messages: true
+  restartPolicy: Never
+  terminationGracePeriodSeconds: 1
+  containers: [{sh: sleep 900, lifecycle: {postStart: {httpGet: {port: http}}}}]
+post-start-tcp-socket:
+  messages: true
+  restartPolicy: Never
+  terminationGracePeriodSeconds: 1
+  containers: [{sh: sleep 900, lifecycle: {postStart: {tcpSocket: {port: 80}}}}]
+post-start-command-line:
+  messages: true
+  restartPolicy: Never
+  terminationGracePeriodSeconds: 1
+  containers: [{sh: sleep 900, lifecycle: {postStart: {exec: {command: [echo ok]}}}}]
+pre-stop-unknown-port-name:
+  messages: true
+  seconds: 24
+  actions: [{at: 6, delete: 8}]
+  containers: [{sh: sleep 900, lifecycle: {preStop: {httpGet: {port: http}}}}]
+
+# --- Variables ---
+
+variable-key-absent:
+  messages: true
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: variable-key-absent}, data: {a: b}}]
+  containers: [{sh: sleep 900, env: [{name: A, valueFrom: {configMapKeyRef: {name: variable-key-absent, key: c}}}]}]
+variable-key-in-binary-data:
+  messages: true
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: variable-key-in-binary-data}, binaryData: {a: Yg==}}]
+  containers: [{sh: sleep 900, env: [{name: A, valueFrom: {configMapKeyRef: {name: variable-key-in-binary-data, key: a}}}]}]
+variables-of-absent-config-map:
+  messages: true
+  containers: [{sh: sleep 900, envFrom: [{configMapRef: {name: absent}}]}]
+variable-of-unknown-container:
+  messages: true
+  containers: [{sh: sleep 900, env: [{name: A, valueFrom: {resourceFieldRef: {containerName: app, resource: limits.cpu}}}]}]
+variable-with-nul:
+  messages: true
+  restartPolicy: Never
+  containers: [{sh: sleep 900, env: [{name: A, value: "a\0b"}]}]
+variable-with-nul-from-secret:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: Secret, metadata: {name: variable-with-nul-from-secret}, data: {a: YQBi}}]
+  containers: [{sh: sleep 900, env: [{name: A, valueFrom: {secretKeyRef: {name: variable-with-nul-from-secret, key: a}}}]}]
+variables-with-nul-from-secret:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: Secret, metadata: {name: variables-with-nul-from-secret}, data: {a: YQBi}}]
+  containers: [{sh: sleep 900, envFrom: [{prefix: P_, secretRef: {name: variables-with-nul-from-secret}}]}]
+variable-not-utf-8:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: Secret, metadata: {name: variable-not-utf-8}, data: {a: /v8=}}]
+  containers: [{sh: sleep 900, env: [{name: A, valueFrom: {secretKeyRef: {name: variable-not-utf-8, key: a}}}]}]
+variable-too-long:
+  messages: true
+  restartPolicy: Never
+  containers: [{sh: sleep 900, env: [{name: A, value: xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx},
+    {name: B, value: $(A)$(A)$(A)$(A)$(A)$(A)$(A)$(A)$(A)$(A)$(A)$(A)$(A)$(A)$(A)$(A)},
+    {name: C, value: $(B)$(B)$(B)$(B)$(B)$(B)$(B)$(B)$(B)$(B)$(B)$(B)$(B)$(B)$(B)$(B)},
+    {name: D, value: $(C)$(C)$(C)$(C)$(C)$(C)$(C)$(C)$(C)$(C)$(C)$(C)$(C)$(C)$(C)$(C)}]}]
+variables-of-image-are-not-expanded:
+  messages: true
+  restartPolicy: Never
+  containers: [{command: [sh, -c, 'sleep 6; echo "$0" > /dev/termination-log', $(PATH) $(HOME) $(HOSTNAME)]}]
+variable-unset-in-busybox:
+  messages: true
+  restartPolicy: Never
+  containers: [{sh: sleep 6; set -u; echo $JAVA_HOME}]
+env-file-volume-not-mounted:
+  messages: true
+  volumes: [{name: data, emptyDir: {}}]
+  containers: [{sh: sleep 900, env: [{name: A, valueFrom: {fileKeyRef: {volumeName: data, path: env, key: A}}}]}]
+env-file-absent:
+  messages: true
+  seconds: 18
+  volumes: [{name: data, emptyDir: {}}]
+  initContainers: [{sh: "sleep 7; true", volumeMounts: [{name: data, mountPath: /data}]}]
+  containers: [{sh: sleep 900, env: [{name: A, valueFrom: {fileKeyRef: {volumeName: data, path: env, key: A}}}]}, {sh: sleep 900}]
+env-file-without-quotes:
+  messages: true
+  seconds: 18
+  volumes: [{name: data, emptyDir: {}}]
+  initContainers: [{sh: "sleep 7; echo A=1 > /data/env", volumeMounts: [{name: data, mountPath: /data}]}]
+  containers: [{sh: sleep 900, env: [{name: A, valueFrom: {fileKeyRef: {volumeName: data, path: env, key: A}}}]}, {sh: sleep 900}]
+env-file-without-key:
+  messages: true
+  seconds: 18
+  volumes: [{name: data, emptyDir: {}}]
+  initContainers: [{sh: "sleep 7; echo \"B='1'\" > /data/env", volumeMounts: [{name: data, mountPath: /data}]}]
+  containers: [{sh: sleep 900, env: [{name: A, valueFrom: {fileKeyRef: {volumeName: data, path: env, key: A}}}]}, {sh: sleep 900}]
+env-file-valid:
+  messages: true
+  seconds: 18
+  volumes: [{name: data, emptyDir: {}}]
+  initContainers: [{sh: "sleep 7; echo \"A='1'\" > /data/env", volumeMounts: [{name: data, mountPath: /data}]}]
+  containers: [{sh: sleep 900, env: [{name: A, valueFrom: {fileKeyRef: {volumeName: data, path: env, key: A}}}]}, {sh: sleep 900}]
+
+# --- Mounts ---
+
+sub-path-of-undefined-variables:
+  messages: true
+  volumes: [{name: data, emptyDir: {}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data, subPathExpr: $(POD)/$(HOSTNAME)}]}]
+sub-path-of-empty-variable:
+  messages: true
+  volumes: [{name: data, emptyDir: {}}]
+  containers: [{sh: sleep 900, env: [{name: DIR, value: ""}], volumeMounts: [{name: data, mountPath: /data, subPathExpr: $(DIR)}]}]
+sub-path-absolute:
+  messages: true
+  volumes: [{name: data, emptyDir: {}}]
+  containers: [{sh: sleep 900, env: [{name: DIR, value: /logs}], volumeMounts: [{name: data, mountPath: /data, subPathExpr: $(DIR)}]}]
+sub-path-with-parent:
+  messages: true
+  volumes: [{name: data, emptyDir: {}}]
+  containers: [{sh: sleep 900, env: [{name: DIR, value: a/../b}], volumeMounts: [{name: data, mountPath: /data, subPathExpr: $(DIR)}]}]
+sub-path-of-absent-label:
+  messages: true
+  volumes: [{name: data, emptyDir: {}}]
+  containers: [{sh: sleep 900, env: [{name: DIR, valueFrom: {fieldRef: {fieldPath: "metadata.labels['dir']"}}}], volumeMounts: [{name: data, mountPath: /data, subPathExpr: $(DIR)}]}]
+sub-path-of-pod-name:
+  messages: true
+  volumes: [{name: data, emptyDir: {}}]
+  containers: [{sh: sleep 900, env: [{name: DIR, valueFrom: {fieldRef: {fieldPath: metadata.name}}}], volumeMounts: [{name: data, mountPath: /data, subPathExpr: $(DIR)}]}]
+sub-path-from-config-map:
+  messages: true
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: sub-path-from-config-map}, data: {DIR: logs}}]
+  volumes: [{name: data, emptyDir: {}}]
+  containers: [{sh: sleep 900, envFrom: [{configMapRef: {name: sub-path-from-config-map}}], volumeMounts: [{name: data, mountPath: /data, subPathExpr: $(DIR)}]}]
+mount-at-root:
+  messages: true
+  restartPolicy: Never
+  volumes: [{name: data, emptyDir: {}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /}]}]
+mount-at-proc:
+  messages: true
+  restartPolicy: Never
+  volumes: [{name: data, emptyDir: {}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /proc}]}]
+mount-in-proc:
+  messages: true
+  restartPolicy: Never
+  volumes: [{name: data, emptyDir: {}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /proc/sys}]}]
+mount-at-relative-path:
+  messages: true
+  restartPolicy: Never
+  volumes: [{name: data, emptyDir: {}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: data}]}]
+mount-directory-on-file:
+  messages: true
+  restartPolicy: Never
+  volumes: [{name: data, emptyDir: {}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /etc/passwd}]}]
+mount-file-on-directory:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: mount-file-on-directory}, data: {a: b}}]
+  volumes: [{name: data, configMap: {name: mount-file-on-directory}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /tmp, subPath: a}]}]
+mount-absent-key:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: mount-absent-key}, data: {a: b}}]
+  volumes: [{name: data, configMap: {name: mount-absent-key}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /app.conf, subPath: c}]}]
+mount-config-map-at-etc:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: mount-config-map-at-etc}, data: {a: b}}]
+  volumes: [{name: data, configMap: {name: mount-config-map-at-etc}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /etc}]}]
+mount-in-config-map:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: mount-in-config-map}, data: {a: b}}]
+  volumes: [{name: data, configMap: {name: mount-in-config-map}}, {name: other, emptyDir: {}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data}, {name: other, mountPath: /data/cache}]}]
+mount-file-in-config-map:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: mount-file-in-config-map}, data: {a: b}}]
+  volumes: [{name: data, configMap: {name: mount-file-in-config-map}}, {name: other, configMap: {name: mount-file-in-config-map}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data}, {name: other, mountPath: /data/extra, subPath: a}]}]
+mount-file-on-key-of-config-map:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: mount-file-on-key-of-config-map}, data: {a: b}}]
+  volumes: [{name: data, configMap: {name: mount-file-on-key-of-config-map}}, {name: other, configMap: {name: mount-file-on-key-of-config-map}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data}, {name: other, mountPath: /data/a, subPath: a}]}]
+mount-absent-key-in-config-map:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: mount-absent-key-in-config-map}, data: {a: b}}]
+  volumes: [{name: data, configMap: {name: mount-absent-key-in-config-map}}, {name: other, configMap: {name: mount-absent-key-in-config-map}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data}, {name: other, mountPath: /data/extra, subPath: c}]}]
+mount-in-read-only-empty-dir:
+  messages: true
+  restartPolicy: Never
+  volumes: [{name: data, emptyDir: {}}, {name: other, emptyDir: {}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data, readOnly: true}, {name: other, mountPath: /data/cache}]}]
+message-path-is-directory:
+  messages: true
+  restartPolicy: Never
+  containers: [{sh: sleep 900, terminationMessagePath: /tmp}]
+message-path-in-config-map:
+  messages: true
+  restartPolicy: Never
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: message-path-in-config-map}, data: {a: b}}]
+  volumes: [{name: data, configMap: {name: message-path-in-config-map}}]
+  containers: [{sh: sleep 900, terminationMessagePath: /data/message, volumeMounts: [{name: data, mountPath: /data}]}]
+
+# --- Volumes ---
+
+volume-unknown-medium:
+  messages: true
+  volumes: [{name: data, emptyDir: {medium: memory}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data}]}]
+volume-huge-pages-without-request:
+  messages: true
+  volumes: [{name: data, emptyDir: {medium: HugePages}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data}]}]
+volume-git-repo:
+  messages: true
+  volumes: [{name: data, gitRepo: {repository: /absent}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data}]}]
+volume-removed-plugin:
+  messages: true
+  volumes: [{name: data, glusterfs: {endpoints: absent, path: a}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data}]}]
+volume-invalid-image-name:
+  messages: true
+  volumes: [{name: data, image: {reference: "data:"}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data}]}]
+volume-field-of-unknown-container:
+  messages: true
+  volumes: [{name: data, downwardAPI: {items: [{path: cpu, resourceFieldRef: {containerName: app, resource: limits.cpu}}]}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data}]}]
+volume-key-absent:
+  messages: true
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: volume-key-absent}, data: {a: b}}]
+  volumes: [{name: data, configMap: {name: volume-key-absent, items: [{key: c, path: c}]}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data}]}]
+volume-secret-absent:
+  messages: true
+  volumes: [{name: data, secret: {secretName: absent}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data}]}]
+volume-file-name-too-long:
+  messages: true
+  objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: volume-file-name-too-long}, data: {a: b}}]
+  volumes: [{name: data, configMap: {name: volume-file-name-too-long, items: [{key: a, path: xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx}]}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data}]}]
+volume-claim-absent:
+  messages: true
+  volumes: [{name: data, persistentVolumeClaim: {claimName: absent}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data}]}]
+volume-invalid-but-not-mounted:
+  messages: true
+  volumes: [{name: data, emptyDir: {medium: memory}}]
+  containers: [{sh: sleep 900}]
+claim-mounted:
+  messages: true
+  claim: Filesystem
+  volumes: [{name: data, persistentVolumeClaim: {claimName: claim-mounted}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data}]}]
+claim-of-block-mode-mounted:
+  messages: true
+  claim: Block
+  volumes: [{name: data, persistentVolumeClaim: {claimName: claim-of-block-mode-mounted}}]
+  containers: [{sh: sleep 900, volumeMounts: [{name: data, mountPath: /data}]}]
+claim-of-file-system-as-device:
+  messages: true
+  claim: Filesystem
+  volumes: [{name: data, persistentVolumeClaim: {claimName: claim-of-file-system-as-device}}]
+  containers: [{sh: sleep 900, volumeDevices: [{name: data, devicePath: /dev/data}]}]
+
+# --- Sandboxes and users ---
+
+host-name-too-long:
+  messages: true
+  setHostnameAsFQDN: true
+  subdomain: a-subdomain-with-a-long-name
+  containers: [{sh: sleep 900}]
+host-name-fits:
+  messages: true
+  setHostnameAsFQDN: true
+  subdomain: web
+  containers: [{sh: sleep 900}]
+sysctl-not-a-number:
+  messages: true
+  securityContext: {sysctls: [{name: net.ipv4.tcp_syncookies, value: "true"}]}
+  containers: [{sh: sleep 900}]
+sysctl-range-with-dash:
+  messages: true
+  securityContext: {sysctls: [{name: net.ipv4.ip_local_port_range, value: 1024-65535}]}
+  containers: [{sh: sleep 900}]
+sysctl-out-of-range:
+  messages: true
+  securityContext: {sysctls: [{name: net.ipv4.ip_unprivileged_port_start, value: "70000"}]}
+  containers: [{sh: sleep 900}]
+memory-limit-in-millibytes:
+  messages: true
+  restartPolicy: Never
+  containers: [{sh: sleep 900, resources: {limits: {memory: 128m}}}]
+memory-limit-without-unit:
+  messages: true
+  restartPolicy: Never
+  containers: [{sh: sleep 900, resources: {limits: {memory: 16384}}}]
+memory-limit-of-one-container:
+  messages: true
+  restartPolicy: Never
+  containers: [{sh: sleep 900, resources: {limits: {memory: 128m}}}, {sh: sleep 900}]
+too-many-name-servers:
+  messages: true
+  dnsConfig: {nameservers: [127.0.0.2, 127.0.0.3, 127.0.0.4]}
+  containers: [{sh: sleep 900}]
+too-many-search-domains:
+  messages: true
+  dnsConfig: {searches: [d0, d1, d2, d3, d4, d5, d6, d7, d8, d9, d10, d11, d12, d13, d14, d15, d16, d17, d18, d19, d20, d21, d22, d23, d24, d25, d26, d27, d28, d29]}
+  containers: [{sh: sleep 900}]
+non-root-in-busybox:
+  messages: true
+  containers: [{sh: sleep 900, securityContext: {runAsNonRoot: true}}]
+unknown-capability:
+  messages: true
+  containers: [{sh: sleep 900, securityContext: {capabilities: {add: [NO_SUCH_THING]}}}]
+absent-pull-secret:
+  messages: true
+  imagePullSecrets: [{name: absent}]
+  containers: [{sh: sleep 900}]
+image-name-short-digest:
+  messages: true
+  containers: [{sh: sleep 900, image: "busybox@sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa", imagePullPolicy: Never}]
+image-name-unknown-digest:
+  messages: true
+  containers: [{sh: sleep 900, image: "busybox@md5:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa", imagePullPolicy: Never}]
+image-name-upper-case-digest:
+  messages: true
+  containers: [{sh: sleep 900, image: "busybox@sha256:AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA", imagePullPolicy: Never}]
+image-name-only-hexadecimal:
+  messages: true
+  containers: [{sh: sleep 900, image: "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa", imagePullPolicy: Never}]
+image-name-too-long:
+  messages: true
+  containers: [{sh: sleep 900, image: "a/xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx", imagePullPolicy: Never}]

@@ -10,6 +10,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 @AnalyzeClasses(packages = "io.myriad.hollow", importOptions = ImportOption.DoNotIncludeTests.class)
 class LayersTest {
     @ArchTest
-    static final ArchRule PURE = noClasses().that().resideInAPackage("..core..").should().dependOnClassesThat()
+    static final ArchRule PURE = noClasses().that().resideInAnyPackage("..core..", "..preflight..").should()
+            .dependOnClassesThat()
             .resideInAnyPackage("org.springframework..", "io.micrometer..", "java.net..", "io.myriad.control..");
 }

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.hollow.preflight.ContainerChecks;
 import io.myriad.hollow.shell.ContainerOutcome.Handler;
 
 /**
@@ -44,12 +45,14 @@ record Container(String name, Kind kind, String image, RestartRules restart, Jso
      *
      * @param imageProblem why the image name is invalid, or empty
      * @param neverPulls whether {@code imagePullPolicy} is {@code Never}
-     * @param breaksNonRoot whether it has both {@code runAsNonRoot} and the user 0
+     * @param rootProblem how it violates {@code runAsNonRoot}, or empty
+     * @param passesBySpec whether it may start before its {@link ContainerChecks} have run with all values
      * @param references the objects that its environment variables require
      * @param idles whether it runs the pause image, whose entrypoint never exits
      * @param interactive whether its stdin is open
      */
-    record Launch(String imageProblem, boolean neverPulls, boolean breaksNonRoot, List<Reference> references,
+    record Launch(String imageProblem, boolean neverPulls, String rootProblem, boolean passesBySpec,
+            List<Reference> references,
             boolean idles, boolean interactive) {}
 
     /** Returns the probe of the given kind, or null if there is none. */

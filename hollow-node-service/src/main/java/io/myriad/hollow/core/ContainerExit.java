@@ -13,6 +13,8 @@ record ContainerExit(long at, int code, String reason, String message) {
     static final int START_ERROR = 128;
     /** The termination reason of such a process. */
     static final String START_ERROR_REASON = "StartError";
+    /** The exit code of a process whose program the kernel does not execute. */
+    static final int EXEC_ERROR = 255;
     /** The exit code after SIGKILL. */
     static final int KILLED = 137;
     /** The exit code of a process that SIGTERM ends. */

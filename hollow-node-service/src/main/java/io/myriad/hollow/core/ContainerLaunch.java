@@ -2,6 +2,7 @@ package io.myriad.hollow.core;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.hollow.preflight.Refusal;
 import io.myriad.hollow.shell.ContainerOutcome;
 import io.myriad.hollow.shell.Ending;
 
@@ -61,11 +62,11 @@ record ContainerLaunch(Container container, PodSync sync) {
     /**
      * Returns why the container's configuration is unusable, or null if it is not.
      *
-     * @param unresolved the problem with the objects that its variables refer to, or empty
+     * @param unresolved the problem with its variables, devices or mounts, or empty
      */
     ContainerState.@Nullable Waiting configure(ContainerState current, String unresolved) {
-        String message = unresolved.isEmpty() && container.launch().breaksNonRoot()
-                ? "container's runAsUser breaks non-root policy (pod: \"" + sync.pod().fullName() + "\", container: "
+        String message = unresolved.isEmpty() && !container.launch().rootProblem().isEmpty()
+                ? container.launch().rootProblem() + " (pod: \"" + sync.pod().fullName() + "\", container: "
                         + container.name() + ")"
                 : unresolved;
         if (message.isEmpty()) {
@@ -87,13 +88,21 @@ record ContainerLaunch(Container container, PodSync sync) {
     void start(@Nullable ContainerOutcome outcome) {
         reportImage();
         sync.normal(container, "Created", "Container created");
-        if (outcome == null || !(outcome.ending() instanceof Ending.StartError)) {
+        if (outcome == null || !(outcome.ending() instanceof Ending.StartError error)
+                || error.refusal().stage() == Refusal.Stage.KERNEL
+                || sync.spec().behavior().of(container).setsRunTime()) {
             sync.normal(container, "Started", "Container started");
         }
     }
 
+    /** Records the runtime's refusal, and returns the exit with its message. Events have the name in place of the ID. */
+    ContainerExit failToStart(Refusal refusal, ContainerExit exit) {
+        fail(refusal.message(sync.pod().uid(), container.name()));
+        return new ContainerExit(exit.at(), exit.code(), exit.reason(), sync.message(refusal, container.name()));
+    }
+
     /** Records an error that keeps the container from starting. */
-    void fail(String error) {
+    private void fail(String error) {
         sync.warning(container, "Failed", "Error: " + error);
     }
 

@@ -6,7 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.value.GoDuration;
 import io.myriad.api.wait.Backoff;
+import io.myriad.hollow.preflight.Refusal;
 import io.myriad.hollow.shell.ContainerOutcome;
+import io.myriad.hollow.shell.Ending;
 
 /**
  * One container of a pod across all its runs. {@link PodContainers} decides when it may start and stop.
@@ -22,6 +24,8 @@ final class ContainerLife {
     private static final Backoff BACKOFF = new Backoff(10_000, 300_000);
     /** How often a container that may not pull its image looks whether another pod has. */
     private static final long IMAGE_CHECK_MILLIS = 10_000;
+    /** How often a configuration is checked again that depends on labels, annotations or the data of objects. */
+    private static final long CONFIGURATION_CHECK_MILLIS = 10_000;
     private static final String CRASH_LOOP = "CrashLoopBackOff";
     /** The exit code that the runtime reports for a container that ran when its node went down. */
     private static final int LOST = 255;
@@ -40,6 +44,10 @@ final class ContainerLife {
     private boolean mustRestart;
     /** Whether events have said what is assumed about the container's commands. */
     private boolean assumptionsReported;
+    /** Whether the current attempt to start waits for the outcome of the checks. */
+    private boolean checking;
+    /** Whether the pod has ended. */
+    private boolean over;
 
     ContainerLife(Container spec, PodSpec pod) {
         this.spec = spec;
@@ -69,11 +77,24 @@ final class ContainerLife {
     }
 
     ContainerState state() {
+        ContainerState.Terminated failed = retriedStartError();
+        if (failed != null) {
+            return new ContainerState.Waiting("RunContainerError", failed.message());
+        }
         return process == null || process.isInPostStart() ? state : new ContainerState.Running(process.started);
     }
 
     ContainerState.@Nullable Terminated last() {
-        return last;
+        ContainerState.Terminated failed = retriedStartError();
+        return failed == null ? last : failed;
+    }
+
+    /** Returns the start error that another attempt is about to follow, which a kubelet reports as the last state. */
+    private ContainerState.@Nullable Terminated retriedStartError() {
+        return state instanceof ContainerState.Terminated ended && !over
+                && ended.reason().equals(ContainerExit.START_ERROR_REASON) && action() == RestartRules.Action.RESTART
+                        ? ended
+                        : null;
     }
 
     int restarts() {
@@ -97,7 +118,7 @@ final class ContainerLife {
 
     /** Whether the container has been started at least once. */
     boolean hasRun() {
-        return last != null || restarts > 0 || !(state() instanceof ContainerState.Waiting);
+        return last() != null || restarts > 0 || !(state() instanceof ContainerState.Waiting);
     }
 
     boolean hasSucceeded() {
@@ -167,9 +188,6 @@ final class ContainerLife {
         if (process == null || exit == null) {
             return false;
         }
-        if (exit.reason().equals(ContainerExit.START_ERROR_REASON)) {
-            new ContainerLaunch(spec, sync).fail("failed to start container: " + exit.message());
-        }
         state = new ContainerState.Terminated(exit.code(), exit.reason(), exit.message(), restarts, process.started,
                 sync.now);
         if (sync.now - process.started > 2 * BACKOFF.maxMillis()) {
@@ -208,6 +226,9 @@ final class ContainerLife {
             await(problem, unresolved.isEmpty() ? PodSync.NEVER : sync.now + PodSync.PERIOD_MILLIS, sync);
             return;
         }
+        if (!isConfigurable(launch, sync)) {
+            return;
+        }
         boolean firstKill = mustRestart && last == null;
         await(creating(sync.spec()), PodSync.NEVER, sync);
         if (last != null && last.restarts() == restarts) {
@@ -219,6 +240,35 @@ final class ContainerLife {
         launch.start(sync.outcome(spec, restarts));
         process = ContainerProcess.start(spec, sync);
         sync.change();
+    }
+
+    /**
+     * Waits for the outcome of the checks that the spec alone does not pass, so that a container which cannot start is
+     * never reported as running. Returns whether the container can be created.
+     */
+    private boolean isConfigurable(ContainerLaunch launch, PodSync sync) {
+        boolean unfit = sync.hasUnfitValue(spec.launch().references());
+        boolean isRetry = hasRun() || !state.equals(creating(sync.spec()));
+        if (spec.launch().passesBySpec() && !unfit && !checking && !(isRetry && refusal(sync) != null)) {
+            return true;
+        }
+        if (!checking && (unfit || isRetry)) {
+            sync.reevaluate(unfit);
+        }
+        checking = sync.outcome(spec, restarts) == null;
+        Refusal refusal = refusal(sync);
+        ContainerState.Waiting problem = refusal != null && refusal.stage() == Refusal.Stage.CONFIGURATION
+                ? launch.configure(state, sync.message(refusal, spec.name()))
+                : null;
+        if (problem != null) {
+            await(problem, sync.now + CONFIGURATION_CHECK_MILLIS, sync);
+        }
+        return !checking && problem == null;
+    }
+
+    private @Nullable Refusal refusal(PodSync sync) {
+        ContainerOutcome outcome = sync.outcome(spec, restarts);
+        return outcome != null && outcome.ending() instanceof Ending.StartError error ? error.refusal() : null;
     }
 
     /** Enters CrashLoopBackOff if the back-off has not passed yet, and returns whether it did. */
@@ -343,6 +393,7 @@ final class ContainerLife {
      * @param expected whether the container was due to run, so that the kubelet reports it as lost
      */
     void finish(boolean expected) {
+        over = true;
         if (!(state instanceof ContainerState.Waiting waiting)) {
             return;
         }

@@ -2,6 +2,7 @@ package io.myriad.hollow.core;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.hollow.preflight.Refusal;
 import io.myriad.hollow.shell.ContainerOutcome;
 import io.myriad.hollow.shell.Ending;
 
@@ -125,6 +126,14 @@ final class ContainerProber {
                     || (outcome == null && !annotated)) {
                 return Verdict.NONE;
             }
+            String error = annotated ? null : error(probe);
+            if (error != null) {
+                sync.warning(container, "Unhealthy",
+                        probe.kind().text + " probe errored and resulted in unknown state: " + error);
+                streak.nextProbe = afterNextChange(probe);
+                sync.wakeAt(PodSync.after(since, streak.nextProbe));
+                return Verdict.NONE;
+            }
             String output = annotated ? probe.refusal(sync.address()) : commandFailure(probe);
             streak.nextProbe = probe.after(ran());
             // A kubelet does not run these probes right at the start, before the command had time to do anything.
@@ -132,11 +141,23 @@ final class ContainerProber {
                     && probe.delayMillis() == 0 && ran() < probe.periodMillis();
             Verdict verdict = premature ? Verdict.NONE : count(probe, streak, output);
             if (verdict != Verdict.NONE) {
-                long change = outcome == null ? PodSync.NEVER : outcome.nextChange(probe.kind().handler, ran());
-                streak.nextProbe = change == PodSync.NEVER ? change : probe.after(change - 1);
+                streak.nextProbe = afterNextChange(probe);
             }
             sync.wakeAt(PodSync.after(since, streak.nextProbe));
             return verdict;
+        }
+
+        private long afterNextChange(Probe probe) {
+            long change = outcome == null ? PodSync.NEVER : outcome.nextChange(probe.kind().handler, ran());
+            return change == PodSync.NEVER ? change : probe.after(change - 1);
+        }
+
+        /** Returns why a probe cannot be run, or null. A kubelet counts that as neither a success nor a failure. */
+        private @Nullable String error(Probe probe) {
+            return outcome != null && outcome.exec(probe.kind().handler, ran()) instanceof Ending.StartError error
+                    && error.refusal().stage() == Refusal.Stage.RUNTIME
+                            ? sync.message(error.refusal(), container.name())
+                            : probe.portError();
         }
 
         private boolean isFailedByAnnotation(Probe probe) {

@@ -150,7 +150,10 @@ final class ContainerProcess {
     ContainerExit sync(Container container, boolean mayStop, PodSync sync) {
         ContainerExit own = plan(container, sync.spec()).exit(sync.now);
         if (own != null && sync.isDue(own.at())) {
-            return own;
+            return own.reason().equals(ContainerExit.START_ERROR_REASON) && outcome != null
+                    && outcome.ending() instanceof Ending.StartError error
+                            ? new ContainerLaunch(container, sync).failToStart(error.refusal(), own)
+                            : own;
         }
         boolean wasStarted = isStarted();
         boolean wasReady = isReady();

@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.value.GoDuration;
+import io.myriad.hollow.preflight.Refusal;
 import io.myriad.hollow.shell.Ending;
 import io.myriad.model.simulation.QuantityWave;
 
@@ -38,8 +39,10 @@ record ExitPlan(PodSpec pod, Container container, @Nullable Ending ending, long 
                     exit.message());
         }
         if (ending instanceof Ending.StartError error) {
-            return new ContainerExit(started, ContainerExit.START_ERROR, ContainerExit.START_ERROR_REASON,
-                    error.message());
+            return error.refusal().stage() == Refusal.Stage.KERNEL
+                    ? ContainerExit.of(started, ContainerExit.EXEC_ERROR)
+                    : new ContainerExit(started, ContainerExit.START_ERROR, ContainerExit.START_ERROR_REASON,
+                            error.refusal().template());
         }
         return isAssumedToComplete() ? ContainerExit.of(started + shortestRun(), 0) : null;
     }

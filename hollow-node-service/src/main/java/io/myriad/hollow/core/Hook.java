@@ -15,19 +15,22 @@ import io.myriad.hollow.shell.Ending;
  *
  * @param exec whether it runs a command
  * @param sleepMillis how long it sleeps; 0 for other actions
+ * @param invalid whether it names a port that the container lacks, or has the unsupported action {@code tcpSocket}
  */
-record Hook(Handler handler, boolean exec, long sleepMillis) {
+record Hook(Handler handler, boolean exec, long sleepMillis, boolean invalid) {
     /** Reads the hooks in a container's spec. */
     static List<Hook> allOf(JsonNode container) {
         JsonNode lifecycle = container.path("lifecycle");
-        return Stream.concat(of(Handler.POST_START, lifecycle.path("postStart")),
-                of(Handler.PRE_STOP, lifecycle.path("preStop"))).toList();
+        return Stream.concat(of(Handler.POST_START, lifecycle.path("postStart"), container),
+                of(Handler.PRE_STOP, lifecycle.path("preStop"), container)).toList();
     }
 
-    private static Stream<Hook> of(Handler handler, JsonNode hook) {
+    private static Stream<Hook> of(Handler handler, JsonNode hook, JsonNode container) {
         return hook.isObject()
                 ? Stream.of(new Hook(handler, hook.has("exec"),
-                        PodSync.millis(hook.path("sleep").path("seconds").asLong(0))))
+                        PodSync.millis(hook.path("sleep").path("seconds").asLong(0)),
+                        hook.has("tcpSocket") || Probe.port(hook.path("httpGet").path("port"),
+                                container.path("ports")) == Probe.UNKNOWN_PORT))
                 : Stream.empty();
     }
 
@@ -39,13 +42,13 @@ record Hook(Handler handler, boolean exec, long sleepMillis) {
      */
     Ending.@Nullable Exit run(@Nullable ContainerOutcome outcome, long ranMillis) {
         if (!exec) {
-            return new Ending.Exit(sleepMillis, 0, "");
+            return new Ending.Exit(sleepMillis, invalid ? 1 : 0, "");
         }
         Ending ending = outcome == null ? Ending.NEVER : outcome.exec(handler, ranMillis);
         return switch (ending) {
             case Ending.Exit exit -> exit;
             case Ending.Never never -> null;
-            case Ending.StartError error -> new Ending.Exit(0, ContainerExit.START_ERROR, error.message());
+            case Ending.StartError error -> new Ending.Exit(0, ContainerExit.START_ERROR, "");
             default -> new Ending.Exit(0, 0, "");
         };
     }

@@ -2,6 +2,7 @@ package io.myriad.hollow.core;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -16,18 +17,47 @@ final class ImageName {
 
     private static final Pattern DEFAULT_REGISTRY = Pattern.compile("^(docker\\.io/)?(library/)?");
 
+    private static final int REPOSITORY_LENGTH_MAX = 255;
+    private static final Pattern IMAGE_ID = Pattern.compile("[0-9a-f]{64}");
+    private static final Map<String, Integer> DIGEST_LENGTHS = Map.of("sha256", 64, "sha384", 96, "sha512", 128);
+
     private ImageName() {}
 
     /** Returns the kubelet's error message for an invalid image name, or empty if the name is valid. */
     static String problem(String image) {
-        if (image.isEmpty() || image.length() <= LENGTH_MAX && REFERENCE.matcher(image).matches()) {
-            return "";
+        String error = image.isEmpty() ? "" : parseError(image);
+        return error.isEmpty()
+                ? ""
+                : "Failed to apply default image tag \"" + image + "\": couldn't parse image name \"" + image + "\": "
+                        + error;
+    }
+
+    private static String parseError(String image) {
+        if (IMAGE_ID.matcher(image).matches()) {
+            return "invalid repository name (" + image + "), cannot specify 64-byte hexadecimal strings";
         }
         String repository = repository(image).split(":", 2)[0];
-        return "Failed to apply default image tag \"" + image + "\": couldn't parse image name \"" + image
-                + "\": invalid reference format" + (repository.toLowerCase(Locale.ROOT).equals(repository)
-                        ? ""
-                        : ": repository name (" + repository + ") must be lowercase");
+        if (image.length() > LENGTH_MAX || !REFERENCE.matcher(image).matches()) {
+            return "invalid reference format" + (repository.toLowerCase(Locale.ROOT).equals(repository)
+                    ? ""
+                    : ": repository name (" + repository + ") must be lowercase");
+        }
+        if (repository.split("@", 2)[0].length() > REPOSITORY_LENGTH_MAX) {
+            return "repository name must not be more than " + REPOSITORY_LENGTH_MAX + " characters";
+        }
+        return image.contains("@") ? digestError(image.substring(image.indexOf('@') + 1)) : "";
+    }
+
+    private static String digestError(String digest) {
+        String[] parts = digest.split(":", 2);
+        Integer length = DIGEST_LENGTHS.get(parts[0]);
+        if (length == null) {
+            return "unsupported digest algorithm";
+        }
+        if (parts[1].length() != length) {
+            return "invalid checksum digest length";
+        }
+        return digest.equals(digest.toLowerCase(Locale.ROOT)) ? "" : "invalid checksum digest format";
     }
 
     /** Strips the default registry and its {@code library/} path from an image name or pattern. */

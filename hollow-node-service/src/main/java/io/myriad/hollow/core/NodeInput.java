@@ -1,12 +1,12 @@
 package io.myriad.hollow.core;
 
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.hollow.preflight.ObjectKeys;
 import io.myriad.hollow.shell.PodOutcome;
 
 /**
@@ -90,7 +90,7 @@ public sealed interface NodeInput {
      * @param exclusiveVolume a claim's volume if it can be attached to only one node at a time, otherwise empty
      * @param unbound whether it is a claim without a volume
      */
-    record ObjectRead(int node, ObjectName object, int code, Set<String> keys, String exclusiveVolume, boolean unbound)
+    record ObjectRead(int node, ObjectName object, int code, ObjectKeys keys, String exclusiveVolume, boolean unbound)
             implements
                 ForPods {
         private static final String PROVISIONER = "simulated.myriad.io";
@@ -98,11 +98,12 @@ public sealed interface NodeInput {
 
         /** Extracts only the fields that kubelets need. In particular, no Secret value is retained. */
         public static ObjectRead of(int node, ObjectName object, int code, JsonNode tree) {
-            Set<String> keys = new HashSet<>(tree.path("data").propertyNames());
-            keys.addAll(tree.path("binaryData").propertyNames());
+            ObjectKeys keys = object.kind() == ObjectName.Kind.CLAIM
+                    ? ObjectKeys.ofClaim(tree)
+                    : ObjectKeys.ofData(tree, object.kind() == ObjectName.Kind.SECRET);
             boolean unbound = object.kind() == ObjectName.Kind.CLAIM && code == 200
                     && !tree.path("status").path("phase").asString("").equals("Bound");
-            return new ObjectRead(node, object, code, Set.copyOf(keys), exclusiveVolume(tree), unbound);
+            return new ObjectRead(node, object, code, keys, exclusiveVolume(tree), unbound);
         }
 
         /** Only simulated volumes count: others may be of a type that is never attached, such as NFS or hostPath. */

@@ -33,7 +33,7 @@ public record NodeState(String name, String uid, long version, long createdMilli
      * @param pending whether the phase is Pending, with which some autoscalers create Nodes
      */
     record Reported(Map<String, String> conditions, boolean simulated, int kubeletPort, Set<String> info, String os,
-            String architecture, List<String> features, boolean pending) {}
+            String architecture, String version, List<String> features, boolean pending) {}
 
     String os() {
         return labels.getOrDefault(OS_LABEL, reported.os.isEmpty() ? "linux" : reported.os);

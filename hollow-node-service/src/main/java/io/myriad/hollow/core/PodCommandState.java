@@ -14,6 +14,10 @@ final class PodCommandState {
     private @Nullable PodOutcome outcome;
     /** The key of the commands whose result is pending, or empty. */
     private String awaited = "";
+    /** Whether the outcome is that of an individual run. */
+    private boolean own;
+    /** Whether another individual run must replace the outcome. */
+    private boolean outdated;
     private int failures;
     private long retryAt;
 
@@ -34,13 +38,18 @@ final class PodCommandState {
      */
     @Nullable
     PodOutcome outcome(PodSync sync) {
-        if (outcome != null && outcome.needsPod()) {
+        if (outcome != null && (outcome.needsPod() || outdated)) {
             if (awaited.isEmpty() && sync.isDue(retryAt)) {
                 request(commands.forPod(worker.pod().uid()));
             }
             return null;
         }
         return outcome;
+    }
+
+    /** See {@link PodSync#reevaluate}. */
+    void invalidate(boolean always) {
+        outdated |= own || always;
     }
 
     private void request(PodCommands wanted) {
@@ -60,6 +69,9 @@ final class PodCommandState {
             retryAt = now + PodSync.PERIOD_MILLIS;
             return individual && ++failures < INDIVIDUAL_ATTEMPTS_MAX;
         }
+        own = individual;
+        outdated &= !individual;
+        failures = 0;
         outcome = individual ? new PodOutcome(result.runs(), false) : result;
         return true;
     }

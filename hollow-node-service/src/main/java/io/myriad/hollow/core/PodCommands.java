@@ -14,6 +14,9 @@ import io.myriad.hollow.shell.PodInputs;
  * @param individual whether the commands are run for one pod, whose name and referenced objects they may read
  */
 public record PodCommands(String key, String inputs, boolean individual) {
+    /** Those of a pod that has nothing to interpret, for checking the values of its variables. */
+    static final PodCommands NONE = new PodCommands("none", "{}", false);
+
     /** Returns the commands of a pod, or null if there is nothing to interpret. */
     static @Nullable PodCommands of(JsonNode pod) {
         String inputs = PodInputs.of(pod);

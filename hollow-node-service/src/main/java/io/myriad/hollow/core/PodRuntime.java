@@ -154,12 +154,27 @@ final class PodRuntime {
     /** Has the pod's commands interpreted if they are new. Returns whether they are. */
     private boolean requestCommands() {
         PodCommands wanted = worker.pod().commands();
+        if (wanted == null && commands != null
+                && !(commands.isFor(PodCommands.NONE) && worker.pod().spec().behavior().isInterpreted())) {
+            cancelCommands(); // a new image, limit or annotation has left nothing to evaluate
+            return true;
+        }
         if (wanted == null || (commands != null && commands.isFor(wanted))) {
             return false;
         }
         cancelCommands();
         commands = new PodCommandState(worker, wanted);
         return true;
+    }
+
+    /** See {@link PodSync#reevaluate}. */
+    void reevaluate(boolean always) {
+        if (commands == null && always) {
+            commands = new PodCommandState(worker, PodCommands.NONE);
+        }
+        if (commands != null) {
+            commands.invalidate(always);
+        }
     }
 
     private void cancelCommands() {

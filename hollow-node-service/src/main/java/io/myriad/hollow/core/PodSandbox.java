@@ -1,5 +1,7 @@
 package io.myriad.hollow.core;
 
+import io.myriad.hollow.preflight.PodChecks;
+
 /** What a pod needs before its containers can start: its volumes and an IP address. */
 final class PodSandbox {
     private String address = "";
@@ -47,6 +49,14 @@ final class PodSandbox {
             fail(worker, sync, "FailedMount", missing);
             return;
         }
+        PodChecks checks = sync.spec().checks();
+        PodChecks.Obstacle obstacle = checks.obstacle(worker.node().view().version());
+        obstacle = obstacle == null ? sync.pod().hostNameObstacle() : obstacle;
+        if (obstacle != null) {
+            // Only a change of the pod can help, and that causes a sync.
+            report(worker, obstacle.reason(), sync.message(obstacle.refusal(), ""));
+            return;
+        }
         VolumeMounts.Result volumes = worker.node().context.mounts().mount(worker, () -> {
             time = 0;
             worker.after(0, () -> worker.run(PodRuntime::sync));
@@ -65,6 +75,9 @@ final class PodSandbox {
                             + "\": failed to allocate for range 0: no IP addresses available in the node's pod CIDR");
             return;
         }
+        for (String warning : checks.dnsWarnings()) {
+            report(worker, "DNSConfigForming", warning);
+        }
         created = true;
         time = sync.now;
         problem = "";
@@ -75,9 +88,13 @@ final class PodSandbox {
     private void fail(PodWorker worker, PodSync sync, String reason, String message) {
         time = sync.now + PodSync.PERIOD_MILLIS;
         sync.wakeAt(time);
+        report(worker, reason, message);
+    }
+
+    private void report(PodWorker worker, String reason, String message) {
         if (!message.isEmpty() && !message.equals(problem)) {
             problem = message;
-            worker.node().events.warning(sync.pod(), reason, message);
+            worker.node().events.warning(worker.pod(), reason, message);
         }
     }
 

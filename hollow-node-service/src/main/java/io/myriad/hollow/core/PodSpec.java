@@ -11,6 +11,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 import io.myriad.api.value.Quantity;
+import io.myriad.hollow.preflight.PodChecks;
 import io.myriad.model.simulation.QuantityWave;
 
 /**
@@ -27,13 +28,14 @@ import io.myriad.model.simulation.QuantityWave;
  * @param memoryLimit the pod-level memory limit, or 0
  * @param references the objects that the pod's volumes require
  * @param hostPorts the host ports that the pod uses
+ * @param checks what is wrong with its volumes and its sandbox
  */
 record PodSpec(List<Container> containers, int initCount, boolean hostNetwork, boolean windows,
         long activeDeadlineSeconds, long graceMillis, int priority, JsonNode resources, List<Request> requests,
-        long memoryLimit, Behavior behavior, List<Reference> references, List<HostPort> hostPorts) {
+        long memoryLimit, Behavior behavior, List<Reference> references, List<HostPort> hostPorts, PodChecks checks) {
     /** Placeholder for a spec that cannot be decoded. */
     static final PodSpec EMPTY = new PodSpec(List.of(), 0, false, false, -1, 0, 0, MissingNode.getInstance(), List.of(),
-            0, Behavior.DEFAULT, List.of(), List.of());
+            0, Behavior.DEFAULT, List.of(), List.of(), PodChecks.PASSED);
 
     /** The lowest priority of the system-critical priority classes. */
     private static final int CRITICAL_PRIORITY = 2_000_000_000;
@@ -106,6 +108,6 @@ record PodSpec(List<Container> containers, int initCount, boolean hostNetwork, b
                 .map(one -> one.withResources(ofContainers.getOrDefault(one.name(), one.resources()))).toList();
         return new PodSpec(changed, initCount, hostNetwork, windows, activeDeadlineSeconds, graceMillis, priority,
                 total,
-                Request.allOf(total.path("requests")), podMemoryLimit, behavior, references, hostPorts);
+                Request.allOf(total.path("requests")), podMemoryLimit, behavior, references, hostPorts, checks);
     }
 }

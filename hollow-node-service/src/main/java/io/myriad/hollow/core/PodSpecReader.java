@@ -1,11 +1,13 @@
 package io.myriad.hollow.core;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -14,26 +16,43 @@ import io.myriad.api.quota.PodResources;
 import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.Names;
 import io.myriad.api.value.Quantity;
+import io.myriad.hollow.preflight.ContainerChecks;
+import io.myriad.hollow.preflight.Image;
+import io.myriad.hollow.preflight.PodChecks;
 
 /** Reads a {@link PodSpec} from a Pod, omitting fields that differ between the pods of one controller. */
 final class PodSpecReader {
 
     private static final long DEFAULT_GRACE_SECONDS = 30;
 
-    private PodSpecReader() {}
+    private final String namespace;
+    private final JsonNode spec;
+    /** Null if the pod is assumed to be healthy. */
+    private final @Nullable ContainerChecks checks;
+    /** The image of each image volume, by the volume's name. */
+    private final Map<String, String> volumeImages = new HashMap<>(0);
+
+    private PodSpecReader(String namespace, JsonNode spec, boolean checked) {
+        this.namespace = namespace;
+        this.spec = spec;
+        this.checks = checked ? new ContainerChecks(spec) : null;
+        spec.path("volumes").valueStream().filter(volume -> volume.has("image")).forEach(volume -> volumeImages
+                .put(volume.path("name").asString(""), volume.path("image").path("reference").asString("")));
+    }
 
     /** @param annotations the pod's annotations, including those added by a behavior rule */
     static PodSpec read(JsonNode pod, JsonNode annotations) {
         Behavior behavior = BehaviorReader.read(annotations, pod.path("spec"));
         JsonNode spec = behavior.isInterpreted() ? pod.path("spec") : HealthySpec.of(pod.path("spec"));
         String namespace = pod.path("metadata").path("namespace").asString("");
+        PodSpecReader reader = new PodSpecReader(namespace, spec, behavior.isInterpreted());
         List<Container> containers = new ArrayList<>();
         for (JsonNode container : spec.path("initContainers")) {
-            containers.add(container(namespace, spec, container,
+            containers.add(reader.container(container,
                     isSidecar(container) ? Container.Kind.SIDECAR : Container.Kind.INIT));
         }
         for (Container.Kind kind : List.of(Container.Kind.REGULAR, Container.Kind.EPHEMERAL)) {
-            spec.path(kind.list).forEach(container -> containers.add(container(namespace, spec, container, kind)));
+            spec.path(kind.list).forEach(container -> containers.add(reader.container(container, kind)));
         }
         JsonNode resources = resources(spec);
         return new PodSpec(List.copyOf(containers), spec.path("initContainers").size(),
@@ -42,14 +61,15 @@ final class PodSpecReader {
                 PodSync.millis(spec.path("terminationGracePeriodSeconds").asLong(DEFAULT_GRACE_SECONDS)),
                 spec.path("priority").asInt(0), resources, PodSpec.Request.allOf(resources.path("requests")),
                 PodSpec.Request.amount("memory", spec.path("resources").path("limits")),
-                behavior, ReferenceReader.ofVolumes(namespace, spec), hostPorts(spec));
+                behavior, ReferenceReader.ofVolumes(namespace, spec, behavior.isInterpreted()), hostPorts(spec),
+                behavior.isInterpreted() ? PodChecks.of(namespace, spec) : PodChecks.PASSED);
     }
 
     private static boolean isSidecar(JsonNode initContainer) {
         return initContainer.path("restartPolicy").asString("").equals("Always");
     }
 
-    private static Container container(String namespace, JsonNode spec, JsonNode container, Container.Kind kind) {
+    private Container container(JsonNode container, Container.Kind kind) {
         JsonNode resources = container.path("resources");
         List<String> restartOnResize = container.path("resizePolicy").valueStream()
                 .filter(policy -> policy.path("restartPolicy").asString("").equals("RestartContainer"))
@@ -57,21 +77,35 @@ final class PodSpecReader {
         return new Container(container.path("name").asString(""), kind, container.path("image").asString(""),
                 RestartRules.of(spec, container, kind),
                 resources.isObject() ? resources : Nodes.FACTORY.objectNode(), restartOnResize,
-                Probe.allOf(container), Hook.allOf(container), launch(namespace, spec, container),
+                Probe.allOf(container), Hook.allOf(container), launch(container),
                 volumeMounts(container.path("volumeMounts")), user(spec.path("securityContext"), container));
     }
 
-    private static Container.Launch launch(String namespace, JsonNode spec, JsonNode container) {
-        String image = container.path("image").asString("");
+    private Container.Launch launch(JsonNode container) {
+        String imageProblem = Stream.concat(container.path("volumeMounts").valueStream()
+                .map(mount -> volumeImages.getOrDefault(mount.path("name").asString(""), "")),
+                Stream.of(container.path("image").asString("")))
+                .map(ImageName::problem).filter(problem -> !problem.isEmpty()).findFirst().orElse("");
+        boolean idles = !container.has("command") && Image.shortName(container).equals("pause");
+        return new Container.Launch(imageProblem,
+                container.path("imagePullPolicy").asString("").equals("Never"), rootProblem(container),
+                checks == null || checks.passesBySpec(container),
+                ReferenceReader.ofEnvironment(namespace, container), idles, container.path("stdin").asBoolean(false));
+    }
+
+    private String rootProblem(JsonNode container) {
         JsonNode shared = spec.path("securityContext");
         JsonNode own = container.path("securityContext");
-        boolean breaksNonRoot = own.path("runAsNonRoot").asBoolean(shared.path("runAsNonRoot").asBoolean(false))
-                && own.path("runAsUser").asLong(shared.path("runAsUser").asLong(-1)) == 0;
-        boolean idles = !container.has("command")
-                && image.substring(image.lastIndexOf('/') + 1).split("[:@]", -1)[0].equals("pause");
-        return new Container.Launch(ImageName.problem(image),
-                container.path("imagePullPolicy").asString("").equals("Never"), breaksNonRoot,
-                ReferenceReader.ofEnvironment(namespace, container), idles, container.path("stdin").asBoolean(false));
+        long user = own.path("runAsUser").asLong(shared.path("runAsUser").asLong(-1));
+        if (user > 0 || !own.path("runAsNonRoot").asBoolean(shared.path("runAsNonRoot").asBoolean(false))) {
+            return "";
+        }
+        if (user == 0) {
+            return "container's runAsUser breaks non-root policy";
+        }
+        return checks != null && Image.isOfficialBusybox(container)
+                ? "container has runAsNonRoot and image will run as root"
+                : "";
     }
 
     private static List<HostPort> hostPorts(JsonNode spec) {

@@ -4,6 +4,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.hollow.preflight.Refusal;
 import io.myriad.hollow.shell.ContainerOutcome;
 import io.myriad.hollow.shell.PodOutcome;
 
@@ -88,7 +89,26 @@ final class PodSync {
         return problem;
     }
 
+    /** Returns the message of a refusal of the named container or, for an empty name, of the sandbox. */
+    String message(Refusal refusal, String container) {
+        return refusal.message(pod().uid(), Digest.of(pod().uid() + container));
+    }
+
+    /** Whether the resolved references of a container's variables have a value that no process can be given. */
+    boolean hasUnfitValue(List<Reference> references) {
+        return runtime.worker().node().context.objects().hasUnfitValue(references);
+    }
+
     // ---- effects
+
+    /**
+     * Has the pod's checks and commands evaluated again if their outcome rests on values that may have changed.
+     *
+     * @param always whether the pod's own values count even if the outcome is shared with its replicas
+     */
+    void reevaluate(boolean always) {
+        runtime.reevaluate(always);
+    }
 
     /** Whether the time has come. If not, another pass follows at that time. */
     boolean isDue(long time) {

@@ -3,6 +3,8 @@ package io.myriad.hollow.core;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.hollow.preflight.PodChecks;
+
 /**
  * The fields of a pod that a simulated kubelet needs to start it, report its status and terminate it.
  *
@@ -22,13 +24,14 @@ import tools.jackson.databind.node.ObjectNode;
  * @param requirements what the pod requires of its node; null once a kubelet has admitted it
  * @param ruleAnnotations the annotations from a behavior rule, to be written with the first status; or null
  * @param commands the containers' commands, or null if there is nothing to interpret
+ * @param hostNameObstacle why no sandbox can have the pod's host name, or null
  * @param problem why the spec cannot be decoded, or empty
  */
 public record PodView(String uid, String namespace, String name, long generation, PodSpec spec, String tokenVolume,
         String gateProblem, boolean terminating, long graceSeconds, String phase, String address, long startTimeMillis,
         long startedMillis, ReportedStatus reported, boolean scheduled, boolean ready,
         @Nullable PodRequirements requirements, @Nullable ObjectNode ruleAnnotations, @Nullable PodCommands commands,
-        String problem) {
+        PodChecks.@Nullable Obstacle hostNameObstacle, String problem) {
     static boolean isTerminal(String phase) {
         return phase.equals("Succeeded") || phase.equals("Failed");
     }

@@ -20,6 +20,7 @@ import io.myriad.api.codec.SharedParts;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.value.Names;
+import io.myriad.hollow.preflight.PodDns;
 import io.myriad.model.simulation.Assumption;
 
 /**
@@ -37,7 +38,7 @@ public final class PodViewReader {
             "spec.containers", "spec.initContainers", "spec.ephemeralContainers", "spec.volumes", "spec.restartPolicy",
             "spec.hostNetwork", "spec.activeDeadlineSeconds", "spec.resources", "spec.overhead",
             "spec.securityContext", "spec.os", "spec.priority", "spec.terminationGracePeriodSeconds",
-            "spec.shareProcessNamespace", "spec.hostPID"),
+            "spec.shareProcessNamespace", "spec.hostPID", "spec.nodeSelector", "spec.dnsPolicy", "spec.dnsConfig"),
             Map.of("spec.volumes.name", Names.TOKEN_VOLUME_PREFIX,
                     "spec.containers.volumeMounts.name", Names.TOKEN_VOLUME_PREFIX,
                     "spec.initContainers.volumeMounts.name", Names.TOKEN_VOLUME_PREFIX,
@@ -122,7 +123,8 @@ public final class PodViewReader {
                 metadata.at("deletionTimestamp").isPresent(), metadata.at("deletionGracePeriodSeconds").integer(),
                 phase, status.at("podIP").text(), acceptedMillis, allRun ? startedMillis : 0, reported,
                 "True".equals(conditions.get("PodScheduled")), "True".equals(conditions.get("Ready")), required,
-                parsed.ruleAnnotations, behavior.isInterpreted() ? parsed.commands : null, parsed.problem);
+                parsed.ruleAnnotations, behavior.isInterpreted() ? parsed.commands : null,
+                behavior.isInterpreted() ? PodDns.checkHostName(metadata, spec) : null, parsed.problem);
     }
 
     /** @param isNew whether behavior rules apply to the pod */

@@ -26,6 +26,8 @@ import io.myriad.hollow.shell.Ending;
  */
 record Probe(Kind kind, JsonNode handler, int port, long delayMillis, long periodMillis, long timeoutMillis,
         long graceMillis, int successThreshold, int failureThreshold) {
+    /** The number for a port name that the container does not declare. */
+    static final int UNKNOWN_PORT = -1;
     private static final int PERIOD_SECONDS = 10;
     private static final int FAILURES = 3;
     private static final Map<Kind, Probe> DEFAULTS = Stream.of(Kind.values())
@@ -79,13 +81,15 @@ record Probe(Kind kind, JsonNode handler, int port, long delayMillis, long perio
         return probe.path(probe.has("httpGet") ? "httpGet" : probe.has("grpc") ? "grpc" : "tcpSocket");
     }
 
-    private static int port(JsonNode port, JsonNode ports) {
+    /** Resolves a number or a name among the ports of a container. */
+    static int port(JsonNode port, JsonNode ports) {
         if (port.isString()) {
             for (JsonNode one : ports) {
                 if (one.path("name").asString("").equals(port.asString())) {
                     return one.path("containerPort").asInt(0);
                 }
             }
+            return UNKNOWN_PORT;
         }
         return port.asInt(0);
     }
@@ -98,6 +102,12 @@ record Probe(Kind kind, JsonNode handler, int port, long delayMillis, long perio
     }
 
     boolean isExec() { return handler.has("exec"); }
+
+    /** Returns the error for a port name that the container does not declare, or null. */
+    @Nullable
+    String portError() {
+        return port == UNKNOWN_PORT ? "port \"" + target(handler).path("port").asString("") + "\" not found" : null;
+    }
 
     /** Whether the probe connects to a host that it names, instead of the pod. */
     boolean hasOtherHost() {
@@ -133,6 +143,6 @@ record Probe(Kind kind, JsonNode handler, int port, long delayMillis, long perio
             return "command timed out: \"" + command + "\" timed out after "
                     + GoDuration.format(TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
         }
-        return ending instanceof Ending.StartError error ? error.message() : null;
+        return ending instanceof Ending.StartError error ? error.refusal().template() + "\n" : null;
     }
 }

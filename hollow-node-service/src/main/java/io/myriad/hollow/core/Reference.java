@@ -1,10 +1,13 @@
 package io.myriad.hollow.core;
 
+import io.myriad.hollow.preflight.ObjectKeys;
+import io.myriad.hollow.preflight.VolumeChecks;
+
 /**
  * A reference to an object that must exist before a pod can start.
  *
  * @param object the object; without a name for the claim of an ephemeral volume, which is named after its pod
- * @param key the required data key, or empty
+ * @param key the required data key or, of a claim, volume mode; or empty
  * @param volume the volume that mounts the object, or empty for an environment variable
  */
 record Reference(ObjectName object, String key, String volume) {
@@ -13,6 +16,10 @@ record Reference(ObjectName object, String key, String volume) {
         return object.name().isEmpty()
                 ? new Reference(new ObjectName(object.kind(), object.namespace(), pod + "-" + volume), key, volume)
                 : this;
+    }
+
+    boolean isSatisfiedBy(ObjectKeys keys) {
+        return key.isEmpty() || (keys.all().contains(key) && !(volume.isEmpty() && keys.binary().contains(key)));
     }
 
     /** Returns the kubelet's message for a claim that is not bound. */
@@ -29,6 +36,12 @@ record Reference(ObjectName object, String key, String volume) {
 
     /** Returns the kubelet's message for a missing key. */
     String missingKey() {
+        if (object.kind() == ObjectName.Kind.CLAIM) {
+            return VolumeChecks.notProcessed(volume,
+                    "volume " + volume + " has volumeMode " + (key.equals(ObjectKeys.BLOCK)
+                            ? "Filesystem, but is specified in volumeDevices"
+                            : "Block, but is specified in volumeMounts"));
+        }
         boolean secret = object.kind() == ObjectName.Kind.SECRET;
         if (volume.isEmpty()) {
             return "couldn't find key " + key + " in " + object.kind().text + " " + object.namespace() + "/"
@@ -44,10 +57,9 @@ record Reference(ObjectName object, String key, String volume) {
             return problem;
         }
         if (object.kind() == ObjectName.Kind.CLAIM) {
-            return "Unable to attach or mount volumes: unmounted volumes=[" + volume
-                    + "], unattached volumes=[], failed to process volumes=[" + volume + "]: error processing PVC "
-                    + object.namespace() + "/" + object.name() + ": " + problem;
+            return VolumeChecks.notProcessed(volume,
+                    "error processing PVC " + object.namespace() + "/" + object.name() + ": " + problem);
         }
-        return "MountVolume.SetUp failed for volume \"" + volume + "\" : " + problem;
+        return VolumeChecks.setUpFailed(volume, problem);
     }
 }

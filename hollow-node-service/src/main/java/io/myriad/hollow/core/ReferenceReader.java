@@ -1,13 +1,14 @@
 package io.myriad.hollow.core;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.value.Names;
+import io.myriad.hollow.preflight.ObjectKeys;
 
 /**
  * Collects the objects that must exist before a pod can start. Skips the service account token volume, which every pod
@@ -21,20 +22,23 @@ final class ReferenceReader {
         this.namespace = namespace;
     }
 
-    /** Returns the objects that the mounted volumes in a pod's spec require. */
-    static List<Reference> ofVolumes(String namespace, JsonNode spec) {
+    /** Returns the objects that the mounted volumes in a pod's spec require, optionally with the modes of claims. */
+    static List<Reference> ofVolumes(String namespace, JsonNode spec, boolean withModes) {
         ReferenceReader reader = new ReferenceReader(namespace);
-        Set<String> mounted = new HashSet<>();
+        Map<String, String> modes = new HashMap<>();
         for (String list : List.of("initContainers", "containers")) {
             for (JsonNode container : spec.path(list)) {
-                container.path("volumeMounts").forEach(mount -> mounted.add(mount.path("name").asString("")));
-                container.path("volumeDevices").forEach(device -> mounted.add(device.path("name").asString("")));
+                container.path("volumeMounts")
+                        .forEach(mount -> modes.put(mount.path("name").asString(""), ObjectKeys.FILE_SYSTEM));
+                container.path("volumeDevices")
+                        .forEach(device -> modes.put(device.path("name").asString(""), ObjectKeys.BLOCK));
             }
         }
         for (JsonNode volume : spec.path("volumes")) {
             String name = volume.path("name").asString("");
-            if (mounted.contains(name) && !name.startsWith(Names.TOKEN_VOLUME_PREFIX)) {
-                reader.volume(name, volume);
+            String mode = modes.get(name);
+            if (mode != null && !name.startsWith(Names.TOKEN_VOLUME_PREFIX)) {
+                reader.volume(name, volume, withModes ? mode : "");
             }
         }
         return List.copyOf(reader.found);
@@ -63,12 +67,12 @@ final class ReferenceReader {
         }
     }
 
-    private void volume(String name, JsonNode volume) {
+    private void volume(String name, JsonNode volume, String mode) {
         items(ObjectName.Kind.CONFIG_MAP, volume.path("configMap"), "name", name);
         items(ObjectName.Kind.SECRET, volume.path("secret"), "secretName", name);
-        add(ObjectName.Kind.CLAIM, volume.path("persistentVolumeClaim"), "claimName", "", name);
+        add(ObjectName.Kind.CLAIM, volume.path("persistentVolumeClaim"), "claimName", mode, name);
         if (volume.has("ephemeral")) {
-            found.add(new Reference(new ObjectName(ObjectName.Kind.CLAIM, namespace, ""), "", name));
+            found.add(new Reference(new ObjectName(ObjectName.Kind.CLAIM, namespace, ""), mode, name));
         }
         for (JsonNode source : volume.path("projected").path("sources")) {
             items(ObjectName.Kind.CONFIG_MAP, source.path("configMap"), "name", name);

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.hollow.preflight.ObjectKeys;
+
 /**
  * Checks whether the objects that pods reference exist. Each result is cached for a few seconds and shared by all pods.
  * Confined to the {@link NodeLoop} thread.
@@ -28,7 +30,7 @@ final class ReferencedObjects {
         private final List<Runnable> waiting = new ArrayList<>(1);
         private boolean reading;
         private int code;
-        private Set<String> keys = Set.of();
+        private ObjectKeys keys = ObjectKeys.of();
         private String exclusiveVolume = "";
         private boolean unbound;
         private long freshUntil = Long.MIN_VALUE;
@@ -72,7 +74,7 @@ final class ReferencedObjects {
                 then.accept(reference.unboundClaim());
                 return;
             }
-            if (entry.code == 200 && !reference.key().isEmpty() && !entry.keys.contains(reference.key())) {
+            if (entry.code == 200 && !reference.isSatisfiedBy(entry.keys)) {
                 then.accept(reference.missingKey());
                 return;
             }
@@ -88,6 +90,19 @@ final class ReferencedObjects {
     String exclusiveVolume(ObjectName claim) {
         Entry entry = known.get(claim);
         return entry == null || entry.code == 0 ? null : entry.exclusiveVolume;
+    }
+
+    /** See {@link PodSync#hasUnfitValue}. */
+    boolean hasUnfitValue(List<Reference> references) {
+        for (int i = 0; i < references.size(); i++) {
+            Reference reference = references.get(i);
+            Entry entry = known.get(reference.object());
+            Set<String> unfit = entry == null ? Set.of() : entry.keys.unfit();
+            if (reference.key().isEmpty() ? !unfit.isEmpty() : unfit.contains(reference.key())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void read(int node, ObjectName object, Entry entry) {

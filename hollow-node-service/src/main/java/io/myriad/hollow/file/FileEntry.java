@@ -54,6 +54,9 @@ public final class FileEntry {
         return mode;
     }
 
+    /** Whether any user may execute the file. */
+    public boolean isExecutable() { return (mode & 0111) != 0; }
+
     /** Returns the modification time. */
     public long modified() {
         return modified;

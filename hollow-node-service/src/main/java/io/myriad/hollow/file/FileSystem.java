@@ -23,8 +23,7 @@ public final class FileSystem {
     private static final int PATH_LENGTH_MAX = 4_096;
     /** The work charged for a new version, which bounds the memory of a volume's history. */
     private static final int WRITE_WORK = 32;
-    /** The pseudo-path whose versions mark when an unknown program may have changed a volume. */
-    private static final String UNKNOWN_WRITES = "?";
+
     private static final Pattern BUSYBOX_DIRECTORIES = Pattern.compile("/(bin|dev|etc|lib|lib64|proc|sys|usr|var)/");
     private static final FileEntry MOUNT_POINT = FileEntry.directory(0);
 
@@ -192,7 +191,7 @@ public final class FileSystem {
         Mount mount = mount(path);
         String inner = mount.inner(path);
         Version deleted = version(mount, inner);
-        Version unknown = version(mount, UNKNOWN_WRITES);
+        Version unknown = version(mount, Volume.UNKNOWN_WRITES);
         if (unknown != null && (deleted == null || unknown.stamp().compareTo(deleted.stamp()) >= 0)) {
             return Absence.UNCERTAIN;
         }
@@ -206,6 +205,11 @@ public final class FileSystem {
             case EXTERNAL -> Absence.UNCERTAIN;
             case HIDDEN -> Absence.HIDDEN;
         };
+    }
+
+    /** Returns the kind of the volume that a path is in. */
+    public Mount.Kind kind(String path) {
+        return mount(path).kind();
     }
 
     // ---- writing
@@ -253,7 +257,7 @@ public final class FileSystem {
             budget.spend(WRITE_WORK);
             if (mount.isWritableVolume()) {
                 wroteShared |= mount.isShared();
-                target(mount).put(UNKNOWN_WRITES, stamp(view.writesLive), process.job(), null, supersedes());
+                target(mount).put(Volume.UNKNOWN_WRITES, stamp(view.writesLive), process.job(), null, supersedes());
             }
         }
     }

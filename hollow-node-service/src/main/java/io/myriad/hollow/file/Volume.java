@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * versions that are not visible yet. Thread-safe.
  */
 public final class Volume {
+    /** The pseudo-path whose versions mark when an unknown program may have changed the volume. */
+    static final String UNKNOWN_WRITES = "?";
     /** The memory of a version, in addition to its path and content. */
     private static final int VERSION_BYTES = 256;
     /** The time of the entries that exist from the beginning. */
@@ -67,6 +69,11 @@ public final class Volume {
                 return;
             }
         }
+    }
+
+    /** Records that the real volume may start with more files than those that were added. */
+    public synchronized void markIncomplete() {
+        history(UNKNOWN_WRITES).versions.put(INITIAL, new Version(INITIAL, null, null, 0));
     }
 
     /** Whether a path has, or has ever had, an entry. */

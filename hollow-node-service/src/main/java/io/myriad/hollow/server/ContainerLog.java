@@ -43,6 +43,11 @@ final class ContainerLog {
         return new ContainerLog(container, written, false, run);
     }
 
+    /** Returns the log of a container that could not start. */
+    static ContainerLog empty(String container, ContainerRun run) {
+        return new ContainerLog(container, List.of(), false, run);
+    }
+
     /** Returns the retained memory in bytes. */
     long bytes() {
         return written.stream().mapToLong(line -> LINE_BYTES + line.text().length()).sum();

@@ -17,6 +17,8 @@ import io.myriad.hollow.shell.LogLine;
 
 /** Creates container logs. Thread-safe. */
 record ContainerLogs(PodReader objects, ProgramExecutor programs, LiveContainers containers) {
+    /** The exit code of a container whose process could not be created. */
+    private static final int START_ERROR = 128;
     private static final Result UNKNOWN = new Result(ContainerOutcome.ENTRYPOINT.ending(), List.of());
 
     /** Waits for a command's output, or cancels the command if the client disconnects. */
@@ -34,6 +36,10 @@ record ContainerLogs(PodReader objects, ProgramExecutor programs, LiveContainers
         if (!annotated.isEmpty()) {
             return new ContainerLog(container,
                     annotated.stripTrailing().lines().map(line -> new LogLine(run.started(), line)).toList(), run);
+        }
+        if (run.exitCode() == START_ERROR && !(command.ending() instanceof Ending.Exit)
+                && run.started().equals(run.finished())) {
+            return ContainerLog.empty(container, run);
         }
         if (command.ending() instanceof Ending.AwaitsStdin) {
             return ContainerLog.ofSession(container, containers.open(pod, container, run).log.after(command.lines()),

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 import io.myriad.hollow.file.FileException;
+import io.myriad.hollow.file.FilePaths;
 import io.myriad.hollow.shell.Interpreter.Option;
 import io.myriad.hollow.shell.JumpException.Target;
 
@@ -92,7 +93,7 @@ final class BuiltIns {
         String path = words.size() == 1 ? "" : words.get(1);
         String script;
         try {
-            script = shell.sandbox.files.script(Invocation.absolute(shell.directory, path));
+            script = shell.sandbox.files.script(FilePaths.absolute(shell.directory, path));
         } catch (FileException e) {
             throw new ShellException(".: can't open '" + path + "': " + e.reason());
         }
@@ -132,6 +133,7 @@ final class BuiltIns {
                 shell.sandbox.unsupported("\"unset " + name + "\"");
             } else {
                 shell.set(name, null);
+                shell.variables.hideImageValue(name);
             }
         }
         return 0;
@@ -144,6 +146,7 @@ final class BuiltIns {
                 shell.out.write(
                         Sandbox.bytes(variable.getKey() + "='" + variable.getValue().replace("'", "'\\''") + "'\n"));
             }
+            shell.out.write(Sandbox.bytes(shell.sandbox.otherVariables()));
             return 0;
         }
         List<String> rest = options(shell, words.subList(1, words.size()));
@@ -250,7 +253,7 @@ final class BuiltIns {
         String home = shell.variables.get("HOME");
         String path = words.size() > 1 ? words.get(1) : home == null ? "/" : home;
         shell.budget.spend(path.length());
-        String directory = Invocation.absolute(shell.directory, path);
+        String directory = FilePaths.absolute(shell.directory, path);
         int status = 0;
         try {
             if (!shell.sandbox.files.isDirectory(directory)) {

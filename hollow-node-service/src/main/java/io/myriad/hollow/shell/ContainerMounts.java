@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.hollow.file.FilePaths;
 import io.myriad.hollow.file.Mount;
 import io.myriad.hollow.file.Mount.Kind;
 import io.myriad.hollow.file.Volume;
@@ -75,8 +76,7 @@ final class ContainerMounts {
                     ? view.expand(List.of(mount.path("subPathExpr").asString(""))).getFirst()
                     : mount.path("subPath").asString(""));
             if (volume != null && isProjected(volume)) {
-                mounts.add(new Mount(path, subPath, view.isShared() ? Kind.HIDDEN : Kind.PROJECTED, true,
-                        own(name, () -> initial.projected(volume)), null));
+                mounts.add(projected(path, subPath, name, volume));
             } else if (volume != null) {
                 if (!subPath.isEmpty()) {
                     initial.addSubPath(predicted.apply(name), subPath);
@@ -87,7 +87,7 @@ final class ContainerMounts {
             }
         }
         Kind image = view.isBusybox() ? Kind.BUSYBOX : Kind.IMAGE;
-        boolean readOnly = view.spec.path("securityContext").path("readOnlyRootFilesystem").asBoolean(false);
+        boolean readOnly = view.hasReadOnlyRoot();
         Supplier<Volume> root = own(ROOT, () -> initial.root(reserve));
         Supplier<Volume> liveRoot = live == null ? null : () -> live.apply(ROOT);
         for (String path : InitialFiles.NETWORK_FILES) {
@@ -101,8 +101,23 @@ final class ContainerMounts {
         return mounts;
     }
 
+    /** Returns an emptyDir or a volume of API objects as a file system of its own. */
+    Mount alone(String name, Layer predicted) {
+        Map<String, JsonNode> volumes = volumes(view.pod);
+        view.budget.spend(volumes.size());
+        JsonNode volume = volumes.get(name);
+        return volume != null && isProjected(volume)
+                ? projected("", "", name, volume)
+                : new Mount("", "", Kind.EMPTY, true, () -> predicted.apply(name), null);
+    }
+
+    private Mount projected(String path, String subPath, String name, JsonNode volume) {
+        return new Mount(path, subPath, view.isShared() ? Kind.HIDDEN : Kind.PROJECTED, true,
+                own(name, () -> initial.projected(volume)), null);
+    }
+
     private static String mountPath(String path) {
-        String absolute = Invocation.absolute("/", path);
+        String absolute = FilePaths.absolute("/", path);
         return absolute.equals("/") ? "" : absolute;
     }
 

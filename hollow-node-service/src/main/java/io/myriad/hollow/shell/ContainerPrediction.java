@@ -10,12 +10,15 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 import io.myriad.hollow.file.FileEntry;
 import io.myriad.hollow.file.FileException;
+import io.myriad.hollow.file.FilePaths;
 import io.myriad.hollow.file.FileSystem;
+import io.myriad.hollow.file.Mount;
 import io.myriad.hollow.file.Volume;
+import io.myriad.hollow.preflight.Busybox;
+import io.myriad.hollow.preflight.Refusal;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.LimitException;
 import io.myriad.hollow.shell.ContainerMounts.Layer;
@@ -79,13 +82,36 @@ final class ContainerPrediction {
 
     /** Returns the container's files for a process. */
     FileSystem files(Sandbox process, @Nullable Layer overlay, boolean writesOverlay) {
+        return files(process, mounts.list(shared, overlay), writesOverlay);
+    }
+
+    /** Returns the files of one of the pod's volumes, which the container need not mount. */
+    FileSystem volume(Sandbox process, String name) {
+        return files(process, List.of(mounts.alone(name, shared)), false);
+    }
+
+    private FileSystem files(Sandbox process, List<Mount> mounted, boolean writesOverlay) {
         long shift = start.podMillis - start.started.toEpochMilli();
-        return new FileSystem(mounts.list(shared, overlay), new FileSystem.View(start.index, shift, writesOverlay),
-                process, process.budget);
+        return new FileSystem(mounted, new FileSystem.View(start.index, shift, writesOverlay), process, process.budget);
     }
 
     Signals signals() {
         return sandbox.signals;
+    }
+
+    /** Runs the container unless a check refuses it. Call it once. */
+    ContainerPrediction checkAndRun(boolean keepsLines) {
+        Refusal refusal;
+        try {
+            refusal = pod.checks.check(start.view.spec, new PredictedValues(this, sandbox));
+        } catch (LimitException e) {
+            refusal = null; // the command meets the same limit, if it needs these values
+        }
+        if (refusal == null) {
+            return run(keepsLines);
+        }
+        assumedEnding = new Ending.StartError(refusal);
+        return this;
     }
 
     /** Runs the container. Call it once. */
@@ -106,11 +132,13 @@ final class ContainerPrediction {
                         ? new Ending.Exit(exit.millis(), exit.code(), message(exit.code(), run.output()))
                         : run.ending();
             }
-            if (ending() instanceof Ending.Unknown && !words.isEmpty()) {
+            if ((ending() instanceof Ending.Unknown || start.view.mayHaveEntrypoint()) && !words.isEmpty()) {
                 sandbox.files.markUnknownWrites();
             }
         } catch (LimitException e) {
-            assumedEnding = command == null ? new Ending.StartError(String.valueOf(e.getMessage())) : command.ending();
+            assumedEnding = command == null
+                    ? new Ending.StartError(new Refusal(Refusal.Stage.RUNTIME, String.valueOf(e.getMessage())))
+                    : command.ending();
         } catch (FileException e) {
             throw new IllegalStateException("a prediction has no limit on its files but its budget", e);
         }
@@ -148,25 +176,29 @@ final class ContainerPrediction {
 
     /**
      * Returns how the container ends. In a container that is always restarted, an unknown program is more likely a
-     * server than a step before the exit, so nothing is concluded from what follows it.
+     * server than a step before the exit, so nothing is concluded from what follows it. Arguments that may be meant for
+     * an entrypoint never make a container fail.
      */
     Ending ending() {
-        boolean doubtful = assumedEnding instanceof Ending.Exit && !assumption().isEmpty()
+        boolean doubtful = assumedEnding instanceof Ending.Exit exit && !assumption().isEmpty()
                 && (pod.restartPolicy(start.index).equals("Always")
+                        || (exit.code() != 0 && start.view.mayHaveEntrypoint())
                         || (command != null && command.isOnlyAssumed(sandbox)));
         return doubtful ? new Ending.Unknown(assumption()) : assumedEnding;
     }
 
     String assumption() {
-        String assumption = assumedEnding instanceof Ending.Unknown unknown ? unknown.cause() : sandbox.assumption();
-        JsonNode spec = start.view.spec;
-        boolean passesArguments = !spec.has("command")
-                && assumption.startsWith("program \"" + spec.path("args").path(0).asString("") + "\"");
-        return passesArguments ? "the image's entrypoint is not simulated" : assumption;
+        if (start.view.mayHaveEntrypoint() && command != null) {
+            return "the image's entrypoint is not simulated";
+        }
+        return assumedEnding instanceof Ending.Unknown unknown ? unknown.cause() : sandbox.assumption();
     }
 
     /** Returns the log; empty unless the lines were kept. */
     List<LogLine> lines() {
+        if (assumedEnding instanceof Ending.StartError(Refusal refusal) && refusal.stage() == Refusal.Stage.KERNEL) {
+            return List.of(new LogLine(start.started, refusal.template()));
+        }
         List<LogLine> lines = command == null ? List.of() : command.output().lines();
         return assumedEnding instanceof Ending.Exit exit
                 ? lines.stream().filter(line -> !line.time().isAfter(start.started.plusMillis(exit.millis()))).toList()
@@ -198,6 +230,18 @@ final class ContainerPrediction {
         return postStart;
     }
 
+    /** Whether the container may have created a handler's program. Busybox has no packages, so a command must name it. */
+    private boolean mayInstall(String program, Sandbox process) {
+        String path = FilePaths.absolute(program.contains("/") ? start.view.workingDirectory() : "/bin", program);
+        if (!start.view.isBusybox() || Busybox.has(program) || process.files.peek(path) != null) {
+            return true;
+        }
+
+        return path.startsWith("/bin/")
+                ? start.view.command().stream().anyMatch(word -> word.contains(path))
+                : !process.files.unknownAt(path).isEmpty();
+    }
+
     /** @param discardsWrites whether the files that the handler writes stay invisible to other processes */
     HandlerResult handle(Handler handler, long millis, Budget budget, boolean discardsWrites) {
         budget.spend(START_WORK);
@@ -208,7 +252,13 @@ final class ContainerPrediction {
         List<String> words = start.view.spec.at(handler.pointer).path("exec").path("command").valueStream()
                 .map(word -> word.asString("")).toList();
         boolean isHook = handler == Handler.POST_START || handler == Handler.PRE_STOP;
-        CommandRun run = CommandRun.of(process, isHook ? words : start.view.expand(words), false, false);
+        List<String> expanded = isHook ? words : start.view.expandLiterals(words);
+        Refusal refusal = pod.checks.checkExec(start.view.spec, expanded.getFirst(),
+                mayInstall(expanded.getFirst(), process), new PredictedValues(this, process));
+        if (refusal != null) {
+            return new HandlerResult(new Ending.StartError(refusal), process.files.untilChange());
+        }
+        CommandRun run = CommandRun.of(process, expanded, false, false);
         pod.needsPod |= run.needsPod();
         if (!discardsWrites) {
             noteSharedAccess(process);

@@ -70,7 +70,7 @@ public final class ContainerReplay {
 
     /** Returns the log, which is empty if the ending is unknown. */
     public Result log() {
-        ContainerPrediction prediction = prepare().run(true);
+        ContainerPrediction prediction = prepare().checkAndRun(true);
         Ending ending = prediction.ending();
         return new Result(ending, ending instanceof Ending.Unknown ? List.of() : prediction.lines());
     }

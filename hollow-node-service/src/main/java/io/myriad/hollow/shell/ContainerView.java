@@ -3,17 +3,24 @@ package io.myriad.hollow.shell;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.hollow.file.FilePaths;
+import io.myriad.hollow.preflight.Image;
 import io.myriad.hollow.program.Budget;
+import io.myriad.model.simulation.Imported;
 
 /**
  * A container as seen by a program inside it: its command, environment and user. API objects are read lazily and
@@ -22,20 +29,28 @@ import io.myriad.hollow.program.Budget;
 final class ContainerView {
     /** The entrypoint of the pause image. */
     static final String PAUSE = "pause";
-    /** The search path that a typical image sets. */
-    static final String IMAGE_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
     /** The fixed work charged for reading an object from the API server, in addition to its size. */
     private static final int READ_WORK = 20_000;
+
+    /** The first arguments that an entrypoint would run as a program, rather than take for a subcommand. */
+    private static final Pattern PROGRAM = Pattern.compile("sleep|pause|(/usr)?/bin/[^/]+");
+    private static final Pattern SHELL = Pattern.compile("(ba|da|a)?sh");
 
     private record Source(boolean configMap, String name) {}
 
     final JsonNode pod;
     final JsonNode spec;
+    final Image image;
     final Budget budget;
     private final @Nullable ObjectSource objects;
     private final Budget.Holding memory;
     private final Map<Source, Map<String, byte[]>> sources = new HashMap<>();
-    private @Nullable Map<String, String> environment;
+    private final Set<Source> placeholders = new HashSet<>();
+    private final Set<Source> absent = new HashSet<>();
+    private @Nullable Map<String, String> declared;
+    /** Whether {@code envFrom} names an object whose keys are unknown. */
+    private boolean hasUnknownVariables;
     private @Nullable Map<String, String> serviceVariables;
 
     /** @param objects null if the view is shared by all pods with this spec, and has placeholders for what differs */
@@ -45,6 +60,7 @@ final class ContainerView {
         this.memory = budget.hold();
         this.pod = pod;
         this.spec = container;
+        this.image = Image.of(container);
     }
 
     boolean isShared() { return objects == null; }
@@ -63,18 +79,21 @@ final class ContainerView {
     }
 
     String workingDirectory() {
-        return Invocation.absolute("/", spec.path("workingDir").asString(""));
+        return FilePaths.absolute("/", spec.path("workingDir").asString(""));
     }
 
-    /** Returns the name of a container's image without its registry, path and tag. */
-    static String imageName(JsonNode container) {
-        String image = container.path("image").asString("");
-        return image.substring(image.lastIndexOf('/') + 1).split("[:@]", 2)[0];
+    /** Whether processes start in a directory that only the image names. */
+    boolean hasUnknownWorkingDirectory() {
+        return image == Image.UNKNOWN && !spec.has("workingDir");
+    }
+
+    boolean hasReadOnlyRoot() {
+        return spec.path("securityContext").path("readOnlyRootFilesystem").asBoolean(false);
     }
 
     /** Whether the image is busybox, whose files and user are known. */
     boolean isBusybox() {
-        return imageName(spec).equals("busybox");
+        return image == Image.BUSYBOX;
     }
 
     boolean hasStdin() {
@@ -88,10 +107,27 @@ final class ContainerView {
     List<String> command() {
         List<String> words = Stream.of("command", "args").flatMap(field -> spec.path(field).valueStream())
                 .map(word -> word.asString("")).toList();
-        if (words.isEmpty() && imageName(spec).equals(PAUSE)) {
+        if (words.isEmpty() && Image.shortName(spec).equals(PAUSE)) {
             return List.of(PAUSE);
         }
         return words.isEmpty() && spec.path("stdin").asBoolean(false) ? List.of("sh") : expand(words);
+    }
+
+    /** Whether the {@link #command} may be only the arguments of an unknown entrypoint, as in {@code args: [test]}. */
+    boolean mayHaveEntrypoint() {
+        JsonNode arguments = spec.path("args");
+        String first = arguments.path(0).asString("");
+        return image == Image.UNKNOWN && spec.path("command").isEmpty() && !arguments.isEmpty()
+                && !PROGRAM.matcher(first).matches()
+                && !(SHELL.matcher(first).matches() && (arguments.size() > 1 || hasStdin()));
+    }
+
+    /** Expands the command of a probe, for which a kubelet knows only the literal values in {@code env}. */
+    List<String> expandLiterals(List<String> texts) {
+        Map<String, String> literals = new HashMap<>();
+        budget.spend(spec.path("env").size());
+        spec.path("env").forEach(one -> literals.put(one.path("name").asString(""), one.path("value").asString("")));
+        return expand(texts, literals::get);
     }
 
     /** Expands the {@code $(NAME)} references in texts. */
@@ -99,9 +135,13 @@ final class ContainerView {
         if (texts.isEmpty()) {
             return texts;
         }
-        Map<String, String> variables = environment();
+        Map<String, String> variables = declared();
+        return expand(texts, name -> variable(variables, name));
+    }
+
+    private List<String> expand(List<String> texts, Function<String, @Nullable String> variables) {
         VariableReferences references = new VariableReferences(budget);
-        return texts.stream().map(text -> keep(references.expand(text, name -> variable(variables, name)))).toList();
+        return texts.stream().map(text -> keep(references.expand(text, variables))).toList();
     }
 
     /** Returns {@code runAsUser} or {@code runAsGroup}, or -1 if it is not set. */
@@ -124,24 +164,34 @@ final class ContainerView {
 
     /** Returns a copy of the variables in order of definition, without the {@linkplain #serviceVariables Services}. */
     Map<String, String> environment() {
-        Map<String, String> known = environment;
-        if (known == null) {
-            known = readEnvironment();
-            environment = known;
-        }
-        return new LinkedHashMap<>(known);
+        String doubt = image == Image.UNKNOWN ? Placeholder.UNKNOWN : "";
+        Map<String, String> variables = new LinkedHashMap<>();
+        variables.put("PATH", Image.PATH + doubt);
+        variables.put("HOSTNAME", hostname());
+        variables.put("HOME", "/root" + doubt);
+        variables.putAll(declared());
+        return variables;
     }
 
-    private Map<String, String> readEnvironment() {
+    /** Returns the variables of {@code env} and {@code envFrom}. A kubelet does not know those of the image. */
+    Map<String, String> declared() {
+        Map<String, String> known = declared;
+        if (known == null) {
+            known = readVariables();
+            declared = known;
+        }
+        return known;
+    }
+
+    private Map<String, String> readVariables() {
         Map<String, String> variables = new LinkedHashMap<>();
-        variables.put("PATH", IMAGE_PATH);
-        variables.put("HOSTNAME", hostname());
-        variables.put("HOME", "/root");
         for (JsonNode from : spec.path("envFrom")) {
             String prefix = from.path("prefix").asString("");
-            data(from.has("configMapRef"), from.path(from.has("configMapRef") ? "configMapRef" : "secretRef")
-                    .path("name").asString(""))
-                    .forEach((name, value) -> variables.put(keep(prefix + name), keep(text(value))));
+            boolean configMap = from.has("configMapRef");
+            JsonNode reference = from.path(configMap ? "configMapRef" : "secretRef");
+            String object = reference.path("name").asString("");
+            data(configMap, object).forEach((name, value) -> variables.put(keep(prefix + name), keep(text(value))));
+            hasUnknownVariables |= hasUnknownKeys(configMap, object, reference);
         }
         VariableReferences references = new VariableReferences(budget);
         for (JsonNode variable : spec.path("env")) {
@@ -166,6 +216,17 @@ final class ContainerView {
             return spec.has("envFrom") || ServiceVariables.isPossible(name) ? Placeholder.PER_POD : null;
         }
         return ServiceVariables.isPossible(name) ? serviceVariables().get(name) : null;
+    }
+
+    /** Whether a real container may have variables that this view lacks. */
+    boolean mayHaveOtherVariables() {
+        return image == Image.UNKNOWN || hasUnknownVariables();
+    }
+
+    /** Whether the kubelet of a real container may pass it variables that this view lacks. */
+    boolean hasUnknownVariables() {
+        declared();
+        return hasUnknownVariables;
     }
 
     /** Returns the variables for Services, which are read only when a command asks for them. */
@@ -214,7 +275,10 @@ final class ContainerView {
                 JsonNode key = source.path(kind);
                 byte[] value = data(kind.equals("configMapKeyRef"), key.path("name").asString(""))
                         .get(key.path("key").asString(""));
-                return value == null ? null : text(value);
+                if (value == null) {
+                    return key.path("optional").asBoolean(false) ? null : Placeholder.UNKNOWN;
+                }
+                return text(value);
             }
         }
         return PodFields.value(pod, spec, source);
@@ -231,15 +295,31 @@ final class ContainerView {
                 : sources.computeIfAbsent(new Source(configMap, name), source -> read(objects, configMap, name));
     }
 
+    /**
+     * Whether an object may have more keys than its {@link #data} had: it only stands in for that of an imported
+     * cluster, or the container waits for it.
+     */
+    boolean hasUnknownKeys(boolean configMap, String name, JsonNode reference) {
+        Source source = new Source(configMap, name);
+        return placeholders.contains(source)
+                || (absent.contains(source) && !reference.path("optional").asBoolean(false));
+    }
+
     private Map<String, byte[]> read(ObjectSource from, boolean configMap, String name) {
         budget.spend(READ_WORK);
         ObjectNode object = configMap ? from.configMap(namespace(), name) : from.secret(namespace(), name);
         Map<String, byte[]> data = new TreeMap<>();
-        if (object != null) {
+        if (object == null) {
+            absent.add(new Source(configMap, name));
+        } else {
             object.path(configMap ? "binaryData" : "data")
                     .forEachEntry((key, value) -> data.put(key, Base64.getDecoder().decode(value.asString(""))));
             if (configMap) {
                 object.path("data").forEachEntry((key, value) -> data.put(key, Sandbox.bytes(value.asString(""))));
+            }
+            if (object.path("metadata").path("labels").has(Imported.PLACEHOLDER_LABEL)) {
+                placeholders.add(new Source(configMap, name));
+                data.replaceAll((key, value) -> Sandbox.bytes(text(value) + Placeholder.UNKNOWN));
             }
         }
         data.forEach((key, value) -> {

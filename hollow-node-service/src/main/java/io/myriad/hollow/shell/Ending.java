@@ -1,5 +1,7 @@
 package io.myriad.hollow.shell;
 
+import io.myriad.hollow.preflight.Refusal;
+
 /** How a process in a simulated container ends: the container's command, an exec probe or a lifecycle hook. */
 public sealed interface Ending {
     /** The process keeps running. */
@@ -23,7 +25,7 @@ public sealed interface Ending {
     record AwaitsStdin() implements Ending {}
 
     /** The process cannot be started. */
-    record StartError(String message) implements Ending {}
+    record StartError(Refusal refusal) implements Ending {}
 
     /**
      * The ending depends on something that is not simulated.

@@ -88,6 +88,15 @@ final class Expansion {
         }
         String value = shell.parameters.value(name);
         String operator = variable.operator();
+        if (value == null) {
+            boolean hasDefault = operator.endsWith("-") || operator.endsWith("=");
+            value = shell.parameters.fromImage(name, operator.endsWith("?")
+                    || (shell.parameters.failsIfUnset() && !hasDefault && !operator.endsWith("+")), false);
+            if (value != null && hasDefault) {
+                addLikelyDefault(variable, splits);
+                return;
+            }
+        }
         String placeholder = value == null || operator.isEmpty() ? "" : shell.placeholderIn(value);
         if (!placeholder.isEmpty()) {
             if (operator.endsWith("?")) {
@@ -133,6 +142,16 @@ final class Expansion {
             case "#", "##", "%", "%%" -> trimmed(known, operator, pattern(shell, variable.argument()));
             default -> known;
         }, variable.quoted(), splits);
+    }
+
+    /** Adds the default of a variable that the image may set. A log shows it, but no decision rests on it. */
+    private void addLikelyDefault(Part.ParameterExpansion variable, boolean splits)
+            throws IOException, InterruptedException {
+        String likely = text(shell, variable.argument()) + Placeholder.UNKNOWN;
+        if (variable.operator().endsWith("=")) {
+            shell.set(variable.name(), likely);
+        }
+        add(likely, variable.quoted(), splits);
     }
 
     /** Removes the shortest or longest prefix or suffix that matches the pattern. */

@@ -7,12 +7,16 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.hollow.file.FileEntry;
 import io.myriad.hollow.file.FileException;
+import io.myriad.hollow.file.FilePaths;
 import io.myriad.hollow.file.FileSystem;
+import io.myriad.hollow.file.Mount;
+import io.myriad.hollow.preflight.Image;
 import io.myriad.hollow.program.Budget;
 
 /**
@@ -124,6 +128,9 @@ final class FileAccess {
 
     /** Returns the text of a script. */
     String script(String path) throws FileException {
+        if (sandbox.container.image == Image.UNKNOWN && peek(path) == null && system().kind(path) == Mount.Kind.IMAGE) {
+            sandbox.unsupported("file \"" + path + "\""); // also in /tmp, which is otherwise taken to be empty
+        }
         FileEntry file = load(path);
         sandbox.budget.occupy(Budget.bytes(file.size()));
         String text = new String(file.content(), StandardCharsets.UTF_8);
@@ -146,13 +153,13 @@ final class FileAccess {
                 List<String> next = new ArrayList<>();
                 for (String parent : found) {
                     String prefix = parent.isEmpty() || parent.endsWith("/") ? parent : parent + "/";
-                    String absolute = Invocation.absolute(directory, parent);
+                    String absolute = FilePaths.absolute(directory, parent);
                     for (String entry : matches(absolute, part)) {
                         sandbox.budget.allocate(prefix.length() + (long) entry.length());
                         next.add(prefix + entry);
                     }
                     if (unknown.isEmpty() && pattern.contains("*") && (next.isEmpty() || Pattern.isSpecial(part))) {
-                        unknown = unknownAt(Invocation.absolute(absolute, part));
+                        unknown = unknownAt(FilePaths.absolute(absolute, part));
                     }
                 }
                 found = next;
@@ -172,7 +179,7 @@ final class FileAccess {
         List<String> matches = new ArrayList<>();
         for (String entry : Pattern.isSpecial(pattern) ? names(directory) : Set.of(Pattern.unquote(pattern))) {
             if ((!entry.startsWith(".") || pattern.startsWith(".")) && Pattern.matches(pattern, entry, sandbox.budget)
-                    && peek(Invocation.absolute(directory, entry)) != null) {
+                    && peek(FilePaths.absolute(directory, entry)) != null) {
                 matches.add(entry);
             }
         }
@@ -189,6 +196,9 @@ final class FileAccess {
         FileEntry before = peek(path);
         if (before != null && before.isDirectory()) {
             throw new FileException("Is a directory");
+        }
+        if (path.lastIndexOf('/') > 0) {
+            requireKnownMount(path);
         }
         if (before == null) {
             requireParent(path);
@@ -212,9 +222,18 @@ final class FileAccess {
         };
     }
 
+    /** Abandons a write to a read-only root where the image may have a volume of its own, or a link to one. */
+    private void requireKnownMount(String path) {
+        if (sandbox.container.image == Image.UNKNOWN && sandbox.container.hasReadOnlyRoot()
+                && system().kind(path) == Mount.Kind.IMAGE && peek(path) == null
+                && Stream.of("/tmp/", "/etc/", "/dev/").noneMatch(path::startsWith)) {
+            sandbox.unsupported("file \"" + path + "\"");
+        }
+    }
+
     /** Checks that a path's directory exists. A prediction assumes that it does if that is unknown. */
     void requireParent(String path) throws FileException {
-        String parent = Invocation.absolute(path, "..");
+        String parent = FilePaths.absolute(path, "..");
         FileEntry entry = peek(parent);
         if (entry == null && !unknownAt(parent).isEmpty()) {
             sandbox.assume("directory \"" + parent + "\"");
@@ -226,6 +245,7 @@ final class FileAccess {
 
     /** Creates a directory and its missing parents. */
     void makeDirectories(String path) throws FileException {
+        requireKnownMount(path);
         int end = 0;
         while (end < path.length()) {
             int slash = path.indexOf('/', end + 1);

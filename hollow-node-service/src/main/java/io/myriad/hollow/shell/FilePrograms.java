@@ -10,6 +10,7 @@ import java.util.Locale;
 
 import io.myriad.hollow.file.FileEntry;
 import io.myriad.hollow.file.FileException;
+import io.myriad.hollow.file.FilePaths;
 
 /** Programs that list, create, copy and remove files. */
 final class FilePrograms {
@@ -71,7 +72,7 @@ final class FilePrograms {
         StringBuilder lines = new StringBuilder();
         long blocks = 0;
         for (String name : names) {
-            FileEntry entry = invocation.files().peek(Invocation.absolute(directory, name));
+            FileEntry entry = invocation.files().peek(FilePaths.absolute(directory, name));
             if (entry != null && (!name.startsWith(".") || options.has('a') || options.has('A'))) {
                 blocks += entry.isDirectory() ? 1 : Math.ceilDiv(entry.size(), BLOCK_BYTES);
                 lines.append(line(invocation, options, name, entry));
@@ -79,7 +80,7 @@ final class FilePrograms {
         }
         invocation.print(
                 (options.has('l') ? "total " + blocks * (BLOCK_BYTES >> 10) + (options.has('h') ? "K\n" : "\n") : "")
-                        + lines + invocation.files().unknownAt(Invocation.absolute(directory, "*")));
+                        + lines + invocation.files().unknownAt(FilePaths.absolute(directory, "*")));
     }
 
     private static String line(Invocation invocation, Options options, String name, FileEntry entry) {
@@ -168,7 +169,7 @@ final class FilePrograms {
         String failure = removes ? "can't rename '%s'" : "can't copy '%s'";
         return each(invocation, operands.subList(0, operands.size() - 1), failure, (path, source) -> {
             String target = into && !path.endsWith("/.")
-                    ? Invocation.absolute(destination, source.substring(source.lastIndexOf('/') + 1))
+                    ? FilePaths.absolute(destination, source.substring(source.lastIndexOf('/') + 1))
                     : destination;
             boolean directory = existing(invocation, source).isDirectory();
             if (directory && !recursive) {
@@ -191,7 +192,7 @@ final class FilePrograms {
         FileAccess files = invocation.files();
         files.requireParent(target);
         for (String path : files.walk(source)) {
-            String copy = Invocation.absolute("/", target + path.substring(source.length()));
+            String copy = FilePaths.absolute("/", target + path.substring(source.length()));
             if (files.isDirectory(path)) {
                 files.makeDirectories(copy);
             } else {

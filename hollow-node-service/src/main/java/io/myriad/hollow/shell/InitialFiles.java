@@ -10,7 +10,9 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.tree.Nodes;
 import io.myriad.hollow.file.FileEntry;
+import io.myriad.hollow.file.FilePaths;
 import io.myriad.hollow.file.Volume;
+import io.myriad.hollow.preflight.PodDns;
 
 /**
  * Creates the files that a container starts with: those of its image and runtime, and those from API objects.
@@ -25,15 +27,13 @@ record InitialFiles(ContainerView view, long created) {
     /** The directories that most other images have in addition. */
     private static final List<String> COMMON_DIRECTORIES = List.of("/mnt", "/opt", "/run", "/srv", "/usr/local",
             "/var/lib", "/var/log", "/var/tmp");
-    private static final String CLUSTER_DOMAIN = "cluster.local";
-    /** The conventional address of the cluster's DNS Service. */
-    private static final String NAME_SERVER = "10.96.0.10";
+
     /** The files that the container runtime generates for each pod. */
     static final List<String> NETWORK_FILES = List.of("/etc/hostname", "/etc/hosts", "/etc/resolv.conf");
 
     String terminationMessagePath() {
         String path = view.spec.path("terminationMessagePath").asString("");
-        return Invocation.absolute("/", path.isEmpty() ? "/dev/termination-log" : path);
+        return FilePaths.absolute("/", path.isEmpty() ? "/dev/termination-log" : path);
     }
 
     /** Returns a new root file system. */
@@ -87,7 +87,7 @@ record InitialFiles(ContainerView view, long created) {
         String subdomain = spec.path("subdomain").asString("");
         String qualified = subdomain.isEmpty()
                 ? ""
-                : String.join(".", view.hostname(), subdomain, view.namespace(), "svc", CLUSTER_DOMAIN) + "\t";
+                : String.join(".", view.hostname(), subdomain, view.namespace(), "svc", PodDns.CLUSTER_DOMAIN) + "\t";
         for (JsonNode address : view.pod.path("status").path("podIPs")) {
             hosts.append(address.path("ip").asString("")).append('\t').append(qualified).append(view.hostname())
                     .append('\n');
@@ -104,10 +104,12 @@ record InitialFiles(ContainerView view, long created) {
     private String resolver() {
         JsonNode config = view.pod.path("spec").path("dnsConfig");
         boolean cluster = !view.pod.path("spec").path("dnsPolicy").asString("").equals("None");
-        String searches = (cluster ? " %1$s.svc.%2$s svc.%2$s %2$s".formatted(view.namespace(), CLUSTER_DOMAIN) : "")
+        String searches = (cluster
+                ? " %1$s.svc.%2$s svc.%2$s %2$s".formatted(view.namespace(), PodDns.CLUSTER_DOMAIN)
+                : "")
                 + joined(" ", config.path("searches"));
         String server = cluster ? view.nameServer() : "";
-        String servers = (cluster ? "\nnameserver " + (server.isEmpty() ? NAME_SERVER : server) : "")
+        String servers = (cluster ? "\nnameserver " + (server.isEmpty() ? PodDns.NAME_SERVER : server) : "")
                 + joined("\nnameserver ", config.path("nameservers"));
         String given = config.path("options").valueStream().map(option -> " " + option.path("name").asString("")
                 + (option.has("value") ? ":" + option.path("value").asString("") : "")).collect(Collectors.joining());
@@ -124,13 +126,14 @@ record InitialFiles(ContainerView view, long created) {
     Volume projected(JsonNode source) {
         Volume volume = new Volume(bytes -> false);
         if (!view.isShared()) {
-            fill(source, volume);
-            source.path("projected").path("sources").forEach(one -> fill(one, volume));
+            fill(source, FileEntry.FILE_MODE, volume);
+            int mode = source.path("projected").path("defaultMode").asInt(FileEntry.FILE_MODE);
+            source.path("projected").path("sources").forEach(one -> fill(one, mode, volume));
         }
         return volume;
     }
 
-    private void fill(JsonNode source, Volume volume) {
+    private void fill(JsonNode source, int defaultMode, Volume volume) {
         view.budget.spend(1);
         for (String kind : new String[]{"configMap", "secret"}) {
             JsonNode from = source.path(kind);
@@ -139,7 +142,10 @@ record InitialFiles(ContainerView view, long created) {
             }
             String name = from.path("secretName").asString(from.path("name").asString(""));
             Map<String, byte[]> data = view.data(kind.equals("configMap"), name);
-            int mode = from.path("defaultMode").asInt(FileEntry.FILE_MODE);
+            if (view.hasUnknownKeys(kind.equals("configMap"), name, from)) {
+                volume.markIncomplete();
+            }
+            int mode = from.path("defaultMode").asInt(defaultMode);
             view.budget.spend(1L + data.size() + from.path("items").size());
             if (from.path("items").isEmpty()) {
                 data.forEach((key, value) -> add(volume, "/" + key, FileEntry.file(value, mode, created)));
@@ -152,7 +158,9 @@ record InitialFiles(ContainerView view, long created) {
             }
         }
         for (JsonNode item : source.path("downwardAPI").path("items")) {
-            add(volume, path(item), FileEntry.file(view.keep(PodFields.value(view.pod, view.spec, item)), created));
+            int mode = item.path("mode").asInt(source.path("downwardAPI").path("defaultMode").asInt(defaultMode));
+            byte[] value = Sandbox.bytes(view.keep(PodFields.value(view.pod, view.spec, item)));
+            add(volume, path(item), FileEntry.file(value, mode, created));
         }
         if (source.has("serviceAccountToken")) {
             add(volume, path(source.path("serviceAccountToken")), FileEntry.file(view.keep(token()), created));
@@ -160,7 +168,7 @@ record InitialFiles(ContainerView view, long created) {
     }
 
     private static String path(JsonNode item) {
-        return Invocation.absolute("/", item.path("path").asString(""));
+        return FilePaths.absolute("/", item.path("path").asString(""));
     }
 
     /** Returns a token that has the form of a service account's, but no signature, so that no server accepts it. */

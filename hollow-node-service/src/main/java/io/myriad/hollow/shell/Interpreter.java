@@ -72,6 +72,8 @@ final class Interpreter {
     boolean isBash;
     List<String> arguments = List.of();
     String directory = "/";
+    /** The script with which the shell was started; empty if it reads commands from stdin. */
+    String source = "";
     /** The values of {@code $$} and {@code $!}. */
     String pid = Integer.toString(Jobs.SHELL_PID);
     @Nullable
@@ -110,6 +112,7 @@ final class Interpreter {
         functions.values().forEach(copy::define);
         copy.name = name;
         copy.isBash = isBash;
+        copy.source = source;
         copy.arguments = arguments;
         copy.directory = directory;
         copy.pid = pid;

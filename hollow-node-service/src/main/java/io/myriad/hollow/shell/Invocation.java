@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
+import io.myriad.hollow.file.FilePaths;
 import io.myriad.hollow.program.Budget;
 
 /**
@@ -23,8 +24,8 @@ record Invocation(Sandbox sandbox, String name, List<String> arguments, Supplier
     /** Returns the invocation of a container's first process, or of one that is started in it from outside. */
     static Invocation of(Sandbox sandbox, List<String> words, InputStream in, OutputStream out, OutputStream err,
             boolean init) {
-        return new Invocation(sandbox, words.getFirst(), words.subList(1, words.size()), sandbox.container::environment,
-                sandbox.container.workingDirectory(), in, out, err, init);
+        return new Invocation(sandbox, words.getFirst(), words.subList(1, words.size()), sandbox::environment,
+                sandbox.workingDirectory(), in, out, err, init);
     }
 
     /** Returns the invocation of another program with the same streams. */
@@ -68,19 +69,6 @@ record Invocation(Sandbox sandbox, String name, List<String> arguments, Supplier
 
     String absolute(String path) {
         budget().spend(directory.length());
-        return absolute(directory, path);
-    }
-
-    /** Returns the normalized absolute path. Only the root ends with a slash. */
-    static String absolute(String directory, String path) {
-        StringBuilder absolute = new StringBuilder();
-        for (String part : (path.startsWith("/") ? path : directory + "/" + path).split("/")) {
-            if (part.equals("..")) {
-                absolute.setLength(Math.max(0, absolute.lastIndexOf("/")));
-            } else if (!part.isEmpty() && !part.equals(".")) {
-                absolute.append('/').append(part);
-            }
-        }
-        return absolute.isEmpty() ? "/" : absolute.toString();
+        return FilePaths.absolute(directory, path);
     }
 }

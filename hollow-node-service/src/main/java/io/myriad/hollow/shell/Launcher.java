@@ -11,16 +11,25 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.hollow.file.FileEntry;
 import io.myriad.hollow.file.FileException;
+import io.myriad.hollow.file.FilePaths;
+import io.myriad.hollow.file.Mount;
+import io.myriad.hollow.preflight.Busybox;
+import io.myriad.hollow.preflight.Image;
 
 /** Finds and runs a program. In a prediction, one that is not simulated is assumed to succeed at once. */
 final class Launcher {
+    private static final int NOT_EXECUTABLE = 126;
     private static final int NOT_FOUND = 127;
     private static final int FIRST_LINE_BYTES_MAX = 128;
-    /** The directories in which images have the standard programs. */
-    private static final Pattern STANDARD_DIRECTORY = Pattern.compile("|/|/busybox/|(/usr)?(/local)?/s?bin/");
+    /** The paths at which images have the standard programs. Elsewhere, as in {@code /test}, a name may mean another. */
+    private static final Pattern STANDARD_PATH = Pattern
+            .compile("(/busybox/|(/usr)?/s?bin/)?[^/]*|(/usr/local/s?bin)?/(pause|sleep|(ba|da|a)?sh)");
+    /** The further directories in which a session finds them. */
+    private static final Pattern SESSION_PATH = Pattern.compile("(/usr/local/s?bin)?/[^/]*");
     private static final Pattern SHELL_SCRIPT = Pattern.compile("#! ?[/a-z]*(/|env )(ba|da|a)?sh\\b[ \\t]*(-[a-z]+)?");
     /** Programs that cope with arguments that are not known. */
     private static final Set<String> TOLERANT = Set.of("echo", "printf", "true", "false", "tail", "env", "timeout",
+            "sleep",
             "sh",
             "bash", "ash", "dash");
     private static final Set<String> CONDITIONS = Set.of("test", "[", "[[", "grep", "expr");
@@ -33,11 +42,16 @@ final class Launcher {
     static int run(Invocation invocation) throws IOException, InterruptedException {
         Sandbox sandbox = invocation.sandbox();
         String path = invocation.name();
-        int slash = path.lastIndexOf('/') + 1;
-        String name = STANDARD_DIRECTORY.matcher(path.substring(0, slash)).matches() ? path.substring(slash) : "";
+        boolean standard = STANDARD_PATH.matcher(path).matches()
+                || (!sandbox.predicts() && SESSION_PATH.matcher(path).matches());
+        String name = standard ? path.substring(path.lastIndexOf('/') + 1) : "";
         sandbox.enter(1);
         try {
             sandbox.require(path);
+            if (sandbox.predicts() && Image.isOfficialBusybox(sandbox.container.spec)
+                    && busyboxLacks(invocation, name)) {
+                return invocation.fail(NOT_FOUND, "not found");
+            }
             Program program = Programs.TABLE.get(name);
             if (program == null && sandbox.predicts() && idles(name, invocation.arguments())) {
                 sandbox.assume("program \"" + path + "\"");
@@ -74,6 +88,9 @@ final class Launcher {
     /** Runs a shell script by its path. */
     private static int runFile(Invocation invocation) throws IOException, InterruptedException {
         String path = invocation.name();
+        if (path.contains("/") && invocation.sandbox().predicts() && lacksPermission(invocation)) {
+            return invocation.fail(NOT_EXECUTABLE, "Permission denied");
+        }
         List<String> words = path.contains("/") ? interpreter(invocation) : null;
         if (words != null) {
             words.add(path);
@@ -82,8 +99,8 @@ final class Launcher {
         }
         Sandbox sandbox = invocation.sandbox();
         String what = "program \"" + path + "\"";
-        if (sandbox.predicts() && Busybox.lacks(invocation)) {
-            sandbox.assume(what + ", which busybox does not have,");
+        if (sandbox.predicts() && !path.contains("/") && busyboxLacks(invocation, path)) {
+            sandbox.assume(what); // another vendor's busybox may have it
             return invocation.fail(NOT_FOUND, "not found");
         }
         sandbox.unsupported(what);
@@ -92,6 +109,24 @@ final class Launcher {
         invocation.budget().spend(message.length());
         invocation.err().write(Sandbox.bytes(message));
         return NOT_FOUND;
+    }
+
+    /** Whether the image is busybox, and neither it nor a volume nor an earlier command can have the program. */
+    private static boolean busyboxLacks(Invocation invocation, String name) {
+        ContainerView container = invocation.sandbox().container;
+        return container.isBusybox() && !name.isEmpty() && !Busybox.has(name)
+                && invocation.sandbox().assumption().isEmpty() && !container.spec.has("envFrom")
+                && Image.PATH.equals(invocation.environment().get().get("PATH"))
+                && container.spec.path("volumeMounts").valueStream()
+                        .noneMatch(mount -> mount.path("mountPath").asString("").matches("/(usr|s?bin)(/.*)?"))
+                && invocation.files().peek(FilePaths.absolute("/bin", invocation.name())) == null;
+    }
+
+    /** Only in volumes of API objects is the mode of a file certain, since {@code chmod} is not simulated. */
+    private static boolean lacksPermission(Invocation invocation) {
+        String path = invocation.absolute(invocation.name());
+        FileEntry file = invocation.files().peek(path);
+        return file != null && !file.isExecutable() && invocation.files().system().kind(path) == Mount.Kind.PROJECTED;
     }
 
     /** Returns the shell and its options if the program is a shell script, otherwise null. */

@@ -1,5 +1,6 @@
 package io.myriad.hollow.shell;
 
+import java.util.Locale;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -7,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /** Resolves shell parameters: variables, positional parameters and special parameters. */
 record Parameters(Interpreter shell) {
     /** Variables that real shells set dynamically. */
-    private static final Set<String> COMPUTED = Set.of("SECONDS", "LINENO", "PPID", "UID", "EUID", "BASHPID");
+    private static final Set<String> COMPUTED = Set.of("SECONDS", "LINENO", "PPID", "UID", "EUID", "BASHPID", "BASH",
+            "BASH_SOURCE", "BASH_VERSION", "OSTYPE", "SHLVL");
 
     /** Returns the value of a parameter, or null if it is unset. */
     @Nullable
@@ -37,11 +39,44 @@ record Parameters(Interpreter shell) {
             return sandbox.random();
         }
         if (name.equals("PWD")) {
-            return shell.directory;
+            return sandbox.nameOf(shell.directory);
         }
         return COMPUTED.contains(name) && sandbox.predicts()
                 ? Placeholder.UNKNOWN
                 : sandbox.container.implicitVariable(name);
+    }
+
+    /**
+     * Returns the value that the image may give a parameter without a {@link #value}, or null if it is unset. Scripts
+     * rely on their own counters and flags starting unset.
+     *
+     * @param required whether an unset parameter would end the script
+     * @param arithmetic whether it is an operand of an arithmetic expression
+     */
+    @Nullable
+    String fromImage(String name, boolean required, boolean arithmetic) {
+        if (shell.sandbox.otherVariables().isEmpty() || !ScriptText.isName(name)
+                || shell.variables.hidesImageValue(name)) {
+            return null;
+        }
+        boolean lowerCase = name.equals(name.toLowerCase(Locale.ROOT));
+        if (!required && (arithmetic ? lowerCase || isAssigned(name) : lowerCase && isAssigned(name))) {
+            return null;
+        }
+        String value = shell.sandbox.imageVariable(name);
+        if (required) {
+            shell.sandbox.isUndecided(Placeholder.UNKNOWN); // records the assumption that it is set
+        }
+        return value;
+    }
+
+    private boolean isAssigned(String name) {
+        shell.budget.spend((long) shell.source.length() * name.length() / 64);
+        return shell.source.contains(name + "=") || shell.source.contains(name + "+");
+    }
+
+    boolean failsIfUnset() {
+        return shell.options.contains(Interpreter.Option.NOUNSET);
     }
 
     String joinArguments(String separator) {
@@ -63,7 +98,7 @@ record Parameters(Interpreter shell) {
     /** @throws ShellException if the parameter is unset and {@code set -u} is active */
     @Nullable
     String required(String name, @Nullable String value) throws ShellException {
-        if (value == null && shell.options.contains(Interpreter.Option.NOUNSET)) {
+        if (value == null && failsIfUnset()) {
             throw new ShellException(name + ": parameter not set");
         }
         return value;
@@ -98,7 +133,9 @@ record Parameters(Interpreter shell) {
 
         @Override
         public @Nullable String get(String name) throws ShellException {
-            String value = parameters.required(name, parameters.value(name));
+            String set = parameters.value(name);
+            String value = parameters.required(name,
+                    set == null ? parameters.fromImage(name, parameters.failsIfUnset(), true) : set);
             parameters.shell.budget.spend(value == null ? 0 : value.length());
             String own = value == null ? "" : parameters.shell.placeholderIn(value);
             placeholder = Placeholder.in(placeholder + own);

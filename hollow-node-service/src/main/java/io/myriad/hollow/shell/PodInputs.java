@@ -10,6 +10,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.tree.Nodes;
 import io.myriad.api.value.Names;
+import io.myriad.hollow.preflight.ContainerChecks;
+import io.myriad.hollow.preflight.Image;
 import io.myriad.hollow.shell.ContainerOutcome.Handler;
 
 /** Selects the parts of a pod's spec that determine what its commands do. */
@@ -18,25 +20,29 @@ public final class PodInputs {
     static final List<String> CONTAINER_LISTS = List.of("initContainers", "containers", "ephemeralContainers");
 
     private static final List<String> POD_FIELDS = List.of("restartPolicy", "shareProcessNamespace", "hostPID",
-            "securityContext");
+            "securityContext", "os", "nodeSelector");
     private static final List<String> CONTAINER_FIELDS = List.of("name", "image", "command", "args", "workingDir",
             "env",
             "envFrom", "stdin", "tty", "restartPolicy", "restartPolicyRules", "securityContext",
             "terminationMessagePath",
-            "terminationMessagePolicy", "startupProbe", "livenessProbe", "readinessProbe", "lifecycle");
+            "terminationMessagePolicy", "startupProbe", "livenessProbe", "readinessProbe", "lifecycle",
+            "volumeDevices");
 
     private PodInputs() {}
 
     /**
      * Returns the argument for {@link PodInterpreter#shared}: JSON that is equal for the replicas of a workload. Returns
-     * null if the pod has no command, open stdin or exec handler, so that there is nothing to interpret.
+     * null if the pod has no command, open stdin or exec handler and passes its checks, so that there is nothing to
+     * interpret.
      */
     public static @Nullable String of(JsonNode pod) {
         JsonNode spec = pod.path("spec");
         boolean restarts = spec.path("restartPolicy").asString("Always").equals("Always");
+        ContainerChecks checks = new ContainerChecks(spec);
         // A container of the pause image that is always restarted behaves like any that has no command.
         if (containers(spec).noneMatch(container -> hasExec(container)
-                || (hasCommand(container) && !(restarts && isPlainPause(container))))) {
+                || (hasCommand(container) && !(restarts && isPlainPause(container))))
+                && containers(spec).allMatch(checks::passesBySpec)) {
             return null;
         }
         ObjectNode inputs = select(spec, POD_FIELDS);
@@ -46,6 +52,9 @@ public final class PodInputs {
             for (JsonNode container : spec.path(list)) {
                 ObjectNode selected = select(container, CONTAINER_FIELDS);
                 copyVolumes(container, "volumeMounts", selected);
+                if (!checks.passesBySpec(container) && container.has("resources")) {
+                    selected.set("resources", container.path("resources")); // otherwise a resize keeps the outcome
+                }
                 containers.add(selected);
             }
         }
@@ -64,7 +73,7 @@ public final class PodInputs {
     }
 
     private static boolean isPlainPause(JsonNode container) {
-        return ContainerView.imageName(container).equals(ContainerView.PAUSE) && !container.has("command")
+        return Image.shortName(container).equals(ContainerView.PAUSE) && !container.has("command")
                 && !container.has("args");
     }
 

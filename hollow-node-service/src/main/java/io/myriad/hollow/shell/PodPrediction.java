@@ -7,12 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.value.Timestamps;
 import io.myriad.hollow.file.Volume;
+import io.myriad.hollow.preflight.ContainerChecks;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.shell.ContainerMounts.Layer;
 import io.myriad.hollow.shell.ContainerPrediction.Start;
@@ -35,6 +37,7 @@ final class PodPrediction {
 
     final JsonNode pod;
     final List<ContainerView> containers;
+    final ContainerChecks checks;
     /** Whether a decision or a message depends on a value that differs between pods. */
     boolean needsPod;
     private final Runnable checkpoint;
@@ -53,6 +56,7 @@ final class PodPrediction {
      */
     PodPrediction(JsonNode pod, @Nullable ObjectSource objects, Runnable checkpoint, LongPredicate memory) {
         this.pod = pod;
+        this.checks = new ContainerChecks(pod.path("spec"));
         this.checkpoint = checkpoint;
         this.memory = memory;
         this.budget = new Budget(WORK_MAX, checkpoint, memory);
@@ -126,6 +130,17 @@ final class PodPrediction {
         return isInit(index) && !restartPolicy(index).equals("Always");
     }
 
+    /**
+     * Whether a run finds only the predicted files in the volumes, also if its start is retried: the containers that
+     * write to them have ended before it, without waiting for a session.
+     */
+    boolean areWritesKnown(Start start) {
+        budget.spend((long) containers.size() * count("volumes"));
+        return start.podMillis() < LATER_MILLIS && IntStream.range(0, containers.size())
+                .allMatch(i -> i == start.index() || isAwaited(i)
+                        || !ContainerMounts.sharesFiles(pod, containers.get(i).spec));
+    }
+
     /** Returns the effective restart policy of a container. */
     String restartPolicy(int index) {
         String ofPod = pod.path("spec").path("restartPolicy").asString("Always");
@@ -192,7 +207,7 @@ final class PodPrediction {
         long millis = firstMillis;
         while (true) {
             Start start = new Start(containers.get(index), index, runs.size(), millis, origin.plusMillis(millis));
-            ContainerPrediction run = new ContainerPrediction(this, start, volumes(), null).run(false);
+            ContainerPrediction run = new ContainerPrediction(this, start, volumes(), null).checkAndRun(false);
             runs.add(run);
             if (runs.size() == RUNS_MAX || !run.mayVary() || !restarts(run) || isExhausted()) {
                 return runs;

@@ -10,6 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.myriad.hollow.preflight.Image;
+
 /** Programs that show or control a process: its environment, its user and its time. */
 final class ProcessPrograms {
     private static final Pattern INTERVAL = Pattern.compile("([0-9]+\\.?[0-9]*+|\\.[0-9]+)([smhd]?)");
@@ -47,7 +49,7 @@ final class ProcessPrograms {
         for (Map.Entry<String, String> variable : environment.entrySet()) {
             invocation.print(variable.getKey() + "=" + variable.getValue() + "\n");
         }
-        return invocation.print(container.isShared() ? Placeholder.PER_POD : "");
+        return invocation.print(container.isShared() ? Placeholder.PER_POD : invocation.sandbox().otherVariables());
     }
 
     static int printEnvironment(Invocation invocation) throws IOException {
@@ -60,6 +62,7 @@ final class ProcessPrograms {
             String value = environment.containsKey(name)
                     ? environment.get(name)
                     : invocation.sandbox().container.implicitVariable(name);
+            value = value == null ? invocation.sandbox().imageVariable(name) : value;
             if (value != null && !environment.containsKey(name)) {
                 invocation.sandbox().require(value);
             }
@@ -101,7 +104,13 @@ final class ProcessPrograms {
             throw invocation.unknown(options.operands().getFirst());
         }
         long user = user(invocation);
-        List<Long> groups = invocation.sandbox().container.groups();
+        ContainerView container = invocation.sandbox().container;
+        if (container.image == Image.UNKNOWN && !options.has('u')
+                && !(options.has('g') && container.securityId("runAsGroup") >= 0)) {
+            // The image's /etc/passwd and /etc/group give the user names and further groups.
+            invocation.print(invocation.sandbox().predicts() ? Placeholder.UNKNOWN : "");
+        }
+        List<Long> groups = container.groups();
         if (options.has('u') || options.has('g')) {
             return invocation.print((options.has('u') ? user : groups.getFirst()) + "\n");
         }
@@ -123,14 +132,26 @@ final class ProcessPrograms {
         }
         Duration total = Duration.ZERO;
         for (String word : invocation.arguments()) {
-            total = total.plus(interval(word));
+            String likely = Placeholder.strip(word); // as in ${DURATION:-30}
+            if (invocation.sandbox().isUndecided(word) && !isInterval(likely)) {
+                throw new NotSimulatedException();
+            }
+            total = total.plus(interval(likely));
         }
         invocation.sandbox().sleep(total.compareTo(ProgramTime.FOREVER) < 0 ? total : ProgramTime.FOREVER);
         return 0;
     }
 
+    private static boolean isInterval(String word) {
+        return isForever(word) || (word.length() <= INTERVAL_LENGTH_MAX && INTERVAL.matcher(word).matches());
+    }
+
+    private static boolean isForever(String word) {
+        return word.equalsIgnoreCase("infinity") || word.equalsIgnoreCase("inf");
+    }
+
     private static Duration interval(String word) throws ShellException {
-        if (word.equalsIgnoreCase("infinity") || word.equalsIgnoreCase("inf")) {
+        if (isForever(word)) {
             return ProgramTime.FOREVER;
         }
         Matcher interval = INTERVAL.matcher(word);

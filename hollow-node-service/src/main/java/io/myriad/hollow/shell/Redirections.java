@@ -8,6 +8,7 @@ import java.util.List;
 
 import io.myriad.hollow.file.FileEntry;
 import io.myriad.hollow.file.FileException;
+import io.myriad.hollow.file.FilePaths;
 import io.myriad.hollow.shell.Command.Redirection;
 
 /** The I/O redirections of one command. */
@@ -74,7 +75,7 @@ final class Redirections implements AutoCloseable {
     private String open(String name) {
         try {
             shell.sandbox.require(name);
-            return read(shell.sandbox.files.load(Invocation.absolute(shell.directory, name)));
+            return read(shell.sandbox.files.load(FilePaths.absolute(shell.directory, name)));
         } catch (FileException e) {
             return "can't open " + name + ": "
                     + (e.reason().equals(FileException.MISSING) ? "no such file" : e.reason());
@@ -104,19 +105,25 @@ final class Redirections implements AutoCloseable {
 
     private String create(int descriptor, String name, boolean appends) throws IOException {
         Sandbox sandbox = shell.sandbox;
-        String path = Invocation.absolute(shell.directory, name);
+        String path = FilePaths.absolute(shell.directory, name);
         if (sandbox.isUndecided(path) || sandbox.predicts() && path.matches("/(dev/(tcp|udp|fd)|proc|sys)/.*")) {
             sandbox.assume("file \"" + path + "\"");
-            sandbox.files.markUnknownWrites();
-            unknownTarget = true;
-            return write(descriptor, OutputStream.nullOutputStream());
+            return writeUnknown(descriptor);
         }
         try {
             return write(descriptor, sandbox.files.create(path, appends, FileEntry.FILE_MODE));
         } catch (FileException e) {
             return "can't create " + name + ": "
                     + (e.reason().equals(FileException.MISSING) ? "nonexistent directory" : e.reason());
+        } catch (NotSimulatedException e) {
+            return writeUnknown(descriptor);
         }
+    }
+
+    private String writeUnknown(int descriptor) throws FileException {
+        shell.sandbox.files.markUnknownWrites();
+        unknownTarget = true;
+        return write(descriptor, OutputStream.nullOutputStream());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.myriad.hollow.shell;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
@@ -58,6 +59,8 @@ final class Sandbox implements FileSystem.Caller {
     private int depth;
     private long changes;
     private String assumption = "";
+    /** The most likely origin of an unknown value. */
+    private String unknownValue = "a value that the command depends on";
 
     /** @param files creates the file system when it is first used */
     Sandbox(ContainerView container, Function<Sandbox, FileSystem> files, ProgramTime time, RandomGenerator random,
@@ -117,7 +120,7 @@ final class Sandbox implements FileSystem.Caller {
             throw new HaltException(Reason.NEEDS_POD);
         }
         if (!placeholder.isEmpty()) {
-            assume("a value that the command depends on");
+            assume(unknownValue);
         }
         return !placeholder.isEmpty();
     }
@@ -127,6 +130,44 @@ final class Sandbox implements FileSystem.Caller {
         if (isUndecided(value)) {
             throw new NotSimulatedException();
         }
+    }
+
+    // ---- what the image decides
+
+    /** Returns the initial variables of a process. A session gets the usual values for those that are unknown. */
+    Map<String, String> environment() {
+        Map<String, String> variables = container.environment();
+        if (!predicts()) {
+            variables.replaceAll((name, value) -> Placeholder.strip(value));
+        }
+        return variables;
+    }
+
+    /** Returns what stands for the variables that only the real container has, or empty if there are none. */
+    String otherVariables() {
+        return predicts() && container.mayHaveOtherVariables() ? Placeholder.UNKNOWN : "";
+    }
+
+    /** Returns the value of a variable that the spec does not set: unknown if the image may set it, otherwise null. */
+    @Nullable
+    String imageVariable(String name) {
+        if (otherVariables().isEmpty()) {
+            return null;
+        }
+        unknownValue = "the image's variable " + name;
+        return Placeholder.UNKNOWN;
+    }
+
+    /** Returns the initial directory of a process. The root stands in for an unknown one, unless it is read-only. */
+    String workingDirectory() {
+        return container.hasReadOnlyRoot() ? nameOf(container.workingDirectory()) : container.workingDirectory();
+    }
+
+    /** Returns the current directory as {@code pwd} prints it. */
+    String nameOf(String directory) {
+        return predicts() && directory.equals("/") && container.hasUnknownWorkingDirectory()
+                ? directory + Placeholder.UNKNOWN
+                : directory;
     }
 
     // ---- time and state

@@ -48,7 +48,7 @@ public final class Shell {
     /** Runs the container's own command as process 1, and returns its exit code. */
     public int runCommand() throws IOException, InterruptedException {
         runsCommand = true;
-        return run(container.view().command(), true);
+        return run(container.view().command().stream().map(Placeholder::strip).toList(), true);
     }
 
     /** Whether the program has changed a file. */

@@ -53,6 +53,7 @@ final class ShellProgram {
         if (hasScript) {
             shell.name = words.size() > 1 ? words.get(1) : shell.name;
             shell.arguments = words.subList(Math.min(2, words.size()), words.size());
+            shell.source = words.getFirst();
             return shell.runCommandString(words.getFirst());
         }
         String script;
@@ -64,6 +65,7 @@ final class ShellProgram {
         }
         shell.name = words.getFirst();
         shell.arguments = words.subList(1, words.size());
+        shell.source = script;
         return shell.run(script);
     }
 

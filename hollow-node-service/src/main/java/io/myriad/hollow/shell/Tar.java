@@ -15,6 +15,7 @@ import java.util.zip.ZipException;
 
 import io.myriad.hollow.file.FileEntry;
 import io.myriad.hollow.file.FileException;
+import io.myriad.hollow.file.FilePaths;
 
 /** The program {@code tar}, with the options that {@code kubectl cp} and the client libraries use. */
 final class Tar {
@@ -100,7 +101,7 @@ final class Tar {
     }
 
     private void add(TarWriter writer, String path) throws IOException {
-        String root = Invocation.absolute(directory, path);
+        String root = FilePaths.absolute(directory, path);
         if (files.find(root) == null) {
             code = invocation.fail(1, path + ": " + FileException.MISSING);
             return;
@@ -147,7 +148,7 @@ final class Tar {
 
     private void extract(TarReader reader, TarReader.Member member) throws IOException {
         // A name cannot lead out of the target directory.
-        String path = Invocation.absolute(directory, "." + Invocation.absolute("/", member.name()));
+        String path = FilePaths.absolute(directory, "." + FilePaths.absolute("/", member.name()));
         boolean isDirectory = member.type() == '5' || member.name().endsWith("/");
         boolean isFile = !isDirectory && member.type() == '0';
         if (!isDirectory && !isFile) {
@@ -155,7 +156,7 @@ final class Tar {
                     member.name() + ": links and special files are not known to simulated containers");
         }
         try {
-            files.makeDirectories(isDirectory ? path : Invocation.absolute(path, ".."));
+            files.makeDirectories(isDirectory ? path : FilePaths.absolute(path, ".."));
             reader.copy(member, isFile ? files.create(path, false, member.mode()) : OutputStream.nullOutputStream());
         } catch (FileException e) {
             throw new ShellException(member.name() + ": " + e.reason());

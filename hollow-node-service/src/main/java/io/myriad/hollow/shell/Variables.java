@@ -18,6 +18,7 @@ final class Variables implements AutoCloseable {
     private final Map<String, String> values = new LinkedHashMap<>();
     private final Set<String> exported = new HashSet<>();
     private final Set<String> constants = new HashSet<>();
+    private final Set<String> removed = new HashSet<>();
 
     /** @param environment the initial variables, which are all exported */
     Variables(Sandbox sandbox, Map<String, String> environment) {
@@ -32,11 +33,12 @@ final class Variables implements AutoCloseable {
 
     Variables copy() {
         Variables copy = new Variables(sandbox, Map.of());
-        budget.spend(values.size() + exported.size() + constants.size());
+        budget.spend(values.size() + exported.size() + constants.size() + removed.size());
         copy.memory.add(memory.bytes());
         copy.values.putAll(values);
         copy.exported.addAll(exported);
         copy.constants.addAll(constants);
+        copy.removed.addAll(removed);
         return copy;
     }
 
@@ -77,6 +79,17 @@ final class Variables implements AutoCloseable {
         if (!constants.contains(name)) {
             set(name, Placeholder.UNKNOWN);
         }
+    }
+
+    /** Records that a variable no longer has the value that the image may have given it. */
+    void hideImageValue(String name) {
+        if (sandbox.predicts()) {
+            mark(removed, name);
+        }
+    }
+
+    boolean hidesImageValue(String name) {
+        return removed.contains(name);
     }
 
     void export(String name) {

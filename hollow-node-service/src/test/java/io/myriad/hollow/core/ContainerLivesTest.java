@@ -1,10 +1,10 @@
 package io.myriad.hollow.core;
 
-import java.util.Set;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import io.myriad.hollow.preflight.ObjectKeys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -92,7 +92,8 @@ class ContainerLivesTest extends PodFixture {
     @Test
     void aMissingSecretHoldsOnlyTheContainerThatNeedsIt() {
         start(containers(app("a", "'envFrom':[{'secretRef':{'name':'s'}}]"), app("b")));
-        node.tell(new NodeInput.ObjectRead(0, new ObjectName(ObjectName.Kind.SECRET, "default", "s"), 404, Set.of(), "",
+        node.tell(new NodeInput.ObjectRead(0, new ObjectName(ObjectName.Kind.SECRET, "default", "s"), 404,
+                ObjectKeys.of(), "",
                 false));
         assertThat(summary()).isEqualTo("Pending a=CreateContainerConfigError b=Ready");
     }

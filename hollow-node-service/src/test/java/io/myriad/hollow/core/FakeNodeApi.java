@@ -25,6 +25,8 @@ import io.myriad.api.testing.Encodings;
 final class FakeNodeApi implements NodeApi, PodApi {
     final List<String> calls = new ArrayList<>();
     final List<String> events = new ArrayList<>();
+    /** The reasons and messages of the warnings about pods. */
+    final List<Map.Entry<String, String>> podWarnings = new ArrayList<>();
     final List<ObjectNode> podPatches = new ArrayList<>();
     final List<ObjectNode> bodies = new ArrayList<>();
     final List<ObjectNode> leases = new ArrayList<>();
@@ -155,6 +157,9 @@ final class FakeNodeApi implements NodeApi, PodApi {
         String container = field.isEmpty() ? "" : "/" + field.substring(field.indexOf('{') + 1, field.length() - 1);
         failIfWanted("event " + reason);
         events.add(pod.name() + container + " " + reason + ": " + message);
+        if (type == EventType.WARNING) {
+            podWarnings.add(Map.entry(reason, message));
+        }
     }
 
     @Override

@@ -75,7 +75,7 @@ class KubeletReplayTest {
     private static String differences(JsonNode input, List<String> recorded) {
         RecordedPodRun run = new RecordedPodRun(input);
         List<Line> simulated = run.play();
-        List<Line> real = recorded.subList(0, recorded.size() - 1).stream().map(Line::parse).toList();
+        List<Line> real = recorded.stream().takeWhile(line -> !line.startsWith("events:")).map(Line::parse).toList();
         List<String> found = new ArrayList<>(
                 stateDifferences(PodStateLines.lasting(real), PodStateLines.lasting(simulated)));
         if (found.isEmpty() && isEverReady(simulated) && !isEverReady(real)) {
@@ -84,9 +84,11 @@ class KubeletReplayTest {
         SortedSet<String> reasons = run.eventReasons();
         String events = reasons.stream().filter(reason -> !ASSUMPTIONS.contains(reason)).map(reason -> " " + reason)
                 .collect(Collectors.joining("", "events:", ""));
-        if (!events.equals(recorded.getLast())) {
-            found.addAll(List.of("- " + recorded.getLast(), "+ " + events));
-        }
+        List<String> expected = recorded.subList(real.size(), recorded.size());
+        List<String> actual = Stream
+                .concat(Stream.of(events), input.has("messages") ? run.messages().stream() : Stream.empty()).toList();
+        expected.stream().filter(line -> !actual.contains(line)).forEach(line -> found.add("- " + line));
+        actual.stream().filter(line -> !expected.contains(line)).forEach(line -> found.add("+ " + line));
         reasons.stream().filter(ASSUMPTIONS::contains).forEach(reason -> found.add("+ event " + reason));
         return String.join("\n", found);
     }

@@ -1,10 +1,11 @@
 package io.myriad.hollow.core;
 
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
+
+import io.myriad.hollow.preflight.ObjectKeys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +28,7 @@ class PodReferencesTest {
     }
 
     private void answer(int code, String... keys) {
-        node.tell(new NodeInput.ObjectRead(0, CONFIG, code, Set.of(keys), "", false));
+        node.tell(new NodeInput.ObjectRead(0, CONFIG, code, ObjectKeys.of(keys), "", false));
     }
 
     private static List<Reference> references(TestNode node, String spec) {

@@ -3,11 +3,13 @@ package io.myriad.hollow.core;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The successive states of a pod, in the format of {@code kubelet/recorded.txt}. {@code kubelet/README.md} describes the
@@ -15,6 +17,8 @@ import tools.jackson.databind.JsonNode;
  */
 final class PodStateLines {
     static final String DELETED = "deleted";
+    /** The waiting reasons of a container whose last run has ended. */
+    static final Set<String> BETWEEN_RUNS = Set.of("CrashLoopBackOff", "RunContainerError");
     private static final long BRIEF_MILLIS = 4_000;
     private static final Pattern STOPPING_SANDBOX = Pattern
             .compile("(Pending|Running)(?!.* Running ).* !Ready\\(Pod(Failed|Completed)\\)");
@@ -99,7 +103,7 @@ final class PodStateLines {
     private static String container(JsonNode status) {
         JsonNode last = status.path("lastState").path("terminated");
         String waiting = status.path("state").path("waiting").path("reason").asString("");
-        JsonNode terminated = waiting.equals("CrashLoopBackOff") ? last : status.path("state").path("terminated");
+        JsonNode terminated = BETWEEN_RUNS.contains(waiting) ? last : status.path("state").path("terminated");
         String live = status.path("state").has("running") ? "Running" : waiting;
         int restarts = status.path("restartCount").asInt(0);
         return words(status.path("name").asString(), terminated.isObject() ? termination(terminated) : live,
@@ -111,7 +115,15 @@ final class PodStateLines {
     private static String termination(JsonNode terminated) {
         JsonNode message = terminated.path("message");
         return terminated.path("reason").asString("") + "(" + terminated.path("exitCode").asInt(0) + ")"
-                + (message.asString("").isEmpty() ? "" : message.toString());
+                + (message.asString("").isEmpty() ? "" : quote(message.asString()));
+    }
+
+    /** Returns a message as a JSON string, without what differs between two runs. */
+    static String quote(String message) {
+        return StringNode
+                .valueOf(message.replaceAll("uid-[a-z0-9-]+", "UID").replaceAll("\\b([0-9a-f]{64}|0{8})\\b", "ID")
+                        .replaceAll("\\b10(\\.\\d+){3}", "IP"))
+                .toString();
     }
 
     private static String condition(JsonNode condition) {

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -102,6 +103,16 @@ final class RecordedPodRun implements ObjectSource {
         api.events.stream().filter(event -> event.startsWith(name + " ") || event.startsWith(name + "/"))
                 .forEach(event -> reasons.add(event.substring(event.indexOf(' ') + 1, event.indexOf(": "))));
         return reasons;
+    }
+
+    /** Returns the lines for the messages of warnings, and of containers that are waiting for their first run. */
+    List<String> messages() {
+        Stream<Map.Entry<String, String>> waiting = PodStateLines.containers(pod(name))
+                .map(status -> status.path("state").path("waiting")).filter(state -> state.has("message"))
+                .map(state -> Map.entry(state.path("reason").asString(), state.path("message").asString()))
+                .filter(state -> !PodStateLines.BETWEEN_RUNS.contains(state.getKey()));
+        return Stream.concat(api.podWarnings.stream(), waiting)
+                .map(one -> "message: " + one.getKey() + " " + PodStateLines.quote(one.getValue())).distinct().toList();
     }
 
     private Instant time() {

@@ -15,7 +15,7 @@ public final class TestNetworks {
         for (int i = 0; i < count; i++) {
             List<Cidr> ranges = Addresses.podRanges(List.of(), i, 110);
             network.put(i,
-                    new NodeView("node-" + i, "linux", Map.of(), Map.of(), List.of(), Addresses.ofNode(i, ranges),
+                    new NodeView("node-" + i, "linux", "", Map.of(), Map.of(), List.of(), Addresses.ofNode(i, ranges),
                             false, false),
                     new PodAddresses(ranges), false);
         }

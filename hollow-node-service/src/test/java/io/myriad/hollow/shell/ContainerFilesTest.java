@@ -58,7 +58,8 @@ class ContainerFilesTest {
                 container("c", "sleep 99",
                         """
                                 'volumeMounts': [{'name': 'data', 'mountPath': '/all'}, {'name': 'data', 'mountPath': '/one', 'subPath': 'f'},
-                                 {'name': 'data', 'mountPath': '/part', 'subPathExpr': 'a/$(HOSTNAME)'}]""")));
+                                 {'name': 'data', 'mountPath': '/part', 'subPathExpr': 'a/$(POD)'}],
+                                'env': [{'name': 'POD', 'valueFrom': {'fieldRef': {'fieldPath': 'metadata.name'}}}]""")));
 
         assertThat(running.exec("echo 2 > /all/a/web-2/g; cat /one /part/g")).isEqualTo(new Result(0, "1\n2\n", ""));
     }

@@ -29,10 +29,12 @@ class PodInterpreterTest {
     }
 
     static ObjectNode pod(String restartPolicy, JsonNode... containers) {
-        ObjectNode pod = json("""
-                {'metadata': {'name': 'web-2', 'namespace': 'shop', 'uid': 'u'}, 'spec': {'restartPolicy': '%s',
-                 'volumes': [{'name': 'data', 'emptyDir': {}}, {'name': 'config', 'configMap': {'name': 'm'}},
-                  {'name': 'claim', 'persistentVolumeClaim': {'claimName': 'p'}}]}}""".formatted(restartPolicy));
+        ObjectNode pod = json(
+                """
+                        {'metadata': {'name': 'web-2', 'namespace': 'shop', 'uid': 'u'}, 'spec': {'restartPolicy': '%s',
+                         'volumes': [{'name': 'data', 'emptyDir': {}}, {'name': 'config', 'configMap': {'name': 'm', 'defaultMode': 493}},
+                          {'name': 'claim', 'persistentVolumeClaim': {'claimName': 'p'}}]}}"""
+                        .formatted(restartPolicy));
         for (JsonNode container : containers) {
             pod.withArray(
                     container.path("name").asString().startsWith("init") ? "/spec/initContainers" : "/spec/containers")
@@ -126,7 +128,7 @@ class PodInterpreterTest {
             /config/run.sh 5                                      ~ 5 after 2.0
             . /config/run.sh                                      ~ 0 after 2.0
             [ "$MY_DB_SERVICE_PORT" = 443 ] && exit 3             ~ 3 after 0.0
-            : ${MISSING:?}                                        ~ 2 after 0.0
+            : ${MISSING:?}                                        ~ unknown
             end=$(($(date +%s) + 7)); while [ $(date +%s) -lt $end ]; do sleep 1; done ~ 0 after 7.0
             """)
     void asksForThePodIfItsValuesDecide(String script, String expected) {
@@ -215,7 +217,7 @@ class PodInterpreterTest {
         ContainerOutcome outcome = job(script, "'image': 'busybox'");
 
         assertThat(describe(outcome.ending())).isEqualTo(expected);
-        assertThat(outcome.assumption()).startsWith("program");
+        assertThat(outcome.assumption().isEmpty()).as("certain").isEqualTo(script.matches("(sleep 2; )?curl.*"));
     }
 
     @Test

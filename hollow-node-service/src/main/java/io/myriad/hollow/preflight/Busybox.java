@@ -1,10 +1,16 @@
-package io.myriad.hollow.shell;
+package io.myriad.hollow.preflight;
 
 import java.util.Set;
+import java.util.regex.Pattern;
 
-/** What is known about the programs of the busybox image that are not simulated. */
-final class Busybox {
-    /** The names of its programs, and of the built-in commands of its shell that {@link BuiltIns} lacks. */
+/** What is known about the contents of the busybox image. */
+public final class Busybox {
+    private static final Set<String> DIRECTORIES = Set.of("/", "/bin", "/dev", "/etc", "/home", "/root", "/tmp", "/usr",
+            "/var");
+    private static final Set<String> FILES = Set.of("/etc/passwd", "/etc/group");
+    private static final Pattern PROGRAM_PATH = Pattern.compile("(/usr)?(/local)?/s?bin/[^/]+");
+    private static final Pattern SYSTEM_PATH = Pattern.compile("/(dev|etc|lib|lib64|proc|sys|usr|var)(/|$)");
+    /** The names of its programs, and of the built-in commands of its shell that the simulated shell lacks. */
     private static final Set<String> PROGRAMS = Set.of("""
             acpid add-shell addgroup adduser adjtimex alias ar arch arp arping ascii awk base32 basename bc beep bg
             blkdiscard blkid blockdev bootchartd brctl bunzip2 busybox bzcat bzip2 cal chat chattr chdir chgrp chmod
@@ -32,17 +38,28 @@ final class Busybox {
             ubirsvol ubiupdatevol udhcpc udhcpc6 udhcpd udpsvd uevent ulimit umask umount unalias uname uncompress
             unexpand uniq unix2dos unlink unlzma unshare unxz unzip uptime users usleep uudecode uuencode vconfig vi
             vlock volname w wall watch watchdog wget which who whois xargs xxd xz xzcat yes zcat zcip
+            [ [[ ash base64 cat cp date echo env expr false grep head hostname id kill ls mkdir mv printenv printf pwd
+            rm seq sh sleep tail tar test timeout touch true wc whoami
             """.strip().split("\\s+", -1));
 
     private Busybox() {}
 
-    /** Whether the container is of that image, and neither the image nor a volume can have the program. */
-    static boolean lacks(Invocation invocation) {
-        ContainerView container = invocation.sandbox().container;
-        return container.isBusybox() && !invocation.name().contains("/") && !PROGRAMS.contains(invocation.name())
-                && invocation.sandbox().assumption().isEmpty() && !container.spec.has("envFrom")
-                && ContainerView.IMAGE_PATH.equals(invocation.environment().get().get("PATH"))
-                && container.spec.path("volumeMounts").valueStream()
-                        .noneMatch(mount -> mount.path("mountPath").asString("").matches("/(usr|s?bin)(/.*)?"));
+    /** Whether some version of BusyBox has a program of this name. */
+    public static boolean has(String program) {
+        return PROGRAMS.contains(program);
+    }
+
+    /** Returns what the image has at a normalized absolute path. Programs that it has are reported as unknown. */
+    static FileInfo find(String path) {
+        if (DIRECTORIES.contains(path)) {
+            return FileInfo.DIRECTORY;
+        }
+        if (FILES.contains(path)) {
+            return FileInfo.PLAIN_FILE;
+        }
+        boolean possible = PROGRAM_PATH.matcher(path).matches()
+                ? has(path.substring(path.lastIndexOf('/') + 1))
+                : SYSTEM_PATH.matcher(path).lookingAt();
+        return possible ? FileInfo.UNKNOWN : FileInfo.ABSENT;
     }
 }
