@@ -27,6 +27,7 @@ import io.myriad.cli.settings.Setting;
 import io.myriad.cli.snapshot.Clone;
 import io.myriad.cli.snapshot.SnapshotFile;
 import io.myriad.cli.terminal.Progress;
+import io.myriad.control.kubeconfig.KubeConfigEditor;
 import io.myriad.files.FileErrors;
 import io.myriad.model.pool.NodePools;
 
@@ -129,6 +130,8 @@ final class CreateCommand implements Action {
     private static void check(Path kubeconfig) {
         try {
             new KubeconfigFile(kubeconfig).check();
+        } catch (KubeConfigEditor.NotEditableException e) {
+            throw new UserError(FileErrors.describe(e), e);
         } catch (IOException e) {
             String reason = FileErrors.describe(e);
             throw new UserError("cannot update the kubeconfig: "

@@ -42,6 +42,15 @@ public final class KubeConfigEditor {
     private static final Duration STALE_LOCK = Duration.ofMinutes(1);
     private static final int SIZE_LIMIT_CODE_POINTS = 64 << 20;
 
+    /** The file is locked or is not a kubeconfig. The message is complete. */
+    public static final class NotEditableException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        NotEditableException(String message) {
+            super(message);
+        }
+    }
+
     private final Path file;
 
     /** @param file an absolute path, which need not exist yet */
@@ -77,7 +86,7 @@ public final class KubeConfigEditor {
         Path target = Files.exists(file) ? file.toRealPath() : file;
         Path directory = target.getParent();
         if (directory == null) {
-            throw new IOException(file + " is not a file");
+            throw new NotEditableException(file + " is not a file");
         }
         Files.createDirectories(directory);
         Path lock = target.resolveSibling(target.getFileName() + ".lock");
@@ -101,9 +110,8 @@ public final class KubeConfigEditor {
                     continue;
                 }
                 if (System.nanoTime() > deadlineNanos) {
-                    throw new IOException(lock
-                            + " exists: another program is updating the kubeconfig. If none is, remove the file",
-                            e);
+                    throw new NotEditableException(lock
+                            + " exists: another program is updating the kubeconfig. If none is, remove the file");
                 }
             }
             try {
@@ -145,7 +153,7 @@ public final class KubeConfigEditor {
         } catch (YAMLException e) {
             // Reported below without the parser's message, which may quote secrets from the file.
         }
-        throw new IOException(source + " is not a kubeconfig file; it was not changed");
+        throw new NotEditableException(source + " is not a kubeconfig file; it was not changed");
     }
 
     private static String render(MappingNode root) {
