@@ -25,9 +25,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 class FlowControlTest {
     private long now;
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    /** Gauges refer to their objects weakly, and read NaN once these have been collected. */
+    private final List<FlowControl> reachable = new ArrayList<>();
 
     private FlowControl control(int seats, FlowConfiguration configuration) {
-        return new FlowControl(seats, configuration, () -> now, new Random(1), meters);
+        FlowControl control = new FlowControl(seats, configuration, () -> now, new Random(1), meters);
+        reachable.add(control);
+        return control;
     }
 
     private static Attributes request(String user, String groups, String verb, String namespace, String what) {
