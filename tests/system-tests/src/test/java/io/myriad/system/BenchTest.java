@@ -17,7 +17,7 @@ import io.myriad.testing.Peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Every load of {@code myriad bench}, as small as possible. */
-@Tag("peers")
+@Tag("clients")
 @ExtendWith(SharedCluster.Resolver.class)
 class BenchTest {
     private static SharedCluster cluster;
@@ -85,6 +85,13 @@ class BenchTest {
     }
 
     @Test
+    void soaksAndReportsGrowth() throws IOException, InterruptedException {
+        assertThat(bench("soak", "--rate", "10", "--duration", "3s")).contains("\"name\": \"pod start, p99\"",
+                "\"name\": \"pod start, p99, growth\"");
+    }
+
+    @Test
+    @Tag("peers")
     void comparesARolloutWithKwokctl(@TempDir Path directory) throws IOException, InterruptedException {
         Path chart = directory.resolve("rollout.svg");
 

@@ -32,8 +32,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * docker-compose.yml, built and started in a fresh clone. Skipped where no Docker daemon answers, or where BASE_IMAGE and
- * BUILD_IMAGE are not set: docs/compose.md tells how to make these images where nothing can be pulled.
+ * docker-compose.yml, built and started in a fresh clone. Skipped without a Docker daemon, or unless BASE_IMAGE and
+ * BUILD_IMAGE are set; {@code .ci/with-docker} provides all three.
  */
 @Tag("containers")
 class ComposeTest {
@@ -82,6 +82,7 @@ class ComposeTest {
                 assertThat(container(compose, "dashboard").execInContainer("cat", "/tmp/link").getStdout())
                         .startsWith("http://127.0.0.1:8480/#token=");
                 restoreSnapshot(apiServer, client);
+                HandOver.run(client, "stopped", (_, holder) -> stopReplica(compose, holder));
                 apiServer.getDockerClient().killContainerCmd(apiServer.getContainerId()).exec();
             }
             assertThat(apiServer.isRunning()).isFalse();
@@ -126,6 +127,12 @@ class ComposeTest {
             }));
             Replacement.allUnderLoad(List.of(client(first), client(container(compose, "apiserver-2"))), replacements);
         }
+    }
+
+    /** Stops the container of a Lease's holder, whose identity begins with the name of its service. */
+    private static void stopReplica(ComposeContainer compose, String holder) {
+        ContainerState leader = container(compose, holder.substring(0, holder.indexOf('_')));
+        leader.getDockerClient().stopContainerCmd(leader.getContainerId()).exec();
     }
 
     private static long scrapedTargets() throws IOException {

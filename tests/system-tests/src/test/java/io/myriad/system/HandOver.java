@@ -1,8 +1,6 @@
 package io.myriad.system;
 
-import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -19,7 +17,13 @@ final class HandOver {
     /** What a leader is to have done before its hand-over, and the next one before that counts as done. */
     private static final int DEEDS = 5;
 
-    private interface Ending {
+    /** Ends the process of a leader. */
+    interface Ending {
+        /** @param holder its identity in the Lease */
+        void end(Role role, String holder) throws Exception;
+    }
+
+    private interface ServiceEnding {
         void end(Service leader) throws Exception;
     }
 
@@ -35,13 +39,18 @@ final class HandOver {
         run(cluster, namespace, leader -> TestCluster.kill(leader.pid()));
     }
 
-    private static void run(TestCluster cluster, String namespace, Ending ending) throws Exception {
-        List<Service> leaders = new ArrayList<>();
+    private static void run(TestCluster cluster, String namespace, ServiceEnding ending) throws Exception {
+        Map<Role, Service> leaders = new EnumMap<>(Role.class);
         for (Role role : Role.values()) {
-            leaders.add(cluster.leader(role.kind));
+            leaders.put(role, cluster.leader(role.kind));
         }
-        try (KubernetesClient client = cluster.client();
-                Journal journal = new Journal(client, namespace);
+        try (KubernetesClient client = cluster.client()) {
+            run(client, namespace, (role, _) -> ending.end(leaders.get(role)));
+        }
+    }
+
+    static void run(KubernetesClient client, String namespace, Ending ending) throws Exception {
+        try (Journal journal = new Journal(client, namespace);
                 SteadyLoad load = new SteadyLoad(client, namespace)) {
             Map<Role, Terms.Term> before = new EnumMap<>(Role.class);
             for (Role role : Role.values()) {
@@ -49,8 +58,8 @@ final class HandOver {
                 Await.until(role + " works", TestCluster.PATIENCE,
                         () -> journal.deeds(role, journal.term(role)) >= DEEDS);
             }
-            for (Service leader : leaders) {
-                ending.end(leader);
+            for (Role role : Role.values()) {
+                ending.end(role, before.get(role).holder());
             }
             for (Role role : Role.values()) {
                 Await.until("somebody else works as " + role, TestCluster.PATIENCE,

@@ -12,7 +12,7 @@ import io.myriad.testing.Await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What goes, and what stays, when the real kubectl deletes. */
-@Tag("peers")
+@Tag("clients")
 @ExtendWith(SharedCluster.Resolver.class)
 class KubectlDeletionTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);

@@ -12,7 +12,7 @@ import io.myriad.testing.Await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What the real kubectl finds out about the server, its API, and what one may do there. */
-@Tag("peers")
+@Tag("clients")
 @ExtendWith(SharedCluster.Resolver.class)
 class KubectlDiscoveryTest {
     private static Program kubectl;

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Objects of many kinds that the real kubectl creates, lists in the kind's columns, and describes. */
-@Tag("peers")
+@Tag("clients")
 @ExtendWith(SharedCluster.Resolver.class)
 class KubectlKindsTest {
     private static Program kubectl;

@@ -13,7 +13,7 @@ import io.myriad.testing.Await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Nodes in the hands of the real kubectl: what they look like, and taking one out of service. */
-@Tag("peers")
+@Tag("clients")
 @ExtendWith(SharedCluster.Resolver.class)
 class KubectlNodesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);

@@ -15,7 +15,7 @@ import io.myriad.testing.Await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Every form in which the real kubectl shows objects, and what it says of those that are not there. */
-@Tag("peers")
+@Tag("clients")
 @ExtendWith(SharedCluster.Resolver.class)
 class KubectlReadingTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -13,7 +13,7 @@ import io.myriad.testing.Await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Stages and annotated metrics, controlled with the real kubectl. */
-@Tag("peers")
+@Tag("clients")
 @ExtendWith(SharedCluster.Resolver.class)
 class KubectlSimulationTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);

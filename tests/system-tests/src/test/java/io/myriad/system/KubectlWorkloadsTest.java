@@ -16,7 +16,7 @@ import io.myriad.testing.Await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A Deployment's life in the hands of the real kubectl. The tests build on each other, in order. */
-@Tag("peers")
+@Tag("clients")
 @ExtendWith(SharedCluster.Resolver.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubectlWorkloadsTest {

@@ -166,6 +166,10 @@ final class TestCluster implements AutoCloseable {
         return myriad.call("create", "cluster", "--name", name);
     }
 
+    Path kubeconfigFile() {
+        return myriad.kubeconfig();
+    }
+
     /** What is in the kubeconfig file; empty when there is none. */
     String kubeconfig() throws IOException {
         return Files.exists(myriad.kubeconfig()) ? Files.readString(myriad.kubeconfig()) : "";
