@@ -1,0 +1,108 @@
+"""Reads the outcome of each test suite from what it prints or writes."""
+import json
+import re
+import xml.etree.ElementTree as ElementTree
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+
+from record import Figure, Outcome
+
+
+def tally(tests: Iterable[tuple[str, bool]]) -> Outcome:
+    """Counts pairs of a test's name and whether it passed."""
+    results = list(tests)
+    return Outcome(sum(passed for _, passed in results), sorted({name for name, passed in results if not passed}))
+
+
+def confirmed(outcome: Outcome, exit_code: int) -> Outcome:
+    """Adds a failure if a suite names none although it ended with an error or ran nothing."""
+    if outcome.failed or (exit_code == 0 and outcome.passed):
+        return outcome
+    return Outcome(outcome.passed, [f"exit code {exit_code}" if exit_code else "no test ran"], outcome.figures)
+
+
+def combined(outcomes: list[Outcome]) -> Outcome:
+    return Outcome(sum(outcome.passed for outcome in outcomes), [test for outcome in outcomes for test in outcome.failed],
+                   {name: figure for outcome in outcomes for name, figure in outcome.figures.items()})
+
+
+def rows(table: str) -> list[list[str]]:
+    return [line.split("\t") for line in table.splitlines() if "\t" in line]
+
+
+def conformance(summary: str) -> Outcome:
+    areas = re.findall(r"(?m)^(\S+) +(\d+) passed +\d+ failed +(\d+) not run$", summary)
+    return Outcome(sum(int(passed) for _, passed, _ in areas),
+                   re.findall(r"(?m)^failed: (.*)$", summary)
+                   + [f"{area}: {count} not run" for area, _, count in areas if int(count)])
+
+
+def kubectl(results: str) -> Outcome:
+    return tally((row[0], row[1] == "passed") for row in rows(results))
+
+
+def charts(log: str) -> Outcome:
+    return tally((row[1], row[0] == "passed") for row in rows(log) if row[0] in ("passed", "FAILED"))
+
+
+def envtest(results: str) -> Outcome:
+    return tally((f"{row[0]}: {row[3]}", row[1] == "passed") for row in rows(results))
+
+
+def comparer(log: str) -> Outcome:
+    """Counts requests. Each kind of difference is one failure, without the numbers of the requests that showed it."""
+    total = re.search(r"(?m)^(\d+) differences in (\d+) requests", log)
+    if not total:
+        return Outcome(0)
+    differences = {re.sub(r" +\[\d+: \d+\]$", "", line) for line in log[:total.start()].splitlines() if " | " in line}
+    return Outcome(int(total[2]) - int(total[1]), sorted(differences))
+
+
+def what_if(log: str) -> Outcome:
+    verdicts = re.findall(r"(?m)^(seed \d+)\b.*?: (both \w+$|FALSE SAFE$|FALSE ALARM$|FAILED)", log)
+    return tally((f"{seed}: {verdict.lower()}", verdict.startswith("both")) for seed, verdict in verdicts)
+
+
+def go_test(log: str) -> Outcome:
+    """Counts the innermost tests in the output of `go test -v`."""
+    tests = re.findall(r"(?m)^\s*--- (PASS|FAIL|SKIP): (\S+)", log)
+    return tally((name, verdict == "PASS") for verdict, name in tests if not any(other.startswith(name + "/") for _, other in tests))
+
+
+def surefire_reports(root: Path) -> list[Path]:
+    return [report for depth in ("*", "*/*") for report in sorted(root.glob(f"{depth}/target/surefire-reports/TEST-*.xml"))]
+
+
+def surefire_cases(reports: Iterable[Path]) -> Iterator[tuple[str, str, str]]:
+    """Yields each test as CLASS.METHOD, or as CLASS if its setup ended it; its verdict; and the reason if it did not pass."""
+    for report in reports:
+        for case in ElementTree.parse(report).iter("testcase"):
+            method = re.split(r"[(\[{]", case.get("name", ""))[0]
+            name = ".".join(filter(None, [case.get("classname", "").rpartition(".")[2], method]))
+            problem = next((child for child in case if child.tag in ("failure", "error", "skipped")), None)
+            if problem is None:
+                yield name, "passed", ""
+            else:
+                yield name, problem.tag, (problem.get("message") or problem.text or "").strip().partition("\n")[0]
+
+
+def surefire(reports: Iterable[Path]) -> Outcome:
+    return tally((name, verdict == "passed") for name, verdict, _ in surefire_cases(reports))
+
+
+def rounded(values: dict[str, object], keys: Iterable[str]) -> Figure:
+    return {key: float(f"{value:.4g}") if isinstance(value := values[key], float | int) else str(value) for key in keys if key in values}
+
+
+def bench(report: str) -> Outcome:
+    """Reads the JSON of `myriad bench`. Each figure counts as a test, which fails if it misses its service level."""
+    figures = {f"{figure['load']}: {figure['name']}": figure for figure in json.loads(report)["figures"]} if report else {}
+    counts = tally((name, figure.get("met", True)) for name, figure in figures.items())
+    return Outcome(counts.passed, counts.failed,
+                   {name: rounded(figure, ("value", "unit", "upstream", "ratio")) for name, figure in figures.items()})
+
+
+def store_benchmark(report: str) -> Outcome:
+    figures = {f"{load}: {name}": rounded(values, ("myriad", "etcd", "ratio"))
+               for load, metrics in (json.loads(report) if report else {}).items() for name, values in metrics.items()}
+    return Outcome(len(figures), [], figures)

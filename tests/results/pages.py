@@ -1,0 +1,49 @@
+"""Generates the passages of the manual that state results."""
+import re
+from pathlib import Path
+
+from parts import SUITES
+from record import RECORD, Exceptions, ReleaseError, Result
+
+BEGIN = f"<!-- Generated from {RECORD} by tests/release --pages. -->"
+END = "<!-- End of generated text. -->"
+HEADLINES = ("conformance-simulated", "conformance-real", "kubectl", "charts")
+
+
+def verdict(result: Result | None) -> str:
+    if result is None:
+        return "no recorded run"
+    passed, failed = result.outcome.passed, len(result.outcome.failed)
+    return f"{passed:,} pass, **{failed:,} {'does' if failed == 1 else 'do'} not**" if failed else f"all {passed:,} pass"
+
+
+def tested(result: Result | None) -> str:
+    return f"{result.version}, commit {result.commit}" if result else ""
+
+
+def table(parts: tuple[str, ...], results: dict[str, Result]) -> list[str]:
+    return ["| suite | result | version |", "|---|---|---|",
+            *(f"| {SUITES[part].title} | {verdict(results.get(part))} | {tested(results.get(part))} |" for part in parts)]
+
+
+def details(results: dict[str, Result], exceptions: Exceptions) -> list[str]:
+    suites = {part: result for part, result in results.items() if part in SUITES}
+    lines = table(tuple(SUITES), suites)
+    if hardware := sorted({result.hardware for result in suites.values()}):
+        lines += ["", f"Hardware: {'; '.join(hardware)}."]
+    reasons = [f"- {SUITES[part].title}, `{test}`: {reason}" for part, result in suites.items()
+               for test, reason in exceptions.get(part, {}).items() if test in result.outcome.failed]
+    return lines + (["", "Accepted exceptions:", "", *reasons] if reasons else [])
+
+
+def generated(root: Path, results: dict[str, Result], exceptions: Exceptions) -> dict[Path, str]:
+    """Returns the text that each page must have."""
+    passages = {"README.md": table(HEADLINES, results), "docs/compatibility.md": details(results, exceptions)}
+    return {root / page: with_passage(root / page, lines) for page, lines in passages.items()}
+
+
+def with_passage(page: Path, lines: list[str]) -> str:
+    parts = re.split(f"(?s){re.escape(BEGIN)}.*?{re.escape(END)}", page.read_text())
+    if len(parts) != 2:
+        raise ReleaseError(f"{page} must have one passage between the lines {BEGIN} and {END}")
+    return "\n".join([BEGIN, "", *lines, "", END]).join(parts)

@@ -1,0 +1,77 @@
+"""Tests reading the suites' outcomes, on excerpts in the formats that they print."""
+import json
+import tempfile
+import unittest
+from pathlib import Path
+
+import outputs
+import skipped
+from record import EXCEPTIONS, Outcome, ReleaseError
+
+
+class OutputsTest(unittest.TestCase):
+    def test_conformance_tests_that_did_not_run_fail(self):
+        self.assertEqual(outputs.conformance("sig-apps                    40 passed     1 failed     0 not run\n"
+                                             "sig-auth                     3 passed     0 failed     2 not run\n"
+                                             "failed: [sig-apps] Job should delete a job [Conformance]\n    timed out\n"),
+                         Outcome(43, ["[sig-apps] Job should delete a job [Conformance]", "sig-auth: 2 not run"]))
+
+    def test_kubectl_tests_that_did_not_run_fail(self):
+        self.assertEqual(outputs.kubectl("run_a\tpassed\t3\t0\nrun_b\tunrun\t0\t1\n"), Outcome(1, ["run_b"]))
+
+    def test_charts(self):
+        self.assertEqual(outputs.charts("passed\tredis\t9 s\t4 pods\nFAILED\tmysql\t300 s\ttimed out\n1 of 2 charts passed\n"),
+                         Outcome(1, ["mysql"]))
+
+    def test_skipped_envtest_tests_fail(self):
+        self.assertEqual(outputs.envtest("jobset/a\tpassed\t1\tone\t\njobset/a\tskipped\t0\ttwo\t\n"), Outcome(1, ["jobset/a: two"]))
+
+    def test_comparer_groups_differences(self):
+        self.assertEqual(outputs.comparer("pods create spec code: 422 | 201   [3: 17]\n\n  requests\npods 100\n\n"
+                                          "3 differences in 100 requests, seed 1; the real server took 40 of them\n"),
+                         Outcome(97, ["pods create spec code: 422 | 201"]))
+
+    def test_what_if(self):
+        self.assertEqual(outputs.what_if("seed 0 (room) --lose a: upstream safe, in 9 s\nseed 0 (room) --lose a: both safe\n"
+                                         "seed 1 (room) --lose a: FALSE SAFE\n  upstream: problems\nseed 2: FAILED: a node failed\n"),
+                         Outcome(1, ["seed 1: false safe", "seed 2: failed"]))
+
+    def test_go_tests_count_without_their_parents(self):
+        self.assertEqual(outputs.go_test("--- FAIL: TestA (9.1s)\n    --- PASS: TestA/one (4.0s)\n    --- FAIL: TestA/two (5.1s)\n"),
+                         Outcome(1, ["TestA/two"]))
+
+    def test_a_missed_service_level_fails(self):
+        report = {"figures": [{"load": "list", "name": "p50", "value": 330.123, "unit": "ms", "upstream": 2480, "ratio": 7.5123},
+                              {"load": "list", "name": "p99", "value": 31000, "unit": "ms", "limit": 30000, "met": False}]}
+        self.assertEqual(outputs.bench(json.dumps(report)), Outcome(1, ["list: p99"], {
+            "list: p50": {"value": 330.1, "unit": "ms", "upstream": 2480, "ratio": 7.512}, "list: p99": {"value": 31000, "unit": "ms"}}))
+
+    def test_a_suite_that_prints_nothing_fails(self):
+        for reader in (outputs.conformance, outputs.kubectl, outputs.charts, outputs.envtest, outputs.comparer, outputs.what_if,
+                       outputs.go_test, outputs.bench, outputs.store_benchmark):
+            with self.subTest(reader.__name__):
+                self.assertEqual(outputs.confirmed(reader(""), 0).failed, ["no test ran"])
+
+    def test_an_error_after_passing_tests_fails(self):
+        self.assertEqual(outputs.confirmed(Outcome(5), 137), Outcome(5, ["exit code 137"]))
+
+
+class SkippedTest(unittest.TestCase):
+    def setUp(self):
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.write(EXCEPTIONS, "ci\tAlertsTest.listed\tneeds another system\n")
+
+    def write(self, name, text):
+        (self.root / name).parent.mkdir(parents=True, exist_ok=True)
+        (self.root / name).write_text(text)
+
+    def test_only_listed_tests_may_be_skipped(self):
+        self.write("libs/a/target/surefire-reports/TEST-a.xml", """<testsuite>
+            <testcase name="passes" classname="io.myriad.AlertsTest"/>
+            <testcase name="listed" classname="io.myriad.AlertsTest"><skipped message="not here"/></testcase>
+            <testcase name="each(Case)[2]" classname="io.myriad.AlertsTest"><skipped message="no shell"/></testcase>
+            <testcase name="" classname="io.myriad.ComposeTest"><skipped>no daemon\nat a frame</skipped></testcase></testsuite>""")
+        self.assertEqual(skipped.unexpected(self.root), ["AlertsTest.each: no shell", "ComposeTest: no daemon"])
+
+    def test_missing_reports_are_an_error(self):
+        self.assertRaisesRegex(ReleaseError, "no test reports", skipped.unexpected, self.root)
