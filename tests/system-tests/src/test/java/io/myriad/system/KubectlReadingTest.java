@@ -112,6 +112,11 @@ class KubectlReadingTest {
                 .isEqualTo("No resources found in nope namespace.\n");
         assertThat(kubectl.call("get", "--raw", "/nope").err())
                 .isEqualTo("Error from server (NotFound): the server could not find the requested resource\n");
-        assertThat(kubectl.call("top", "nodes").err()).isEqualTo("error: Metrics API not available\n");
+    }
+
+    @Test
+    void topShowsSimulatedUsage() {
+        assertThat(kubectl.run("top", "nodes", "--no-headers").lines()).hasSizeGreaterThanOrEqualTo(SharedCluster.NODES);
+        assertThat(kubectl.run("top", "pods", "--selector=app=read", "--no-headers").lines()).hasSize(PODS);
     }
 }
