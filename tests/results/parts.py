@@ -141,7 +141,7 @@ SUITES = {
 }
 BENCHMARKS = {
     "bench-rollout": Part("10,000 pods on 1,000 nodes in one process, beside the real programs with KWOK",
-                          (*CONTROL_PLANE, "kwok", "kwokctl"), bench("compare", "rollout", "--skip-update")),
+                          (*CONTROL_PLANE, "kwok", "kwokctl"), bench("compare", "rollout", "--skip-update", "--chart", "docs/performance/rollout.svg")),
     "bench-large": Part("500,000 pods on 50,000 nodes in one process", (), large_rollout),
     "bench-requests": Part("requests and lists with 50,000 pods, beside kube-apiserver", ("etcd", "kube-apiserver", "kubectl"),
                            bench("compare", "--pods", "50000", "--nodes", "5000")),
