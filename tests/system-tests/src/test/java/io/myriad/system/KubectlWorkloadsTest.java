@@ -188,7 +188,7 @@ class KubectlWorkloadsTest {
         Program.Output exec = kubectl.call("exec", pod(), "--", "sh", "-c", "hostname; exit 3");
         assertThat(exec.exitCode()).isEqualTo(3);
         assertThat(exec.out()).startsWith("web-");
-        assertThat(kubectl.run("get", "--raw", "/api/v1/namespaces/default/services/web:80/proxy/a"))
+        assertThat(kubectl.run("get", "--raw", "/api/v1/namespaces/workloads/services/web:80/proxy/a"))
                 .startsWith("pod: web-").endsWith("port: 8080\nrequest: GET /a\n");
     }
 
