@@ -76,7 +76,11 @@ def surefire_reports(root: Path) -> list[Path]:
 def surefire_cases(reports: Iterable[Path]) -> Iterator[tuple[str, str, str]]:
     """Yields each test as CLASS.METHOD, or as CLASS if its setup ended it; its verdict; and the reason if it did not pass."""
     for report in reports:
-        for case in ElementTree.parse(report).iter("testcase"):
+        suite = ElementTree.parse(report).getroot()
+        # Surefire reports a class whose @BeforeAll method was aborted as empty, not as skipped.
+        if suite.find("testcase") is None:
+            yield suite.get("name", "").rpartition(".")[2], "skipped", "no test ran; the log has the reason after [SKIPPED]"
+        for case in suite.iter("testcase"):
             method = re.split(r"[(\[{]", case.get("name", ""))[0]
             name = ".".join(filter(None, [case.get("classname", "").rpartition(".")[2], method]))
             problem = next((child for child in case if child.tag in ("failure", "error", "skipped")), None)

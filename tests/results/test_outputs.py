@@ -70,8 +70,12 @@ class SkippedTest(unittest.TestCase):
             <testcase name="passes" classname="io.myriad.AlertsTest"/>
             <testcase name="listed" classname="io.myriad.AlertsTest"><skipped message="not here"/></testcase>
             <testcase name="each(Case)[2]" classname="io.myriad.AlertsTest"><skipped message="no shell"/></testcase>
-            <testcase name="" classname="io.myriad.ComposeTest"><skipped>no daemon\nat a frame</skipped></testcase></testsuite>""")
-        self.assertEqual(skipped.unexpected(self.root), ["AlertsTest.each: no shell", "ComposeTest: no daemon"])
+            <testcase name="assumes" classname="io.myriad.AlertsTest"><skipped>no promtool\nat a frame</skipped></testcase></testsuite>""")
+        self.assertEqual(skipped.unexpected(self.root), ["AlertsTest.assumes: no promtool", "AlertsTest.each: no shell"])
+
+    def test_a_class_that_was_aborted_in_its_setup_is_skipped(self):
+        self.write("a/target/surefire-reports/TEST-a.xml", '<testsuite name="io.myriad.ComposeTest" tests="0" skipped="0"/>')
+        self.assertRegex("".join(skipped.unexpected(self.root)), "^ComposeTest: no test ran")
 
     def test_missing_reports_are_an_error(self):
         self.assertRaisesRegex(ReleaseError, "no test reports", skipped.unexpected, self.root)
