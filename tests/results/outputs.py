@@ -95,7 +95,7 @@ def surefire(reports: Iterable[Path]) -> Outcome:
 
 
 def rounded(values: dict[str, object], keys: Iterable[str]) -> Figure:
-    return {key: float(f"{value:.4g}") if isinstance(value := values[key], float | int) else str(value) for key in keys if key in values}
+    return {key: round(value, 2) if isinstance(value := values[key], float | int) else str(value) for key in keys if key in values}
 
 
 def bench(report: str) -> Outcome:

@@ -44,7 +44,7 @@ class OutputsTest(unittest.TestCase):
         report = {"figures": [{"load": "list", "name": "p50", "value": 330.123, "unit": "ms", "upstream": 2480, "ratio": 7.5123},
                               {"load": "list", "name": "p99", "value": 31000, "unit": "ms", "limit": 30000, "met": False}]}
         self.assertEqual(outputs.bench(json.dumps(report)), Outcome(1, ["list: p99"], {
-            "list: p50": {"value": 330.1, "unit": "ms", "upstream": 2480, "ratio": 7.512}, "list: p99": {"value": 31000, "unit": "ms"}}))
+            "list: p50": {"value": 330.12, "unit": "ms", "upstream": 2480, "ratio": 7.51}, "list: p99": {"value": 31000, "unit": "ms"}}))
 
     def test_a_suite_that_prints_nothing_fails(self):
         for reader in (outputs.conformance, outputs.kubectl, outputs.charts, outputs.envtest, outputs.comparer, outputs.what_if,

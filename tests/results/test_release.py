@@ -40,6 +40,13 @@ class ManualTest(unittest.TestCase):
         self.assertIn("`run_b`: needs a cloud", text)
         self.assertNotIn("run_c", text)
 
+    def test_an_unfinished_rollout_is_no_headline(self):
+        figures = {"rollout: all pods ready": {"value": 14.2, "unit": "s", "upstream": 219.1, "ratio": 15.43},
+                   "rollout: memory, all pods ready": {"value": 898.9, "unit": "MiB", "upstream": 2263, "ratio": 2.52}}
+        for failed, text in (([], "ready in 14 s: 15 times as fast"), (["exit code 2"], "no complete recorded run")):
+            result = record.Result("1.2.3", "abc", "", "", "2 cores", 1, Outcome(2, failed, figures))
+            self.assertIn(text, " ".join(pages.rollout_headline(result)))
+
 
 class RepositoryTest(unittest.TestCase):
     def setUp(self):
