@@ -116,7 +116,8 @@ class KubectlReadingTest {
 
     @Test
     void topShowsSimulatedUsage() {
-        assertThat(kubectl.run("top", "nodes", "--no-headers").lines()).hasSizeGreaterThanOrEqualTo(SharedCluster.NODES);
+        assertThat(kubectl.run("top", "nodes", "--no-headers").lines())
+                .hasSizeGreaterThanOrEqualTo(SharedCluster.NODES);
         assertThat(kubectl.run("top", "pods", "--selector=app=read", "--no-headers").lines()).hasSize(PODS);
     }
 }
