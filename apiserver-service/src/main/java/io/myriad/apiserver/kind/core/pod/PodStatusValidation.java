@@ -29,7 +29,7 @@ final class PodStatusValidation {
         boolean assigned = !pod.path("spec").path("nodeName").stringValue("").isEmpty();
         if (assigned && !nominated.empty()
                 && !nominated.is(old.path("status").path("nominatedNodeName").stringValue(""))) {
-            nominated.forbidden("may not be set once the pod is assigned to a node");
+            nominated.fresh().forbidden("may not be set once the pod is assigned to a node");
         }
         status.at("observedGeneration").min(0);
         status.at("conditions").items(condition -> {
