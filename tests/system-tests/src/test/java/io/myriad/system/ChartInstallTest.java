@@ -53,6 +53,17 @@ class ChartInstallTest {
         Program.Output refused = helm.call("upgrade", "m", CHART, "--reuse-values", "--set", "store.replicas=1");
         assertThat(refused.exitCode()).isOne();
         assertThat(refused.err()).contains("store.replicas cannot be changed after the installation: it is 3");
+
+        assertThat(jobNames(kubectl)).isEqualTo("prefixed");
+        // Releases of chart 0.2 have plain job names, and no annotation.
+        kubectl.run("annotate", "deployment/m-myriad-apiserver", "myriad.io/job-names-");
+        helm.run("upgrade", "m", CHART, "--reuse-values");
+        assertThat(jobNames(kubectl)).isEqualTo("plain");
+    }
+
+    private static String jobNames(Program kubectl) {
+        return kubectl.run("get", "deployment/m-myriad-apiserver",
+                "--output=jsonpath={.metadata.annotations.myriad\\.io/job-names}");
     }
 
     private Program client(String name, Path kubeconfig) {

@@ -1,6 +1,5 @@
 package io.myriad.system;
 
-import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +7,6 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -31,47 +29,44 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * A release from its installation to its removal, on the real node of {@code tests/upstream/host.sh}, while a client
- * counts its writes. It needs root, Docker, and in {@code PREVIOUS_RELEASE} a checkout of an earlier version whose
- * images Docker has.
+ * counts its writes. It needs root and Docker, and builds the images of the previous release and of the last commit.
  */
 @Tag("peers")
 final class ChartLifeTest {
     private static final Duration LIMIT = Duration.ofMinutes(20);
+    private static final String PREVIOUS_RELEASE = System.getenv().getOrDefault("PREVIOUS_RELEASE", "6aecb497");
+    private static final String DASHBOARD = "deployment/myriad-dashboard";
     /** The node's address, and a node port. */
     private static final String ENDPOINT = "10.77.0.1:30443";
     private static final String NAMESPACE = "life";
     private static final List<String> WORKLOADS = List.of("statefulset/myriad-store", "deployment/myriad-apiserver",
-            "deployment/myriad-controller", "deployment/myriad-scheduler", "deployment/myriad-hollow-nodes");
+            "deployment/myriad-controller", "deployment/myriad-scheduler", "deployment/myriad-hollow-nodes", DASHBOARD);
     private static final String KINDS = "all,configmaps,secrets,serviceaccounts,roles,rolebindings,networkpolicies,pdb,pvc";
     private static final int WRITES = 100;
+    private static final int NODES = 10;
+    /** Three stores, one process of simulated nodes, and two of each other service. */
+    private static final int REPLICAS = 10;
 
     @TempDir
     Path directory;
     private Program host;
     private Program helm;
     private Program kubectl;
-    private Program images;
+    private Path home;
     private Path kubeconfig;
     private String chart;
-    private String previousChart;
 
     @BeforeEach
-    void startNode() throws IOException {
+    void startNode() {
         assumeTrue(System.getProperty("user.name").equals("root"), "a node needs root");
-        assumeTrue(System.getenv("PREVIOUS_RELEASE") != null, "PREVIOUS_RELEASE is not set; see docs/testing.md");
-        previousChart = System.getenv("PREVIOUS_RELEASE") + "/helm/myriad";
-        // docker/images writes into the chart.
-        Path clone = directory.resolve("clone");
-        new Program(Path.of("git"), directory, Map.of()).run("clone", MyriadCommand.checkout().toString(), "clone");
-        chart = clone.resolve("helm/myriad").toString();
-        Path home = Path
+        assumeTrue(System.getenv("BASE_IMAGE") != null, "there are no base images; run this with .ci/with-docker");
+        home = Path
                 .of(System.getenv().getOrDefault("HOST_HOME", System.getProperty("user.home") + "/.cache/myriad-host"));
         kubeconfig = home.resolve("data/kubeconfig");
-        images = new Program(clone.resolve("docker/images"), directory,
-                Map.of("PATH", home.resolve("bin") + ":" + System.getenv("PATH"))).within(LIMIT);
         helm = onHost("helm");
         kubectl = onHost("kubectl");
-        host = new Program(clone.resolve("tests/upstream/host.sh"), directory, Map.of()).within(LIMIT);
+        host = new Program(MyriadCommand.checkout().resolve("tests/upstream/host.sh"), directory, Map.of())
+                .within(LIMIT);
         host.run("start");
         kubectl.run("create", "namespace", NAMESPACE);
     }
@@ -91,7 +86,9 @@ final class ChartLifeTest {
 
     @Test
     void losesNoWriteAndLeavesOnlyClaims() throws Exception {
-        installPrevious();
+        helm.run("install", "myriad", loadImages(PREVIOUS_RELEASE), "--set", values());
+        awaitRollout();
+        chart = loadImages("HEAD");
         Config administrator = administrator();
         AcknowledgedWrites writes = new AcknowledgedWrites(1, List.of(client(administrator)));
         try (writes) {
@@ -109,6 +106,7 @@ final class ChartLifeTest {
             writes.verify(client);
             assertThat(client.configMaps().withName("later").get()).isNull();
         }
+        awaitDashboard(NODES);
         assertThat(myriad("debug", "collect", "debug.zip")).doesNotContain("could not be read");
         uninstall();
 
@@ -117,7 +115,6 @@ final class ChartLifeTest {
         try (KubernetesClient client = client(administrator)) {
             writes.verify(client);
         }
-        assertThat(jobNames()).isEqualTo("prefixed");
         restoreSnapshotWithOtherKeys();
         uninstall();
         System.out.printf("%d acknowledged writes, none lost%n", writes.count());
@@ -131,27 +128,33 @@ final class ChartLifeTest {
         try (KubernetesClient client = client(administrator())) {
             Web.scale(client, 3);
             Web.awaitAvailable(client, 3);
+            awaitDashboard(client.nodes().list().getItems().size());
         }
     }
 
-    private void installPrevious() {
-        host.run(Stream.concat(Stream.of("load"), Pattern.compile("image: (\\S+)")
-                .matcher(helm.run("template", previousChart)).results().map(image -> image.group(1)).distinct())
-                .toArray(String[]::new));
-        helm.run("install", "myriad", previousChart, "--set", values());
-        awaitRollout();
+    /** Builds the images of a commit in a clone, loads them into the node, and returns the chart that names them. */
+    private String loadImages(String commit) {
+        Path clone = directory.resolve(commit);
+        Program git = new Program(Path.of("git"), directory, Map.of());
+        git.run("clone", MyriadCommand.checkout().toString(), clone.toString());
+        git.run("-C", clone.toString(), "checkout", "--detach", commit);
+        new Program(clone.resolve("docker/images"), directory,
+                Map.of("PATH", home.resolve("bin") + ":" + System.getenv("PATH"))).within(LIMIT)
+                .run("containerd", "/run/myriad-host/containerd.sock");
+        return clone.resolve("helm/myriad").toString();
     }
 
     private static String values() {
-        return "apiserver.service.type=NodePort,apiserver.service.nodePort=30443,apiserver.endpoint=" + ENDPOINT;
+        return "dashboard.enabled=true,apiserver.service.type=NodePort,apiserver.service.nodePort=30443,"
+                + "apiserver.endpoint=" + ENDPOINT;
     }
 
-    private void upgrade() {
-        assertRejected("image.pullPolicy=Always", "No node reports the images");
-        images.run("containerd", "/run/myriad-host/containerd.sock");
+    private void upgrade() throws Exception {
+        List<String> previous = images();
         helm.run("upgrade", "myriad", chart, "--reset-then-reuse-values");
         awaitRollout();
-        assertThat(jobNames()).isEqualTo("plain");
+        assertThat(images()).doesNotContainAnyElementsOf(previous);
+        awaitDashboard(NODES);
     }
 
     private void rollBackWrongValues() {
@@ -216,9 +219,13 @@ final class ChartLifeTest {
         WORKLOADS.forEach(workload -> kubectl.run("rollout", "status", workload));
     }
 
-    private String jobNames() {
-        return kubectl.run("get", "deployment/myriad-apiserver",
-                "--output=jsonpath={.metadata.annotations.myriad\\.io/job-names}");
+    private void awaitDashboard(int nodes) throws Exception {
+        ForwardedDashboard.awaitHealthy(kubectl, DASHBOARD, directory.resolve("port-forward.log"), nodes, REPLICAS);
+    }
+
+    private List<String> images() {
+        return WORKLOADS.stream().map(workload -> kubectl.run("get", workload,
+                "--output=jsonpath={.spec.template.spec.containers[0].image}")).toList();
     }
 
     private String myriad(String... arguments) throws Exception {
