@@ -10,6 +10,17 @@ from workspace import Finished, Workspace
 CONTROL_PLANE = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl")
 REAL_NODES = (*CONTROL_PLANE, "kubelet", "kubeadm")
 
+STORE_LOADS = {
+    "put": "put 256 B, 1,000 clients, 1 member",
+    "put-3-members": "the same, 3 members",
+    "range-linearizable": "range of one key, linearizable",
+    "list": "range of 100,000 keys of 1 kB",
+    "kubernetes": "Kubernetes transaction, 1 kB, 1,000 clients",
+    "watch": "10,000 watchers, 2,000 puts per second",
+    "memory": "restart with 1,000,000 keys of 1 kB",
+}
+"""The loads of tests/benchmarks/store that are recorded, with their descriptions in the manual."""
+
 
 @dataclass(frozen=True)
 class Part:
@@ -106,7 +117,6 @@ def long_profile(work: Workspace) -> Outcome:
 
 
 def chart_life(work: Workspace) -> Outcome:
-    variable("PREVIOUS_RELEASE", "a checkout of the previous version; see docs/testing.md")
     build_node_programs(work)
     return maven(work, "-Ppeers", "-Dtest=ChartLifeTest")
 
@@ -122,7 +132,7 @@ def large_rollout(work: Workspace) -> Outcome:
 
 
 def store_benchmark(work: Workspace) -> Outcome:
-    return read(work.run("tests/benchmarks/store", "--output", "json"), outputs.store_benchmark)
+    return read(work.run("tests/benchmarks/store", "--only", ",".join(STORE_LOADS), "--output", "json"), outputs.store_benchmark)
 
 
 SUITES = {

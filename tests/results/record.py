@@ -44,6 +44,10 @@ class Result:
     seconds: int
     outcome: Outcome
 
+    @property
+    def tested(self) -> str:
+        return f"{self.version}, commit {self.commit}"
+
 
 def git(root: Path, *arguments: str) -> str:
     return subprocess.check_output(["git", "-c", "core.quotePath=false", *arguments], cwd=root, text=True)

@@ -7,6 +7,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import figures
 import pages
 import record
 import runner
@@ -41,11 +42,17 @@ class ManualTest(unittest.TestCase):
         self.assertNotIn("run_c", text)
 
     def test_an_unfinished_rollout_is_no_headline(self):
-        figures = {"rollout: all pods ready": {"value": 14.2, "unit": "s", "upstream": 219.1, "ratio": 15.43},
-                   "rollout: memory, all pods ready": {"value": 898.9, "unit": "MiB", "upstream": 2263, "ratio": 2.52}}
-        for failed, text in (([], "ready in 14 s: 15 times as fast"), (["exit code 2"], "no complete recorded run")):
-            result = record.Result("1.2.3", "abc", "", "", "2 cores", 1, Outcome(2, failed, figures))
-            self.assertIn(text, " ".join(pages.rollout_headline(result)))
+        measured = {"rollout: all pods ready": {"value": 14.2, "unit": "s", "upstream": 219.1, "ratio": 15.43},
+                    "rollout: memory, all pods ready": {"value": 898.9, "unit": "MiB", "upstream": 2263, "ratio": 2.52}}
+        for failed, text in (([], "ready in 14 s:\n  15 times as fast"), (["exit code 2"], "no complete recorded run")):
+            result = record.Result("1.2.3", "abc", "", "", "2 cores", 1, Outcome(2, failed, measured))
+            self.assertIn(text, figures.headline("bench-rollout", result))
+
+    def test_the_table_of_a_failed_benchmark_says_so(self):
+        measured = {"put: RATE": {"etcd": 14217, "myriad": 34556, "ratio": 2.43}}
+        text = "\n".join(figures.store(record.Result("1.2.3", "abc", "", "", "2 cores", 1, Outcome(1, ["exit code 1"], measured))))
+        self.assertIn("1 member | per second | 14,217 | 34,556 | 2.4 |", text)
+        self.assertIn("**This run failed:** exit code 1.", text)
 
 
 class RepositoryTest(unittest.TestCase):
