@@ -577,8 +577,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Tests are over before the second compiler pays: without it they take half the processor time. -->
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xmx1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+          <!-- Tests are over before the second compiler pays: without it they take half the processor time.
+               Its default code cache is so small that the JVM runs full collections to unload code; .mvn/jvm.config enlarges it too. -->
+          <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xmx1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <!-- The rules are about packages, for which names are enough. -->
