@@ -23,7 +23,8 @@ open_room() {
     runs "$old" || rm -rf "$old"
   done
   room=$rooms/$1
-  mkdir "$rooms/.$$" && echo $$ > "$rooms/.$$/pid" && printf 'generation 1\n%s\n' "$2" > "$rooms/.$$/arguments" && mv "$rooms/.$$" "$room"
+  mkdir "$rooms/.$$" && echo $$ > "$rooms/.$$/pid" && pwd -P > "$rooms/.$$/directory" &&
+    printf 'generation 1\n%s\n' "$2" > "$rooms/.$$/arguments" && mv "$rooms/.$$" "$room"
 }
 
 # section NAME FLAG...: a service and its flags, one a line; a word that is no flag is the value of the one before.
@@ -153,7 +154,8 @@ join_store() {
   one_address "$value" || address=elsewhere
   room=$rooms/$address
   owns_rooms || return
-  if ! runs "$room" || runs "$room" guest; then
+  # Relative paths in the flags would be resolved in the store's working directory.
+  if ! runs "$room" || runs "$room" guest || [ "$(cat "$room/directory" 2> /dev/null)" != "$(pwd -P)" ]; then
     [ -n "${MYRIAD_CONTROLLERS-}${MYRIAD_NODES-}" ] && open_room "apiserver-$$" '' || return
     { echo 'generation 2' && services "$@"; } > "$room/new" && mv "$room/new" "$room/arguments"
     run io.myriad.allinone.AllInOneApplication "--arguments=$room/arguments" --exit-on-failure

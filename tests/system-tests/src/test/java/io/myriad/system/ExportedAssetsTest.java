@@ -95,6 +95,22 @@ class ExportedAssetsTest {
     }
 
     @Test
+    void resolveRelativePathsInTheApiServersWorkingDirectory(@TempDir Path elsewhere) throws Exception {
+        String store = "127.0.0.1:" + FreePorts.one();
+        int port = FreePorts.one();
+        Files.copy(directory.resolve("tokens"), elsewhere.resolve("other-tokens"));
+        try (Running _ = etcd(store);
+                Running apiserver = new Program(assets.resolve("kube-apiserver"), elsewhere, variables(Map.of())).start(
+                        elsewhere.resolve("apiserver.log"), "--etcd-servers=http://" + store,
+                        "--bind-address=127.0.0.1", "--secure-port=" + port, "--cert-dir=certificates",
+                        "--token-auth-file=other-tokens", "--service-cluster-ip-range=10.0.0.0/24");
+                KubernetesClient client = client(port)) {
+            awaitApi(client, apiserver);
+            assertThat(elsewhere.resolve("certificates")).isNotEmptyDirectory();
+        }
+    }
+
+    @Test
     void sayWhyAnApiServerDoesNotStart() throws Exception {
         String store = "127.0.0.1:" + FreePorts.one();
         try (Running etcd = etcd(store);
