@@ -1,12 +1,14 @@
 package io.myriad.controller.scenario;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -36,6 +38,8 @@ final class Transcript {
     private static final Pattern HASH = Pattern.compile("(?<=-)[bcdfghjklmnpqrstvwxz2456789]{8,10}\\b");
     /** Of the range that the API server of the tests has. */
     private static final Pattern CLUSTER_IP = Pattern.compile("\\b10\\.0\\.\\d+\\.\\d+\\b");
+    /** Upstream lists the autoscalers that select the same pods in the iteration order of a Go map. */
+    private static final Pattern AUTOSCALERS = Pattern.compile("(?<=more than one HPA \\(e\\.g\\. \\[)[^]]+");
     /** The first is missing here (docs/compatibility.md), the second depends on the number of nodes. */
     private static final List<String> IGNORED_ANNOTATIONS = List.of("endpoints.kubernetes.io/last-change-trigger-time",
             "node.alpha.kubernetes.io/ttl");
@@ -227,6 +231,8 @@ final class Transcript {
         plain = HASH.matcher(plain).replaceAll("HASH").replaceAll("(?<=HASH-)" + RANDOM.substring(RANDOM.indexOf('[')),
                 "*");
         plain = CLUSTER_IP.matcher(plain).replaceAll("CLUSTER-IP");
+        plain = AUTOSCALERS.matcher(plain).replaceAll(names -> Matcher
+                .quoteReplacement(Arrays.stream(names.group().split(" ")).sorted().collect(Collectors.joining(" "))));
         plain = plain.replace(namespace, "$case");
         plain = UID.matcher(plain).replaceAll("UID");
         plain = TIME.matcher(plain).replaceAll("TIME");

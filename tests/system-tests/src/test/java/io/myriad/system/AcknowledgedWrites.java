@@ -98,6 +98,8 @@ final class AcknowledgedWrites implements AutoCloseable {
         Answer before = acknowledged.get(name);
         if (before != null) {
             assertKept(name, before, there);
+            // Tells a failed write that was applied from one that was not.
+            System.out.printf("%s after a failure: acknowledged %s, stored %s%n", name, before, Answer.of(there));
         }
         long number = there == null ? 1 : Answer.of(there).number + 1;
         Answer answer = there == null

@@ -68,7 +68,8 @@ class EtcdctlTest {
             "auth disable", "user delete root", "role delete root", "user list", "role list",
             "user add w --no-password", "user get w", "user delete w", "user delete nope", "del '' --prefix");
 
-    private static final Pattern MEMBER_ADDED = Pattern.compile("Member ([0-9a-f]+) added");
+    /** etcdctl pads the ID with spaces to 16 digits. */
+    private static final Pattern MEMBER_ADDED = Pattern.compile("Member +([0-9a-f]+) added");
 
     @TempDir
     static Path directory;
