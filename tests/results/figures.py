@@ -22,7 +22,8 @@ REQUESTS = {
     "storm: memory of the server": "memory afterwards; Myriad's includes the store, kube-apiserver's excludes etcd",
 }
 STORE_METRICS = {"RATE": "per second", "MEGABYTES_PER_SECOND": "MB/s", "SERVER_MICROS": "server CPU per request, µs", "P50_MILLIS": "p50, ms",
-                 "P99_MILLIS": "p99, ms", "MEMORY": "resident memory, MiB", "SECONDS": "seconds until reads are served"}
+                 "P99_MILLIS": "p99, ms", "MEMORY": "resident memory, MiB", "EXTRA_MEMORY": "peak memory growth, MiB",
+                 "SECONDS": "seconds until reads are served"}
 
 
 def number(figure: Figure, key: str) -> str:
