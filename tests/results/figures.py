@@ -1,5 +1,5 @@
 """Formats the recorded figures of the benchmarks as tables and headlines."""
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 
 from parts import BENCHMARKS, STORE_LOADS
 from record import Figure, Result
@@ -37,6 +37,12 @@ def number(figure: Figure, key: str) -> str:
 
 def row(*cells: str) -> str:
     return f"| {' | '.join(cells)} |"
+
+
+def hardware(results: Iterable[Result]) -> list[str]:
+    """Returns a paragraph that names the machines of these results; nothing if there are no results."""
+    machines = sorted({result.hardware for result in results})
+    return ["", f"Hardware: {'; '.join(machines)}."] if machines else []
 
 
 def numbers(figure: Figure, *keys: str) -> list[str]:
@@ -106,5 +112,4 @@ def headline(part: str, result: Result | None) -> str:
 
 
 def headlines(results: dict[str, Result]) -> list[str]:
-    hardware = sorted({results[part].hardware for part in HEADLINES if part in results})
-    return [*(headline(part, results.get(part)) for part in HEADLINES), *(["", f"Hardware: {'; '.join(hardware)}."] if hardware else [])]
+    return [*(headline(part, results.get(part)) for part in HEADLINES), *hardware(results[part] for part in HEADLINES if part in results)]

@@ -29,9 +29,7 @@ def table(parts: tuple[str, ...], results: dict[str, Result]) -> list[str]:
 
 def details(results: dict[str, Result], exceptions: Exceptions) -> list[str]:
     suites = {part: result for part, result in results.items() if part in SUITES}
-    lines = table(tuple(SUITES), suites)
-    if hardware := sorted({result.hardware for result in suites.values()}):
-        lines += ["", f"Hardware: {'; '.join(hardware)}."]
+    lines = table(tuple(SUITES), suites) + figures.hardware(suites.values())
     reasons = [f"- {SUITES[part].title}, `{test}`: {reason}" for part, result in suites.items()
                for test, reason in exceptions.get(part, {}).items() if test in result.outcome.failed]
     return lines + (["", "Accepted exceptions:", "", *reasons] if reasons else [])
