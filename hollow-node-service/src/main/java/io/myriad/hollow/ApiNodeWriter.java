@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.Envelope;
 import io.myriad.api.codec.ObjectBytes;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ApiResponse;
@@ -262,7 +262,7 @@ final class ApiNodeWriter implements NodeApi {
     }
 
     private static ObjectNode reference(String node, String uid) {
-        return Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Node").put("name", node)
+        return JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Node").put("name", node)
                 .put("uid", uid);
     }
 }

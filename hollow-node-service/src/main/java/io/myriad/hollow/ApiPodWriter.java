@@ -14,7 +14,7 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.DeleteOptions;
@@ -151,7 +151,7 @@ final class ApiPodWriter implements PodApi {
 
     @Override
     public void podEvent(String node, PodView pod, String field, EventType type, String reason, String message) {
-        ObjectNode about = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Pod")
+        ObjectNode about = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Pod")
                 .put("namespace", pod.namespace()).put("name", pod.name()).put("uid", pod.uid());
         if (!field.isEmpty()) {
             about.put("fieldPath", field);

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
@@ -142,7 +142,7 @@ final class ApiSender {
         String shortened = message.substring(0, Math.min(message.length(), EVENT_MESSAGE_LENGTH_MAX));
         // The request is built when it is sent, so that queued events take little memory and dropped ones little time.
         gate.call(type == EventType.WARNING, () -> {
-            ObjectNode event = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Event");
+            ObjectNode event = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Event");
             event.putObject("metadata").put("namespace", namespace).put("name", name);
             event.set("involvedObject", about);
             event.put("reason", reason)

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
@@ -113,7 +113,7 @@ final class ApiPodWriter implements PodWriter {
     }
 
     private CompletableFuture<Void> bindItself(Pod pod) {
-        ObjectNode binding = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Binding");
+        ObjectNode binding = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Binding");
         binding.putObject("metadata").put("name", pod.name()).put("namespace", pod.namespace()).put("uid", pod.uid());
         binding.putObject("target").put("kind", "Node").put("name", pod.node());
         ApiRequest request = ApiRequest.of("POST", path(pod).sub("binding").text()).withBody(ApiRequest.JSON,
@@ -123,7 +123,7 @@ final class ApiPodWriter implements PodWriter {
 
     @Override
     public void bindVolumes(Pod pod, VolumeRequirements.Bindings volumes) {
-        ObjectNode selection = Nodes.FACTORY.objectNode();
+        ObjectNode selection = JsonNodes.FACTORY.objectNode();
         selection.putObject("metadata").putObject("annotations").put(PersistentVolumeClaim.SELECTED_NODE, pod.node());
         for (String claim : volumes.dynamicProvisions()) {
             supply(pod, ApiPath.of(Resources.PERSISTENT_VOLUME_CLAIMS).in(pod.namespace()).named(claim), selection);
@@ -146,7 +146,7 @@ final class ApiPodWriter implements PodWriter {
      * binder completes the binding.
      */
     private static ObjectNode preBindPatch(ClaimSpec spec, PersistentVolume volume) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         ObjectNode metadata = patch.putObject("metadata").put("resourceVersion", volume.resourceVersion());
         if (!volume.isClaimed()) {
             metadata.putObject("annotations").put("pv.kubernetes.io/bound-by-controller", "yes");
@@ -235,7 +235,7 @@ final class ApiPodWriter implements PodWriter {
     }
 
     private ObjectNode patch(StatusUpdate explanation) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         Pod pod = explanation.pod;
         patch.putObject("metadata").put("uid", pod.uid());
         ObjectNode status = patch.putObject("status");
@@ -283,7 +283,7 @@ final class ApiPodWriter implements PodWriter {
 
     @Override
     public void preempt(Pod victim, Pod preemptor) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("metadata").put("uid", victim.uid());
         patch.putObject("status").putArray("conditions").addObject().put("type", "DisruptionTarget")
                 .put("status", "True").put("reason", "PreemptionByScheduler")

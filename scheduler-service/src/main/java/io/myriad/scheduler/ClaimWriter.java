@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
@@ -68,7 +68,7 @@ final class ClaimWriter {
 
     /** Writes the pod's {@code extendedResourceClaimStatus}. */
     private CompletableFuture<?> writeExtendedClaimStatus(Pod pod, DeviceClaim claim, ExtendedClaim extended) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("metadata").put("uid", pod.uid());
         patch.putObject("status").putObject("extendedResourceClaimStatus").put("resourceClaimName", claim.name())
                 .set("requestMappings", extended.mappings());
@@ -109,7 +109,7 @@ final class ClaimWriter {
         if (grant.allocation() == null || claim.protectedFromDeletion()) {
             return CompletableFuture.completedFuture(claim);
         }
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         version(patch, claim).putArray("finalizers").add(DeviceClaim.FINALIZER);
         return client.patchAsync(path(claim), PatchType.STRATEGIC, patch).thenApply(DeviceClaim::read);
     }
@@ -119,7 +119,7 @@ final class ClaimWriter {
     }
 
     private ObjectNode reservation(Pod pod, DeviceClaim claim, DeviceGrant grant) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         version(patch, claim);
         ObjectNode status = patch.putObject("status");
         if (grant.allocation() != null) {
@@ -136,14 +136,14 @@ final class ClaimWriter {
         if (claim.extended()) {
             return delete(claim);
         }
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("metadata").put("uid", claim.uid());
         patch.putObject("status").putArray("reservedFor").addObject().put("$patch", "delete").put("uid", pod.uid());
         return client.patchAsync(path(claim).sub("status"), PatchType.STRATEGIC, patch);
     }
 
     private CompletableFuture<?> delete(DeviceClaim claim) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("metadata").put("uid", claim.uid()).putArray("$deleteFromPrimitiveList/finalizers")
                 .add(DeviceClaim.FINALIZER);
         return client.patchAsync(path(claim), PatchType.STRATEGIC, patch)
@@ -155,7 +155,7 @@ final class ClaimWriter {
         if (claim.extended()) {
             return delete(claim);
         }
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         version(patch, claim);
         patch.putObject("status").putNull("allocation").putNull("reservedFor").putNull("devices");
         return client.patchAsync(path(claim).sub("status"), PatchType.MERGE, patch);

@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.client.HttpsClients;
 import io.myriad.apiserver.informer.LocalInformer;
@@ -211,7 +211,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
 
     private void report(ObjectNode apiService, Check check) {
         JsonNode known = condition(apiService);
-        ObjectNode wanted = Nodes.FACTORY.objectNode().put("type", "Available")
+        ObjectNode wanted = JsonNodes.FACTORY.objectNode().put("type", "Available")
                 .put("status", check.available ? "True" : "False").put("reason", check.reason)
                 .put("message", check.message);
         if (known != null && wanted.propertyStream()

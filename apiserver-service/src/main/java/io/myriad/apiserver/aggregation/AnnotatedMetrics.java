@@ -17,7 +17,7 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.selector.LabelSelector;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Quantity;
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.storage.ObjectLookup;
@@ -148,7 +148,7 @@ public final class AnnotatedMetrics {
     }
 
     private static ObjectNode list(String kind, String apiVersion) {
-        ObjectNode list = Nodes.FACTORY.objectNode().put("kind", kind).put("apiVersion", apiVersion);
+        ObjectNode list = JsonNodes.FACTORY.objectNode().put("kind", kind).put("apiVersion", apiVersion);
         list.putObject("metadata");
         return list;
     }

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.informer.LocalInformer;
 import io.myriad.apiserver.isolation.Isolated;
@@ -131,7 +131,7 @@ public final class LocalApiServices implements AutoCloseable {
     }
 
     private static ObjectNode apiService(String group, String version) {
-        ObjectNode object = Nodes.FACTORY.objectNode().put("apiVersion", "apiregistration.k8s.io/v1")
+        ObjectNode object = JsonNodes.FACTORY.objectNode().put("apiVersion", "apiregistration.k8s.io/v1")
                 .put("kind", "APIService");
         object.putObject("metadata").put("name", version + "." + group).putObject("labels").put(AUTOMANAGED, "true");
         object.putObject("spec").put("group", group).put("version", version)

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.selector.LabelSelector;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.client.SimulatedPods;
 import io.myriad.apiserver.storage.ObjectLookup;
@@ -46,7 +46,7 @@ public final class SimulatedMetrics {
 
     /** Returns an entry of an APIResourceList. */
     static JsonNode resource(String name, String kind, boolean namespaced, String... verbs) {
-        ObjectNode resource = Nodes.FACTORY.objectNode().put("name", name).put("singularName", "")
+        ObjectNode resource = JsonNodes.FACTORY.objectNode().put("name", name).put("singularName", "")
                 .put("namespaced", namespaced).put("kind", kind);
         List.of(verbs).forEach(resource.putArray("verbs")::add);
         return resource;
@@ -61,7 +61,7 @@ public final class SimulatedMetrics {
 
     /** Returns the metrics of all objects that a selector matches. */
     public ObjectNode list(String resource, String namespace, LabelSelector selector) {
-        ObjectNode list = typed(Nodes.FACTORY.objectNode(), resource, "MetricsList");
+        ObjectNode list = typed(JsonNodes.FACTORY.objectNode(), resource, "MetricsList");
         list.putObject("metadata");
         ArrayNode items = list.putArray("items");
         for (ObjectNode object : lookup.select(resource.equals("nodes") ? NODES : PODS, namespace, "", "")) {
@@ -122,7 +122,7 @@ public final class SimulatedMetrics {
     }
 
     private ObjectNode described(ObjectNode object) {
-        ObjectNode metrics = Nodes.FACTORY.objectNode();
+        ObjectNode metrics = JsonNodes.FACTORY.objectNode();
         JsonNode from = object.path("metadata");
         ObjectNode metadata = metrics.putObject("metadata").put("name", from.path("name").asString(""));
         if (from.has("namespace")) {

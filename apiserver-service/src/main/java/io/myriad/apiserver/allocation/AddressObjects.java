@@ -14,7 +14,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.IpAddresses;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.storage.ObjectLookup;
@@ -108,7 +108,7 @@ public final class AddressObjects implements AddressAllocator {
 
     /** Returns the IPAddress that allocates an address to a Service. */
     public static ObjectNode manifest(String address, String namespace, String service) {
-        ObjectNode object = Nodes.FACTORY.objectNode().put("apiVersion", "networking.k8s.io/v1").put("kind",
+        ObjectNode object = JsonNodes.FACTORY.objectNode().put("apiVersion", "networking.k8s.io/v1").put("kind",
                 "IPAddress");
         ObjectNode metadata = object.putObject("metadata").put("name", address);
         metadata.putObject("labels")
@@ -141,7 +141,7 @@ public final class AddressObjects implements AddressAllocator {
         }
         ObjectNode holder = lookup.current(ADDRESSES, "", canonical(address));
         JsonNode parent = holder == null
-                ? Nodes.FACTORY.objectNode()
+                ? JsonNodes.FACTORY.objectNode()
                 : holder.path("spec").path("parentRef");
         boolean own = parent.path("namespace").stringValue("").equals(namespace)
                 && parent.path("name").stringValue("").equals(service);

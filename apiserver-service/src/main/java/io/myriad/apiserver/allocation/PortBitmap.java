@@ -15,7 +15,7 @@ import io.myriad.api.codec.ProtobufReader;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.storage.KeyValueStore;
 
 /**
@@ -133,7 +133,7 @@ public final class PortBitmap {
         byte[] data = number.length > 1 && number[0] == 0
                 ? Arrays.copyOfRange(number, 1, number.length)
                 : number;
-        ObjectNode object = Nodes.FACTORY.objectNode();
+        ObjectNode object = JsonNodes.FACTORY.objectNode();
         object.putObject("metadata");
         object.put("range", first + "-" + (first + size - 1)).put("data", Base64.getEncoder().encodeToString(data));
         return Envelope.wrap("v1", KIND, ProtobufWriter.write(object, TYPE));

@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 
@@ -121,7 +121,7 @@ public final class AuditRecord {
     public synchronized void panic(String message) {
         if (!finished) {
             finished = true;
-            write(AuditStage.PANIC, 500, Nodes.FACTORY.objectNode().put("status", "Failure")
+            write(AuditStage.PANIC, 500, JsonNodes.FACTORY.objectNode().put("status", "Failure")
                     .put("message", message).put("reason", "InternalError"));
         }
     }
@@ -148,7 +148,7 @@ public final class AuditRecord {
     }
 
     private ObjectNode event(AuditStage stage, int code, @Nullable JsonNode status) {
-        ObjectNode event = Nodes.FACTORY.objectNode().put("kind", "Event")
+        ObjectNode event = JsonNodes.FACTORY.objectNode().put("kind", "Event")
                 .put("apiVersion", "audit.k8s.io/v1")
                 .put("level", decision.level().text()).put("auditID", origin.id()).put("stage", stage.text())
                 .put("requestURI", origin.target()).put("verb", request.verb());
@@ -207,7 +207,7 @@ public final class AuditRecord {
 
     private void reference(ObjectNode target) {
         JsonNode metadata = requestObject == null
-                ? Nodes.FACTORY.missingNode()
+                ? JsonNodes.FACTORY.missingNode()
                 : requestObject.path("metadata");
         text(target, "resource", request.resource());
         text(target, "namespace", request.namespace());

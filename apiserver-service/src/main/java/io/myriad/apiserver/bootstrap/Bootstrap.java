@@ -39,7 +39,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.certificates.Reloaded;
 
@@ -366,7 +366,7 @@ public final class Bootstrap {
     }
 
     private static ObjectNode named(String apiVersion, String kind, String name) {
-        ObjectNode object = Nodes.FACTORY.objectNode().put("apiVersion", apiVersion).put("kind", kind);
+        ObjectNode object = JsonNodes.FACTORY.objectNode().put("apiVersion", apiVersion).put("kind", kind);
         object.putObject("metadata").put("name", name);
         return object;
     }

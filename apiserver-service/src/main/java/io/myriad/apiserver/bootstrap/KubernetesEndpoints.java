@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.storage.ObjectLookup;
 
 /**
@@ -40,7 +40,7 @@ record KubernetesEndpoints(boolean ipv6, int port, ObjectLookup lookup, ObjectWr
     }
 
     private static ObjectNode named(String apiVersion, String kind, String label, String value) {
-        ObjectNode object = Nodes.FACTORY.objectNode().put("apiVersion", apiVersion).put("kind", kind);
+        ObjectNode object = JsonNodes.FACTORY.objectNode().put("apiVersion", apiVersion).put("kind", kind);
         object.putObject("metadata").put("name", NAME).put("namespace", NAMESPACE).putObject("labels").put(label,
                 value);
         return object;

@@ -13,7 +13,7 @@ import io.myriad.api.codec.Envelope;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.ObjectLookup;
@@ -64,7 +64,7 @@ public final class ServerEndpoints implements AutoCloseable {
     }
 
     void renew() {
-        ObjectNode lease = Nodes.FACTORY.objectNode();
+        ObjectNode lease = JsonNodes.FACTORY.objectNode();
         lease.putArray("subsets").addObject().putArray("addresses").addObject().put("ip", address);
         leases.renew(Envelope.wrap("v1", "Endpoints", ProtobufWriter.write(lease, endpointsType)));
         reconcile();

@@ -4,7 +4,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** Updates the conditions of a CustomResourceDefinition. */
 final class Conditions {
@@ -15,7 +15,7 @@ final class Conditions {
         ObjectNode status = definition.withObjectProperty("status");
         ArrayNode conditions = status.get("conditions") instanceof ArrayNode present
                 ? present
-                : Nodes.FACTORY.arrayNode();
+                : JsonNodes.FACTORY.arrayNode();
         status.set("conditions", conditions);
         for (JsonNode condition : conditions) {
             if (condition instanceof ObjectNode known

@@ -11,7 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** Creates the ConversionReview for a webhook and validates its response, one object at a time. Pure. */
 final class ConversionReview {
@@ -40,7 +40,7 @@ final class ConversionReview {
     }
 
     static byte[] request(String version, String uid, ObjectNode object, String desired) {
-        ObjectNode review = Nodes.FACTORY.objectNode().put("kind", "ConversionReview").put("apiVersion",
+        ObjectNode review = JsonNodes.FACTORY.objectNode().put("kind", "ConversionReview").put("apiVersion",
                 GROUP + version);
         ObjectNode request = review.putObject("request").put("uid", uid).put("desiredAPIVersion", desired);
         request.putArray("objects").add(object);
@@ -135,7 +135,7 @@ final class ConversionReview {
     private static ObjectNode metadata(ObjectNode sent, ObjectNode answered) throws InvalidResponseException {
         ObjectNode metadata = sent.path("metadata") instanceof ObjectNode before
                 ? before.deepCopy()
-                : Nodes.FACTORY.objectNode();
+                : JsonNodes.FACTORY.objectNode();
         for (String field : new String[]{"labels", "annotations"}) {
             Map<String, String> texts = texts(answered.path(field), field);
             metadata.remove(field);

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.custom.CustomSchema;
 import io.myriad.api.custom.Structural;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.JsonValues;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.cel.RuleEvaluator;
@@ -72,7 +72,7 @@ final class CustomStrategy implements Strategy {
     }
 
     private static ObjectNode content(ObjectNode object) {
-        ObjectNode content = Nodes.FACTORY.objectNode().setAll(object);
+        ObjectNode content = JsonNodes.FACTORY.objectNode().setAll(object);
         content.remove("metadata");
         return content;
     }

@@ -17,7 +17,7 @@ import io.myriad.api.custom.EmbeddedObjects;
 import io.myriad.api.custom.Pruning;
 import io.myriad.api.custom.SchemaValidator;
 import io.myriad.api.custom.Structural;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.JsonValues;
 import io.myriad.cel.CelEngine;
 import io.myriad.cel.RuleEvaluator;
@@ -27,7 +27,7 @@ import io.myriad.cel.RuleEvaluator;
  * metadata must be valid metadata.
  */
 final class DefaultRules {
-    private static final JsonNodeFactory NODES = Nodes.FACTORY;
+    private static final JsonNodeFactory NODES = JsonNodes.FACTORY;
 
     private final CelEngine engine;
     private final List<FieldError> errors = new ArrayList<>();

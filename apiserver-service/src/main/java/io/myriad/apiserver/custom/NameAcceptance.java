@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Decides which of the requested names a CustomResourceDefinition gets: those that no other definition of its group
@@ -62,7 +62,7 @@ final class NameAcceptance {
         JsonNode wanted = definition.names();
         ObjectNode accepted = definition.acceptedNames() instanceof ObjectNode present
                 ? present.deepCopy()
-                : Nodes.FACTORY.objectNode();
+                : JsonNodes.FACTORY.objectNode();
         take(wanted, accepted, "plural", usedResources, "PluralConflict");
         take(wanted, accepted, "singular", usedResources, "SingularConflict");
         takeShortNames(wanted, accepted);
@@ -104,7 +104,7 @@ final class NameAcceptance {
         Set<String> own = new HashSet<>();
         accepted.path("shortNames").forEach(name -> own.add(name.stringValue("")));
         List<String> conflicts = new ArrayList<>();
-        ArrayNode names = Nodes.FACTORY.arrayNode();
+        ArrayNode names = JsonNodes.FACTORY.arrayNode();
         for (JsonNode name : wanted.path("shortNames")) {
             names.add(name);
             if (!own.contains(name.stringValue("")) && usedResources.contains(name.stringValue(""))) {

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.schema.Resource;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.aggregation.Extension;
 import io.myriad.apiserver.aggregation.Extensions;
 import io.myriad.apiserver.registry.ResourceCatalog;
@@ -246,6 +246,6 @@ public final class DiscoveryDocuments {
     }
 
     private static ObjectNode object() {
-        return Nodes.FACTORY.objectNode();
+        return JsonNodes.FACTORY.objectNode();
     }
 }

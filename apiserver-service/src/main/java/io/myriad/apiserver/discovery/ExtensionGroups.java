@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.aggregation.Extension;
 import io.myriad.apiserver.aggregation.Extensions;
 import io.myriad.apiserver.registry.ResourceCatalog;
@@ -57,7 +57,7 @@ final class ExtensionGroups {
 
     /** Returns the APIResourceList of a group version. */
     static ObjectNode resources(Extension extension) {
-        ObjectNode document = Nodes.FACTORY.objectNode().put("kind", "APIResourceList")
+        ObjectNode document = JsonNodes.FACTORY.objectNode().put("kind", "APIResourceList")
                 .put("apiVersion", "v1")
                 .put("groupVersion", extension.api().group() + "/" + extension.api().version());
         ArrayNode resources = document.putArray("resources");

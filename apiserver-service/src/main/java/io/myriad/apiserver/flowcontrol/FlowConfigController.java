@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.informer.LocalInformer;
 import io.myriad.apiserver.isolation.Isolated;
@@ -125,7 +125,7 @@ public final class FlowConfigController implements AutoCloseable {
     }
 
     private static ObjectNode condition(String level, boolean found) {
-        return Nodes.FACTORY.objectNode().put("type", "Dangling").put("status", found ? "False" : "True")
+        return JsonNodes.FACTORY.objectNode().put("type", "Dangling").put("status", found ? "False" : "True")
                 .put("reason", found ? "Found" : "NotFound")
                 .put("message", "This FlowSchema references the PriorityLevelConfiguration object named \"" + level
                         + "\" " + (found ? "and it exists" : "but there is no such object"));
@@ -139,7 +139,7 @@ public final class FlowConfigController implements AutoCloseable {
 
     private void apply(String schema, ObjectNode condition) {
         condition.put("lastTransitionTime", clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
-        ObjectNode object = Nodes.FACTORY.objectNode().put("apiVersion", FlowConfiguration.GROUP + "/v1")
+        ObjectNode object = JsonNodes.FACTORY.objectNode().put("apiVersion", FlowConfiguration.GROUP + "/v1")
                 .put("kind",
                         "FlowSchema");
         object.putObject("metadata").put("name", schema);

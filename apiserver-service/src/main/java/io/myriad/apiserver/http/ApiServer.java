@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.aggregation.AnnotatedMetrics;
 import io.myriad.apiserver.aggregation.ExtensionReader;
 import io.myriad.apiserver.aggregation.ExtensionServers;
@@ -269,7 +269,7 @@ public final class ApiServer implements AutoCloseable {
 
     private static ObjectNode version() {
         BuildInfo built = BuildInfo.read();
-        return Nodes.FACTORY.objectNode().put("major", BuildInfo.MAJOR).put("minor", BuildInfo.MINOR)
+        return JsonNodes.FACTORY.objectNode().put("major", BuildInfo.MAJOR).put("minor", BuildInfo.MINOR)
                 .put("emulationMajor", BuildInfo.MAJOR).put("emulationMinor", BuildInfo.MINOR)
                 .put("minCompatibilityMajor", "1").put("minCompatibilityMinor", "36")
                 .put("gitVersion", Schema.VERSION).put("gitCommit", built.commit())

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.openapi.OpenApi.Document;
 import io.myriad.apiserver.registry.CustomKind;
 import io.myriad.apiserver.registry.ResourceCatalog;
@@ -108,7 +108,7 @@ public final class ApiDocuments {
     private static ObjectNode tree(Document document) {
         return JsonMapper.shared().readTree(document.content()) instanceof ObjectNode object
                 ? object
-                : Nodes.FACTORY.objectNode();
+                : JsonNodes.FACTORY.objectNode();
     }
 
     /** Returns the v3 document of a group version, or null if it is not served. */

@@ -11,7 +11,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * The OpenAPI definitions and operations of one version of a custom resource.
@@ -76,7 +76,7 @@ record CustomDocument(Resource resource, String listKind, JsonNode schema, List<
         boolean v2 = dialect == SchemaWriter.Dialect.V2;
         if (!schema.isObject() || v2 && schema.path(PRESERVE).booleanValue(false)) {
             // Publish no properties: if there were any, kubectl would reject all other fields.
-            return Nodes.FACTORY.objectNode().put("type", "object");
+            return JsonNodes.FACTORY.objectNode().put("type", "object");
         }
         ObjectNode result = (ObjectNode) (v2 ? toV2(schema) : schema.deepCopy());
         describeEmbedded(result, v2, writer);
@@ -117,7 +117,7 @@ record CustomDocument(Resource resource, String listKind, JsonNode schema, List<
     }
 
     private ObjectNode list(SchemaWriter writer) {
-        ObjectNode list = Nodes.FACTORY.objectNode().put("type", "object");
+        ObjectNode list = JsonNodes.FACTORY.objectNode().put("type", "object");
         ObjectNode properties = list.putObject(PROPERTIES);
         addMeta(properties, LIST_META, writer);
         properties.putObject(ITEMS).put("type", "array").set(ITEMS, writer.reference(resource.type()));
@@ -127,7 +127,7 @@ record CustomDocument(Resource resource, String listKind, JsonNode schema, List<
 
     /** Converts a schema to OpenAPI v2, which lacks some keywords and whose clients reject unspecified properties. */
     private static JsonNode toV2(JsonNode schema) {
-        ObjectNode result = Nodes.FACTORY.objectNode();
+        ObjectNode result = JsonNodes.FACTORY.objectNode();
         boolean nullable = schema.path("nullable").booleanValue(false);
         boolean preserves = schema.path(PRESERVE).booleanValue(false);
         boolean open = preserves || nullable;

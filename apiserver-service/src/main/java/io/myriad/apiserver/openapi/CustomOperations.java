@@ -6,7 +6,7 @@ import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.schema.Resource;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Generates the entries of the operations table for a custom resource, which supports neither protobuf nor strategic
@@ -91,7 +91,7 @@ final class CustomOperations {
     }
 
     private static void responses(ObjectNode facts, String of, String... codes) {
-        ObjectNode responses = Nodes.FACTORY.objectNode();
+        ObjectNode responses = JsonNodes.FACTORY.objectNode();
         for (String code : codes) {
             responses.put(code, of);
         }

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * The part of an extension server's OpenAPI v2 document that describes one API.
@@ -27,8 +27,8 @@ record ExtensionDocument(ObjectNode paths, ObjectNode definitions) {
      * @param prefix the common prefix of the API's paths
      */
     static ExtensionDocument of(JsonNode document, String prefix) {
-        ObjectNode paths = Nodes.FACTORY.objectNode();
-        ObjectNode definitions = Nodes.FACTORY.objectNode();
+        ObjectNode paths = JsonNodes.FACTORY.objectNode();
+        ObjectNode definitions = JsonNodes.FACTORY.objectNode();
         document.path("paths").forEachEntry((path, item) -> {
             if (path.startsWith(prefix)) {
                 paths.set(path, withOwnParameters(item, document.path("parameters")));
@@ -110,12 +110,12 @@ record ExtensionDocument(ObjectNode paths, ObjectNode definitions) {
     private static JsonNode mapped(JsonNode value, UnaryOperator<JsonNode> change) {
         JsonNode now = value.isObject() ? change.apply(value) : value;
         if (now.isObject()) {
-            ObjectNode copy = Nodes.FACTORY.objectNode();
+            ObjectNode copy = JsonNodes.FACTORY.objectNode();
             now.forEachEntry((name, below) -> copy.set(name, mapped(below, change)));
             return copy;
         }
         if (now.isArray()) {
-            ArrayNode copy = Nodes.FACTORY.arrayNode();
+            ArrayNode copy = JsonNodes.FACTORY.arrayNode();
             now.forEach(below -> copy.add(mapped(below, change)));
             return copy;
         }

@@ -26,7 +26,7 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.OperationTable;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * The OpenAPI documents of the built-in API: one v3 document per group and version, and one v2 document for
@@ -94,7 +94,7 @@ public final class OpenApi {
     /** Returns the index of v3 documents: {@code {"paths": {"api/v1": {"serverRelativeURL": ...}}}}. */
     public Document index() {
         return documents.computeIfAbsent("", ignored -> {
-            ObjectNode index = Nodes.FACTORY.objectNode();
+            ObjectNode index = JsonNodes.FACTORY.objectNode();
             ObjectNode paths = index.putObject("paths");
             for (String path : documentPaths()) {
                 paths.putObject(path).put("serverRelativeURL", "/openapi/v3/" + path + "?hash=" + etag("v3", path));
@@ -179,7 +179,7 @@ public final class OpenApi {
     }
 
     private ObjectNode writeV3(String path) {
-        ObjectNode document = Nodes.FACTORY.objectNode().put("openapi", "3.0.0");
+        ObjectNode document = JsonNodes.FACTORY.objectNode().put("openapi", "3.0.0");
         document.set("info", info());
         JsonNode table = table();
         Descriptions descriptions = Descriptions.read();
@@ -207,7 +207,7 @@ public final class OpenApi {
     }
 
     private ObjectNode writeV2() {
-        ObjectNode document = Nodes.FACTORY.objectNode().put("swagger", "2.0");
+        ObjectNode document = JsonNodes.FACTORY.objectNode().put("swagger", "2.0");
         document.set("info", info());
         JsonNode table = table();
         Descriptions descriptions = Descriptions.read();
@@ -225,12 +225,12 @@ public final class OpenApi {
     /** Returns the {@code info} section. Its version omits the patch release, which does not change the API. */
     private ObjectNode info() {
         String[] numbers = version.substring(1).split("\\.", -1);
-        return Nodes.FACTORY.objectNode().put("title", TITLE).put("version",
+        return JsonNodes.FACTORY.objectNode().put("title", TITLE).put("version",
                 numbers[0] + "." + numbers[1]);
     }
 
     private static ObjectNode bearerToken() {
-        ObjectNode schemes = Nodes.FACTORY.objectNode();
+        ObjectNode schemes = JsonNodes.FACTORY.objectNode();
         schemes.putObject("BearerToken").put("type", "apiKey").put("name", "authorization").put("in", "header");
         return schemes;
     }
@@ -261,7 +261,7 @@ public final class OpenApi {
                 result.put(path, writer.write(path, methods, null));
             }
         }
-        ObjectNode node = Nodes.FACTORY.objectNode();
+        ObjectNode node = JsonNodes.FACTORY.objectNode();
         result.forEach(node::set);
         return node;
     }

@@ -14,7 +14,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.schema.Descriptions;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Resource;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** Writes the operations of a path from the table of operations, in the dialect of OpenAPI v2 or v3. */
 final class PathWriter {
@@ -47,7 +47,7 @@ final class PathWriter {
      * @param resource the path's resource, or null for discovery paths
      */
     ObjectNode write(String path, JsonNode methods, @Nullable Resource resource) {
-        ObjectNode item = Nodes.FACTORY.objectNode();
+        ObjectNode item = JsonNodes.FACTORY.objectNode();
         methods.forEachEntry((method, facts) -> {
             ObjectNode operation = named(facts, OperationName.of(path, method, text(facts, "action"), resource));
             if (dialect == SchemaWriter.Dialect.V2) {
@@ -72,7 +72,7 @@ final class PathWriter {
     private static ArrayNode takeCommon(ObjectNode item) {
         List<ObjectNode> operations = new ArrayList<>();
         item.forEach(operation -> operations.add((ObjectNode) operation));
-        ArrayNode common = Nodes.FACTORY.arrayNode();
+        ArrayNode common = JsonNodes.FACTORY.arrayNode();
         for (JsonNode parameter : operations.getFirst().path(PARAMETERS)) {
             if (!text(parameter, "in").equals("body") && operations.stream()
                     .allMatch(operation -> operation.path(PARAMETERS).valueStream().anyMatch(parameter::equals))) {
@@ -80,7 +80,7 @@ final class PathWriter {
             }
         }
         for (ObjectNode operation : operations) {
-            ArrayNode own = Nodes.FACTORY.arrayNode();
+            ArrayNode own = JsonNodes.FACTORY.arrayNode();
             operation.path(PARAMETERS).valueStream()
                     .filter(parameter -> common.valueStream().noneMatch(parameter::equals)).forEach(own::add);
             if (own.isEmpty()) {
@@ -93,7 +93,7 @@ final class PathWriter {
     }
 
     private ObjectNode parameter(String name, String in, String type) {
-        ObjectNode parameter = Nodes.FACTORY.objectNode().put("name", name).put("in", in);
+        ObjectNode parameter = JsonNodes.FACTORY.objectNode().put("name", name).put("in", in);
         (dialect == SchemaWriter.Dialect.V3 ? parameter.putObject("schema") : parameter).put("type", type)
                 .put("uniqueItems", true);
         String description = descriptions.parameter(name);
@@ -179,13 +179,13 @@ final class PathWriter {
     private @Nullable ObjectNode response(String type) {
         return switch (type) {
             case "none" -> null;
-            case "string" -> Nodes.FACTORY.objectNode().put("type", "string");
+            case "string" -> JsonNodes.FACTORY.objectNode().put("type", "string");
             default -> schemas.reference(types.apply(type));
         };
     }
 
     private static ObjectNode named(JsonNode facts, OperationName name) {
-        ObjectNode operation = Nodes.FACTORY.objectNode();
+        ObjectNode operation = JsonNodes.FACTORY.objectNode();
         operation.putArray("tags").add(name.tag());
         operation.put("operationId", name.id());
         String action = text(facts, "action");

@@ -15,7 +15,7 @@ import io.myriad.api.schema.Descriptions;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** Writes types as JSON schemas for OpenAPI v2 or v3. Referenced types are included transitively. */
 final class SchemaWriter {
@@ -56,10 +56,10 @@ final class SchemaWriter {
     /** Returns a reference to a type, whose definition will be part of the result. */
     ObjectNode reference(ObjectType type) {
         if (!written.containsKey(type.name())) {
-            written.put(type.name(), Nodes.FACTORY.objectNode());
+            written.put(type.name(), JsonNodes.FACTORY.objectNode());
             pending.add(type);
         }
-        return Nodes.FACTORY.objectNode().put("$ref", dialect.prefix + type.name());
+        return JsonNodes.FACTORY.objectNode().put("$ref", dialect.prefix + type.name());
     }
 
     /** Returns the definitions of all referenced types, by name. */
@@ -67,7 +67,7 @@ final class SchemaWriter {
         for (ObjectType type = pending.poll(); type != null; type = pending.poll()) {
             written.put(type.name(), definition(type));
         }
-        ObjectNode result = Nodes.FACTORY.objectNode();
+        ObjectNode result = JsonNodes.FACTORY.objectNode();
         written.forEach(result::set);
         return result;
     }
@@ -77,7 +77,7 @@ final class SchemaWriter {
         if (document != null) {
             return document.definition(type.name(), dialect, this);
         }
-        ObjectNode schema = described(Nodes.FACTORY.objectNode(), descriptions.type(type.name()));
+        ObjectNode schema = described(JsonNodes.FACTORY.objectNode(), descriptions.type(type.name()));
         switch (type.form()) {
             case OBJECT -> objectSchema(type, schema);
             case TIME -> schema.put("type", "string").put("format", "date-time");
@@ -109,8 +109,8 @@ final class SchemaWriter {
 
     private void objectSchema(ObjectType type, ObjectNode schema) {
         schema.put("type", "object");
-        ObjectNode properties = Nodes.FACTORY.objectNode();
-        ArrayNode required = Nodes.FACTORY.arrayNode();
+        ObjectNode properties = JsonNodes.FACTORY.objectNode();
+        ArrayNode required = JsonNodes.FACTORY.arrayNode();
         if (type.typeMeta()) {
             properties.set("apiVersion", typeMeta("apiVersion"));
             properties.set("kind", typeMeta("kind"));
@@ -141,7 +141,7 @@ final class SchemaWriter {
 
     /** Returns the schema of {@code apiVersion} or {@code kind}. */
     ObjectNode typeMeta(String name) {
-        return described(Nodes.FACTORY.objectNode().put("type", "string"), descriptions.ofAllKinds(name));
+        return described(JsonNodes.FACTORY.objectNode().put("type", "string"), descriptions.ofAllKinds(name));
     }
 
     private static ObjectNode described(ObjectNode schema, String sentence) {
@@ -158,7 +158,7 @@ final class SchemaWriter {
         if (dialect == Dialect.V2 || !schema.has("$ref")) {
             return schema;
         }
-        ObjectNode wrapped = Nodes.FACTORY.objectNode();
+        ObjectNode wrapped = JsonNodes.FACTORY.objectNode();
         wrapped.putArray("allOf").add(schema);
         return wrapped;
     }
@@ -197,7 +197,7 @@ final class SchemaWriter {
     }
 
     private ObjectNode shape(Shape shape) {
-        ObjectNode schema = Nodes.FACTORY.objectNode();
+        ObjectNode schema = JsonNodes.FACTORY.objectNode();
         return switch (shape) {
             case Shape.Scalar scalar -> scalar(schema, scalar);
             case Shape.Structure structure -> reference(structure.type());

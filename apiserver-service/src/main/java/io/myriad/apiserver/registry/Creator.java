@@ -21,11 +21,11 @@ final class Creator {
     private static final Pattern VERSION = Pattern.compile("0*[1-9][0-9]*");
 
     private final Writes writes;
-    private final Replicas replicas;
+    private final TemplateCache templates;
 
     Creator(Writes writes) {
         this.writes = writes;
-        this.replicas = new Replicas(writes);
+        this.templates = new TemplateCache(writes);
     }
 
     /**
@@ -42,7 +42,7 @@ final class Creator {
             metadata.node().remove(field);
         }
         Writes.removeDuplicateOwners(sent, named);
-        ObjectNode object = replicas.complete(resource, sent, named);
+        ObjectNode object = templates.complete(resource, sent, named);
         writes.admission().admit(
                 writes.attributes(AdmissionPlugin.Operation.CREATE, resource, named, metadata.name(), object, null));
         Writes.removeDuplicateOwnersAfterAdmission(object, named);

@@ -10,7 +10,7 @@ import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.ProtobufReader;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.schema.ObjectType;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.registry.conversion.Conversion;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.StoredKind.Encoding;
@@ -174,7 +174,7 @@ public final class ObjectForm {
 
     /** Returns a tree with {@code kind} and {@code apiVersion} first, in the order in which Go serializes them. */
     static ObjectNode withKind(ObjectNode object, GroupVersionKind kind) {
-        ObjectNode result = Nodes.FACTORY.objectNode();
+        ObjectNode result = JsonNodes.FACTORY.objectNode();
         result.put("kind", kind.kind());
         result.put("apiVersion", kind.apiVersion());
         object.forEachEntry((name, value) -> {

@@ -17,7 +17,7 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.CodecLimits;
 import io.myriad.api.tree.Encoded;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.api.value.Uuids;
 import io.myriad.apiserver.admission.AdmissionChain;
@@ -171,7 +171,7 @@ public final class Writes {
             : one.equals(other) ? 0 : 1;
 
     private static ObjectNode content(ObjectNode object) {
-        ObjectNode copy = Nodes.FACTORY.objectNode();
+        ObjectNode copy = JsonNodes.FACTORY.objectNode();
         object.forEachEntry((String name, JsonNode value) -> {
             if (!name.equals("metadata") && !name.equals("status") && !name.equals("kind")
                     && !name.equals("apiVersion")) {
@@ -194,7 +194,7 @@ public final class Writes {
     }
 
     private static boolean isDeeperThan(JsonNode container, int levels) {
-        if (Nodes.encoded(container) instanceof Encoded encoded && depthBound(encoded) < levels) {
+        if (JsonNodes.encoded(container) instanceof Encoded encoded && depthBound(encoded) < levels) {
             return false;
         }
         for (JsonNode element : container) {

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * The continue token of a paginated list. Encoded as unpadded base64url of {@code
@@ -34,7 +34,7 @@ public record ContinueToken(long resourceVersion, String start) {
     }
 
     public String encode() {
-        ObjectNode json = Nodes.FACTORY.objectNode();
+        ObjectNode json = JsonNodes.FACTORY.objectNode();
         json.put("v", FORMAT);
         json.put("rv", resourceVersion);
         json.put("start", start);

@@ -7,7 +7,7 @@ import java.util.List;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 import io.myriad.api.codec.ObjectView;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** The columns of HorizontalPodAutoscalers in both versions, with the current and target value of each metric. */
 final class AutoscalerColumns {
@@ -16,7 +16,7 @@ final class AutoscalerColumns {
     private AutoscalerColumns() {}
 
     static Columns<Row> autoscalers() {
-        JsonNodeFactory nodes = Nodes.FACTORY;
+        JsonNodeFactory nodes = JsonNodes.FACTORY;
         return Columns.named()
                 .text("Reference",
                         row -> row.text("spec", "scaleTargetRef", "kind") + "/"

@@ -12,14 +12,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 import io.myriad.api.codec.ObjectView;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * The printer columns of one kind: a definition and a cell function for each. Kinds whose cells share work compute a
  * view {@code V} of the row once; most use the row itself. Configured once, then thread-safe.
  */
 public final class Columns<V> {
-    private static final JsonNodeFactory NODES = Nodes.FACTORY;
+    private static final JsonNodeFactory NODES = JsonNodes.FACTORY;
     private static final String NAME_DESCRIPTION = "What the object is called.";
     private static final String AGE_DESCRIPTION = "Time since the object was created.";
 

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 import io.myriad.api.codec.ObjectView;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** The columns of nodes, namespaces, configuration, events and quotas. */
 final class CoreColumns {
@@ -70,14 +70,14 @@ final class CoreColumns {
     static Columns<Row> configMaps() {
         return Columns.named()
                 .value("Data", "string",
-                        row -> Nodes.FACTORY.numberNode((long) row.at("data").size()
+                        row -> JsonNodes.FACTORY.numberNode((long) row.at("data").size()
                                 + row.at("binaryData").size()))
                 .age(Row::age);
     }
 
     static Columns<Row> secrets() {
         return Columns.named().text("Type", row -> row.text("type"))
-                .value("Data", "string", row -> Nodes.FACTORY.numberNode((long) row.at("data").size()))
+                .value("Data", "string", row -> JsonNodes.FACTORY.numberNode((long) row.at("data").size()))
                 .age(Row::age);
     }
 
@@ -128,7 +128,7 @@ final class CoreColumns {
                 .text("Source", CoreColumns::eventSource).narrow()
                 .text("Message", row -> row.textOr(row.text("note"), "message").strip()).wide()
                 .text("First Seen", CoreColumns::firstSeen)
-                .value("Count", "string", row -> Nodes.FACTORY.numberNode(eventCount(row)))
+                .value("Count", "string", row -> JsonNodes.FACTORY.numberNode(eventCount(row)))
                 .name(Row::name);
     }
 

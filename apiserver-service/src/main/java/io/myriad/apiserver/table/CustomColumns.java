@@ -9,12 +9,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 
 /** The columns of a custom resource: its name and the CRD's {@code additionalPrinterColumns}. */
 public final class CustomColumns {
-    private static final JsonNodeFactory NODES = Nodes.FACTORY;
+    private static final JsonNodeFactory NODES = JsonNodes.FACTORY;
 
     private CustomColumns() {}
 

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 import io.myriad.api.codec.ObjectView;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.JsonValues;
 
 /**
@@ -317,7 +317,7 @@ final class JsonPath {
         }
 
         private JsonNode constant(String value) {
-            JsonNodeFactory nodes = Nodes.FACTORY;
+            JsonNodeFactory nodes = JsonNodes.FACTORY;
             if (value.length() >= 2 && isQuote(value.charAt(0))
                     && value.charAt(value.length() - 1) == value.charAt(0)) {
                 return nodes.stringNode(value.substring(1, value.length() - 1).replace("\\", ""));

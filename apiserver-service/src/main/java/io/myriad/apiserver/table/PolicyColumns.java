@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.codec.ObjectView;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** The columns of role bindings, admission configurations, priorities, certificates, API extensions and Leases. */
 final class PolicyColumns {
@@ -84,7 +84,7 @@ final class PolicyColumns {
     static Columns<Row> flowSchemas() {
         return Columns.named().text("PriorityLevel", row -> row.text("spec", "priorityLevelConfiguration", "name"))
                 .value("MatchingPrecedence", "string",
-                        row -> Nodes.FACTORY.numberNode(row.integer("spec", "matchingPrecedence")))
+                        row -> JsonNodes.FACTORY.numberNode(row.integer("spec", "matchingPrecedence")))
                 .text("DistinguisherMethod", row -> row.textOr(Row.NONE, "spec", "distinguisherMethod", "type"))
                 .age(Row::age).text("MissingPL", row -> {
                     ObjectView dangling = row.condition("Dangling");
@@ -108,8 +108,8 @@ final class PolicyColumns {
 
     private static JsonNode numberOrNone(ObjectView object, String field) {
         return object.isPresent()
-                ? Nodes.FACTORY.numberNode(object.at(field).integer())
-                : Nodes.FACTORY.stringNode(Row.NONE);
+                ? JsonNodes.FACTORY.numberNode(object.at(field).integer())
+                : JsonNodes.FACTORY.stringNode(Row.NONE);
     }
 
     static Columns<Row> signingRequests() {
@@ -162,7 +162,7 @@ final class PolicyColumns {
         return Columns.named().text("Scope", row -> row.text("spec", "scope"))
                 .text("Versions", PolicyColumns::servedVersions)
                 .add("Created At", "date", "", "",
-                        row -> Nodes.FACTORY.stringNode(row.text("metadata", "creationTimestamp")))
+                        row -> JsonNodes.FACTORY.stringNode(row.text("metadata", "creationTimestamp")))
                 .wide().text("Group", row -> row.text("spec", "group"))
                 .text("Kind", row -> row.text("spec", "names", "kind"))
                 .text("ShortNames", row -> row.join(ObjectView::text, "spec", "names", "shortNames"))

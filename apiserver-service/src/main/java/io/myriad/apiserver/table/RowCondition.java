@@ -2,7 +2,7 @@ package io.myriad.apiserver.table;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * A {@code TableRowCondition}, such as that a pod has completed, which clients may show dimmed.
@@ -15,7 +15,7 @@ import io.myriad.api.tree.Nodes;
 public record RowCondition(String type, String status, String reason, String message) {
     /** Returns the condition as JSON. */
     public ObjectNode tree() {
-        return Nodes.FACTORY.objectNode().put("type", type).put("status", status).put("reason", reason)
+        return JsonNodes.FACTORY.objectNode().put("type", type).put("status", status).put("reason", reason)
                 .put("message", message);
     }
 }

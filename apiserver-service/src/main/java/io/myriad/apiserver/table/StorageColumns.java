@@ -8,7 +8,7 @@ import java.util.Map;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 import io.myriad.api.codec.ObjectView;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** The columns of volumes, claims, storage classes and drivers, and of devices. */
 final class StorageColumns {
@@ -81,7 +81,7 @@ final class StorageColumns {
     }
 
     static Columns<Row> storageClasses() {
-        JsonNodeFactory nodes = Nodes.FACTORY;
+        JsonNodeFactory nodes = JsonNodes.FACTORY;
         return Columns.of(row -> row).name(StorageColumns::storageClassName)
                 .text("Provisioner", row -> row.text("provisioner"))
                 .text("ReclaimPolicy", row -> row.textOr("Delete", "reclaimPolicy"))
@@ -103,7 +103,7 @@ final class StorageColumns {
 
     static Columns<Row> attachments() {
         return Columns.named().add("Attacher", "string", "name", "",
-                row -> Nodes.FACTORY.stringNode(row.text("spec", "attacher")))
+                row -> JsonNodes.FACTORY.stringNode(row.text("spec", "attacher")))
                 .text("PV", row -> row.text("spec", "source", "persistentVolumeName"))
                 .text("Node", row -> row.text("spec", "nodeName"))
                 .flag("Attached", row -> row.flag(false, "status", "attached")).age(Row::age);

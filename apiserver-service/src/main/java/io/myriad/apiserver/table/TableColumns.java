@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.myriad.api.GroupVersionKind;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * The printer columns of the built-in kinds, which are those of kube-apiserver. All versions of a kind share them.
@@ -15,7 +15,7 @@ public final class TableColumns {
 
     private final Map<GroupKind, Columns<?>> table = new HashMap<>();
     private final Columns<?> plain = Columns.named().add("Created At", "date", "", "",
-            row -> Nodes.FACTORY.stringNode(row.text("metadata", "creationTimestamp")));
+            row -> JsonNodes.FACTORY.stringNode(row.text("metadata", "creationTimestamp")));
 
     public TableColumns() {
         core();

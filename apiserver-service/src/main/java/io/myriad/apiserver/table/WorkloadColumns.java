@@ -11,7 +11,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.api.selector.LabelSelector;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 
 /** The columns of workload resources, pod templates and PodDisruptionBudgets. */
@@ -49,7 +49,7 @@ final class WorkloadColumns {
     }
 
     static Columns<Row> deployments() {
-        JsonNodeFactory nodes = Nodes.FACTORY;
+        JsonNodeFactory nodes = JsonNodes.FACTORY;
         return containers(Columns.named().text("Ready", WorkloadColumns::readyOfDesired)
                 .value("Up-to-date", "string", row -> nodes.numberNode(row.integer("status", "updatedReplicas")))
                 .value("Available", "string", row -> nodes.numberNode(row.integer("status", "availableReplicas")))
@@ -86,7 +86,7 @@ final class WorkloadColumns {
 
     static Columns<Row> controllerRevisions() {
         return Columns.named().text("Controller", WorkloadColumns::controller)
-                .value("Revision", "string", row -> Nodes.FACTORY.numberNode(row.integer("revision")))
+                .value("Revision", "string", row -> JsonNodes.FACTORY.numberNode(row.integer("revision")))
                 .age(Row::age);
     }
 
@@ -152,7 +152,7 @@ final class WorkloadColumns {
     static Columns<Row> cronJobs() {
         return Columns.named().text("Schedule", row -> row.text("spec", "schedule"))
                 .text("Timezone", row -> row.textOr(Row.NONE, "spec", "timeZone"))
-                .value("Suspend", "boolean", row -> Nodes.FACTORY.stringNode(suspended(row)))
+                .value("Suspend", "boolean", row -> JsonNodes.FACTORY.stringNode(suspended(row)))
                 .integer("Active", row -> row.at("status", "active").size())
                 .text("Last Schedule",
                         row -> row.has("status", "lastScheduleTime")

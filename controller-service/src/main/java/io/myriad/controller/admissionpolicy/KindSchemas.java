@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.custom.Structural;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** Finds the schemas of kinds in the OpenAPI document of their group version. */
 final class KindSchemas {
@@ -43,13 +43,13 @@ final class KindSchemas {
         String reference = reference(schema);
         if (!reference.isEmpty()) {
             if (!above.add(reference)) {
-                return Nodes.FACTORY.objectNode().put("type", "object");
+                return JsonNodes.FACTORY.objectNode().put("type", "object");
             }
             ObjectNode resolved = resolve(schemas.path(reference), above);
             above.remove(reference);
             return resolved;
         }
-        ObjectNode resolved = Nodes.FACTORY.objectNode();
+        ObjectNode resolved = JsonNodes.FACTORY.objectNode();
         schema.forEachEntry((keyword, value) -> {
             switch (keyword) {
                 case "properties" -> {

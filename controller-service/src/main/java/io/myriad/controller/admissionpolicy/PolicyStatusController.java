@@ -15,7 +15,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.custom.Structural;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.cel.PolicyTypeCheck;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
@@ -67,7 +67,7 @@ public final class PolicyStatusController implements LoopController {
         if (policy == null) {
             return Requeue.NONE;
         }
-        ObjectNode applied = Nodes.FACTORY.objectNode()
+        ObjectNode applied = JsonNodes.FACTORY.objectNode()
                 .put("apiVersion", Resources.VALIDATING_ADMISSION_POLICIES.apiVersion())
                 .put("kind", "ValidatingAdmissionPolicy");
         applied.putObject("metadata").put("name", key.name());
@@ -87,7 +87,7 @@ public final class PolicyStatusController implements LoopController {
 
     private ArrayNode warnings(JsonNode spec) {
         List<KindCheck> checks = checks(spec);
-        ArrayNode warnings = Nodes.FACTORY.arrayNode();
+        ArrayNode warnings = JsonNodes.FACTORY.arrayNode();
         int index = 0;
         for (JsonNode validation : spec.path("validations")) {
             for (String field : List.of("expression", "messageExpression")) {
@@ -147,7 +147,7 @@ public final class PolicyStatusController implements LoopController {
             return new KindSchemas(context.client().send(ApiRequest.of("GET", path)).tree());
         } catch (StatusException e) {
             if (e.status().reason() == StatusReason.NOT_FOUND) {
-                return new KindSchemas(Nodes.FACTORY.objectNode());
+                return new KindSchemas(JsonNodes.FACTORY.objectNode());
             }
             throw e;
         }

@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.certificates.CertificateRequest;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.informer.Informer;
@@ -87,7 +87,7 @@ public final class SigningRequestApprovingController implements LoopController {
     }
 
     private boolean isAllowed(JsonNode requester, String subresource) {
-        ObjectNode review = Nodes.FACTORY.objectNode().put("apiVersion", "authorization.k8s.io/v1")
+        ObjectNode review = JsonNodes.FACTORY.objectNode().put("apiVersion", "authorization.k8s.io/v1")
                 .put("kind", "SubjectAccessReview");
         ObjectNode spec = review.putObject("spec");
         spec.put("user", requester.path("username").asString("")).put("uid", requester.path("uid").asString(""));

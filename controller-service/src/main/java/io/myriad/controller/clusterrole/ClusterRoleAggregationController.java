@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.selector.LabelSelector;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.JsonValues;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Resources;
@@ -57,7 +57,7 @@ public final class ClusterRoleAggregationController implements LoopController {
         if (JsonValues.equal(rules, tree.path("rules")) || rules.isEmpty() && tree.path("rules").isEmpty()) {
             return Requeue.NONE;
         }
-        ObjectNode applied = Nodes.FACTORY.objectNode()
+        ObjectNode applied = JsonNodes.FACTORY.objectNode()
                 .put("apiVersion", Resources.CLUSTER_ROLES.apiVersion()).put("kind", "ClusterRole");
         applied.putObject("metadata").put("name", key.name());
         applied.set("rules", rules);
@@ -67,7 +67,7 @@ public final class ClusterRoleAggregationController implements LoopController {
 
     /** Returns the deduplicated rules of all roles that match a selector, ordered by selector and then by role name. */
     static ArrayNode rules(ObjectNode role, Collection<CachedObject> all) {
-        ArrayNode rules = Nodes.FACTORY.arrayNode();
+        ArrayNode rules = JsonNodes.FACTORY.arrayNode();
         List<CachedObject> byName = new ArrayList<>(all);
         byName.sort(Comparator.comparing(one -> one.meta().name()));
         String own = role.path("metadata").path("name").asString("");

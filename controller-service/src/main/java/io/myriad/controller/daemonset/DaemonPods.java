@@ -6,7 +6,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.events.ObjectReference;
 import io.myriad.controller.pods.PodWriter;
 
@@ -77,7 +77,7 @@ final class DaemonPods {
         JsonNode spec = template.path("spec");
         ObjectNode affinity = shallow(spec.path("affinity"));
         ObjectNode nodeAffinity = shallow(affinity.path("nodeAffinity"));
-        ObjectNode required = Nodes.FACTORY.objectNode();
+        ObjectNode required = JsonNodes.FACTORY.objectNode();
         required.putArray("nodeSelectorTerms").addObject().putArray("matchFields").addObject()
                 .put("key", "metadata.name").put("operator", "In").putArray("values").add(node);
         nodeAffinity.set(REQUIRED, required);
@@ -90,7 +90,7 @@ final class DaemonPods {
     }
 
     private static ObjectNode shallow(JsonNode node) {
-        ObjectNode copy = Nodes.FACTORY.objectNode();
+        ObjectNode copy = JsonNodes.FACTORY.objectNode();
         node.properties().forEach(field -> copy.set(field.getKey(), field.getValue()));
         return copy;
     }

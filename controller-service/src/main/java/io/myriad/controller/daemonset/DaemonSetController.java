@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
@@ -218,7 +218,7 @@ public final class DaemonSetController implements LoopController {
      */
     private void mergeDuplicates(ObjectKey key, Revisions revisions, List<Pod> owned) {
         Revision kept = revisions.newest();
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("metadata").putObject("labels").put(DaemonPods.HASH, hash(kept));
         List<Revision> others = revisions.same().subList(0, revisions.same().size() - 1);
         Set<String> hashes = others.stream().map(DaemonSetController::hash).collect(Collectors.toSet());

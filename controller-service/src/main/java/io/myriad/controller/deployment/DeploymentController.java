@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.JsonValues;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
@@ -203,14 +203,14 @@ public final class DeploymentController implements LoopController {
                 ClusterInformers.orphansOf(key.namespace())));
         ControllerRefClaims<CachedObject> claims = ControllerRefClaims.of(deployment, candidates, CachedObject::meta);
         for (CachedObject released : claims.released()) {
-            ObjectNode metadata = Nodes.FACTORY.objectNode().put("uid", released.meta().uid());
+            ObjectNode metadata = JsonNodes.FACTORY.objectNode().put("uid", released.meta().uid());
             metadata.putArray("ownerReferences").addObject().put("$patch", "delete").put("uid",
                     deployment.meta().uid());
             patchOwners(key, released, metadata);
         }
         if (!claims.adoptable().isEmpty() && mayAdopt(key, deployment)) {
             for (CachedObject orphan : claims.adoptable()) {
-                ObjectNode metadata = Nodes.FACTORY.objectNode().put("uid", orphan.meta().uid());
+                ObjectNode metadata = JsonNodes.FACTORY.objectNode().put("uid", orphan.meta().uid());
                 metadata.putArray("ownerReferences").add(Ownership.controller(deployment.reference()));
                 if (patchOwners(key, orphan, metadata)) {
                     claims.owned().add(orphan);
@@ -227,7 +227,7 @@ public final class DeploymentController implements LoopController {
 
     /** Patches a ReplicaSet's owner references. Returns whether it still exists and the patch was applied. */
     private boolean patchOwners(ObjectKey key, CachedObject replicaSet, ObjectNode metadata) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.set("metadata", metadata);
         try {
             writes.wrote(key, replicaSets,
@@ -329,7 +329,7 @@ public final class DeploymentController implements LoopController {
     private static ObjectNode replicaSet(CachedObject deployment, ObjectNode tree, Rollout.Change creation,
             String hash) {
         JsonNode spec = tree.path("spec");
-        ObjectNode replicaSet = Nodes.FACTORY.objectNode().put("apiVersion", "apps/v1").put("kind",
+        ObjectNode replicaSet = JsonNodes.FACTORY.objectNode().put("apiVersion", "apps/v1").put("kind",
                 "ReplicaSet");
         String deploymentName = deployment.meta().name();
         int room = NAME_CHARS_MAX - 1 - hash.length();

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.controller.model.Conditions;
 
@@ -246,7 +246,7 @@ final class RolloutStatus {
     }
 
     private static ObjectNode condition(String type, String status, String reason, String message, Instant now) {
-        return Nodes.FACTORY.objectNode().put("type", type)
+        return JsonNodes.FACTORY.objectNode().put("type", type)
                 .put("status", status).put("lastUpdateTime", Timestamps.format(now))
                 .put("lastTransitionTime", Timestamps.format(now)).put("reason", reason).put("message", message);
     }

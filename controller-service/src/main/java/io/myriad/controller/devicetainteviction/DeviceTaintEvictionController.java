@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ListPage;
@@ -245,7 +245,7 @@ public final class DeviceTaintEvictionController implements LoopController {
             return Requeue.after(Math.max(1, Duration.between(now, rule.reported().plus(REPORT_PERIOD)).toMillis()));
         }
         RuleReport report = report(rule);
-        ObjectNode applied = Nodes.FACTORY.objectNode().put("apiVersion", RULES.apiVersion()).put("kind",
+        ObjectNode applied = JsonNodes.FACTORY.objectNode().put("apiVersion", RULES.apiVersion()).put("kind",
                 "DeviceTaintRule");
         applied.putObject("metadata").put("name", rule.name()).put("uid", rule.uid());
         applied.putObject("status").putArray("conditions").addObject().put("type", TaintRule.CONDITION)

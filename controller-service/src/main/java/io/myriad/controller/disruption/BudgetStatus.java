@@ -9,7 +9,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.controller.model.Conditions;
 import io.myriad.controller.model.IntOrPercent;
@@ -50,7 +50,7 @@ record BudgetStatus(ObjectNode tree, long recheckMillis, List<Pod> notDeleted) {
             expected = countsReplicas(spec) ? replicas : pods.size();
             desired = IntOrPercent.scaled(spec.path("minAvailable"), expected, true);
         }
-        ObjectNode disrupted = Nodes.FACTORY.objectNode();
+        ObjectNode disrupted = JsonNodes.FACTORY.objectNode();
         List<Pod> notDeleted = new ArrayList<>();
         Instant recheck = null;
         int healthy = 0;
@@ -74,7 +74,7 @@ record BudgetStatus(ObjectNode tree, long recheckMillis, List<Pod> notDeleted) {
         }
         // With no expected pods, allow no disruption: pods may be starting that have not been counted yet.
         int allowed = expected <= 0 ? 0 : Math.max(0, healthy - desired);
-        ObjectNode status = Nodes.FACTORY.objectNode();
+        ObjectNode status = JsonNodes.FACTORY.objectNode();
         long generation = budget.path("metadata").path("generation").asLong(0);
         status.put("observedGeneration", generation);
         if (!disrupted.isEmpty()) {
@@ -95,7 +95,7 @@ record BudgetStatus(ObjectNode tree, long recheckMillis, List<Pod> notDeleted) {
     static ObjectNode failed(ObjectNode budget, String why, Instant now) {
         ObjectNode status = budget.path("status") instanceof ObjectNode known
                 ? known.deepCopy()
-                : Nodes.FACTORY.objectNode();
+                : JsonNodes.FACTORY.objectNode();
         status.put("disruptionsAllowed", 0);
         setCondition(status, false, "SyncFailed", why, status.path("observedGeneration").asLong(0), now);
         return status;

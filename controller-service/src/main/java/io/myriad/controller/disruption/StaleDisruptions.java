@@ -6,7 +6,7 @@ import java.util.List;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
@@ -85,7 +85,7 @@ final class StaleDisruptions implements LoopController {
         if (deadline.isAfter(now)) {
             return Requeue.after(Math.max(1, Duration.between(now, deadline).toMillis()));
         }
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("metadata").put("uid", pod.meta().uid());
         patch.putObject("status").putArray("conditions").addObject().put("type", CONDITION).put("status", "False")
                 .put("observedGeneration", pod.meta().generation()).put("lastTransitionTime", Timestamps.format(now))

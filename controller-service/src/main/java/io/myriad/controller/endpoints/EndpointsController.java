@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.Resources;
@@ -141,9 +141,9 @@ public final class EndpointsController implements LoopController {
 
     private void write(ObjectKey key, Service service, @Nullable CachedObject known, Subsets subsets) {
         ObjectNode tree = known == null
-                ? Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Endpoints")
+                ? JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Endpoints")
                 : known.tree();
-        ObjectNode labels = Nodes.FACTORY.objectNode();
+        ObjectNode labels = JsonNodes.FACTORY.objectNode();
         service.meta().labels().forEach(labels::put);
         labels.remove(HEADLESS);
         if (service.headless()) {

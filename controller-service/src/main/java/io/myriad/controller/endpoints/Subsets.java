@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.Service;
 
@@ -52,7 +52,7 @@ record Subsets(ArrayNode subsets, boolean truncated) {
                         .add(tree(service, entry.getKey().ip, entry.getValue()));
             }
         }
-        ArrayNode result = Nodes.FACTORY.arrayNode();
+        ArrayNode result = JsonNodes.FACTORY.arrayNode();
         subsets.values().forEach(result::add);
         return new Subsets(result, count > ADDRESSES_MAX);
     }
@@ -79,9 +79,9 @@ record Subsets(ArrayNode subsets, boolean truncated) {
     }
 
     private static ObjectNode subset(List<Port> ports) {
-        ObjectNode subset = Nodes.FACTORY.objectNode();
+        ObjectNode subset = JsonNodes.FACTORY.objectNode();
         if (!ports.isEmpty()) {
-            ArrayNode list = Nodes.FACTORY.arrayNode();
+            ArrayNode list = JsonNodes.FACTORY.arrayNode();
             for (Port port : ports) {
                 ObjectNode one = list.addObject();
                 if (!port.name.isEmpty()) {
@@ -98,7 +98,7 @@ record Subsets(ArrayNode subsets, boolean truncated) {
     }
 
     private static ObjectNode tree(Service service, String ip, Pod pod) {
-        ObjectNode tree = Nodes.FACTORY.objectNode().put("ip", ip);
+        ObjectNode tree = JsonNodes.FACTORY.objectNode().put("ip", ip);
         if (!pod.network().hostname().isEmpty() && pod.network().subdomain().equals(service.meta().name())) {
             tree.put("hostname", pod.network().hostname());
         }

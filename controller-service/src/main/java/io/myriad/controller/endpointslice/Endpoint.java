@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.controller.model.Node;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.Service;
@@ -66,7 +66,7 @@ record Endpoint(String address, boolean ready, boolean serving, boolean terminat
     }
 
     ObjectNode tree() {
-        ObjectNode tree = Nodes.FACTORY.objectNode();
+        ObjectNode tree = JsonNodes.FACTORY.objectNode();
         tree.putArray("addresses").add(address);
         tree.putObject("conditions").put("ready", ready).put("serving", serving).put("terminating", terminating);
         if (!hostname.isEmpty()) {

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Names;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
@@ -215,7 +215,7 @@ public final class EndpointSliceController implements LoopController {
     }
 
     private static ObjectNode create(Service service, Slice slice) {
-        ObjectNode tree = Nodes.FACTORY.objectNode().put("apiVersion", "discovery.k8s.io/v1").put("kind",
+        ObjectNode tree = JsonNodes.FACTORY.objectNode().put("apiVersion", "discovery.k8s.io/v1").put("kind",
                 "EndpointSlice");
         String name = service.meta().name();
         ObjectNode metadata = tree.putObject("metadata").put("generateName",

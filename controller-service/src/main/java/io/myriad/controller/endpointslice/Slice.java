@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.controller.model.CachedObject;
 
 /**
@@ -53,7 +53,7 @@ record Slice(String name, Group group, List<Endpoint> endpoints, Map<String, Str
         labels.forEach(labelTree::put);
         ArrayNode list = tree.putArray("endpoints");
         endpoints.forEach(endpoint -> list.add(endpoint.tree()));
-        ArrayNode portList = Nodes.FACTORY.arrayNode();
+        ArrayNode portList = JsonNodes.FACTORY.arrayNode();
         for (Port port : group.ports) {
             ObjectNode one = portList.addObject().put("name", port.name).put("protocol", port.protocol).put("port",
                     port.number);

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Names;
 
@@ -33,7 +33,7 @@ record Mirror(List<ObjectNode> create, List<ObjectNode> update, List<String> del
     static final String MANAGER = "endpointslicemirroring-controller.k8s.io";
     static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
     static final String SERVICE_NAME = "kubernetes.io/service-name";
-    private static final JsonNode MISSING = Nodes.FACTORY.missingNode();
+    private static final JsonNode MISSING = JsonNodes.FACTORY.missingNode();
     private static final Set<String> KEPT = Set.of("name", "generateName", "resourceVersion");
     private static final Set<String> OWN_ANNOTATIONS = Set.of("endpoints.kubernetes.io/last-change-trigger-time",
             "kubectl.kubernetes.io/last-applied-configuration");
@@ -89,7 +89,7 @@ record Mirror(List<ObjectNode> create, List<ObjectNode> update, List<String> del
         Map<JsonNode, Map<Address, Boolean>> byPort = new LinkedHashMap<>();
         for (JsonNode subset : endpoints.path("subsets")) {
             Collection<JsonNode> ports = subset.path("ports").isEmpty()
-                    ? List.of(Nodes.FACTORY.nullNode())
+                    ? List.of(JsonNodes.FACTORY.nullNode())
                     : subset.path("ports").valueStream().<JsonNode>map(Mirror::port).toList();
             for (JsonNode port : ports) {
                 Map<Address, Boolean> known = byPort.computeIfAbsent(port, any -> new LinkedHashMap<>());
@@ -120,7 +120,7 @@ record Mirror(List<ObjectNode> create, List<ObjectNode> update, List<String> del
     }
 
     private static ObjectNode port(JsonNode port) {
-        ObjectNode copy = Nodes.FACTORY.objectNode().put("name", port.path("name").asString(""))
+        ObjectNode copy = JsonNodes.FACTORY.objectNode().put("name", port.path("name").asString(""))
                 .put("port", port.path("port").asInt(0)).put("protocol", port.path("protocol").asString("TCP"));
         if (port.has("appProtocol")) {
             copy.set("appProtocol", port.path("appProtocol"));
@@ -130,7 +130,7 @@ record Mirror(List<ObjectNode> create, List<ObjectNode> update, List<String> del
 
     /** Converts an address to a slice endpoint. Returns null if its IP is invalid. */
     private static @Nullable ObjectNode endpoint(JsonNode address, boolean ready) {
-        ObjectNode endpoint = Nodes.FACTORY.objectNode();
+        ObjectNode endpoint = JsonNodes.FACTORY.objectNode();
         try {
             endpoint.putArray("addresses").add(Cidr.ofAddress(address.path("ip").asString("")).address());
         } catch (IllegalArgumentException e) {
@@ -179,7 +179,7 @@ record Mirror(List<ObjectNode> create, List<ObjectNode> update, List<String> del
     private static ObjectNode slice(ObjectNode endpoints, Group group, List<ObjectNode> list) {
         JsonNode source = endpoints.path("metadata");
         String name = source.path("name").asString("");
-        ObjectNode slice = Nodes.FACTORY.objectNode().put("apiVersion", "discovery.k8s.io/v1").put("kind",
+        ObjectNode slice = JsonNodes.FACTORY.objectNode().put("apiVersion", "discovery.k8s.io/v1").put("kind",
                 "EndpointSlice");
         ObjectNode metadata = slice.putObject("metadata").put("generateName",
                 Names.dns1123Subdomain(name + "-a").isEmpty() ? name + "-" : name);

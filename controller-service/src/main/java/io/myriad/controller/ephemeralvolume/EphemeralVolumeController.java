@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Resources;
 import io.myriad.control.events.Event;
@@ -131,7 +131,7 @@ public final class EphemeralVolumeController implements LoopController {
     }
 
     private static ObjectNode claim(Pod pod, String name, JsonNode template) {
-        ObjectNode claim = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind",
+        ObjectNode claim = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind",
                 "PersistentVolumeClaim");
         ObjectNode metadata = claim.putObject("metadata").put("name", name);
         for (String field : List.of("annotations", "labels")) {

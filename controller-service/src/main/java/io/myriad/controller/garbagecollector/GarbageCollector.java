@@ -25,7 +25,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.wait.Backoff;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
@@ -415,7 +415,7 @@ public final class GarbageCollector implements Controller {
     }
 
     private static ObjectNode withoutOwners(GraphNode item, List<String> uids) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         ArrayNode references = patch.putObject("metadata").put("uid", item.uid()).putArray("ownerReferences");
         uids.forEach(uid -> references.addObject().put("$patch", "delete").put("uid", uid));
         return patch;
@@ -450,7 +450,7 @@ public final class GarbageCollector implements Controller {
             }
             ArrayNode changed = owners.deepCopy();
             change.accept(changed);
-            ObjectNode patch = Nodes.FACTORY.objectNode();
+            ObjectNode patch = JsonNodes.FACTORY.objectNode();
             patch.putObject("metadata").put("resourceVersion", metadata.path("resourceVersion").asString(""))
                     .set("ownerReferences", changed);
             context.client().patch(path(item), PatchType.MERGE, patch);
@@ -463,7 +463,7 @@ public final class GarbageCollector implements Controller {
             if (!metadata.path("uid").asString("").equals(item.uid())) {
                 return;
             }
-            ObjectNode patch = Nodes.FACTORY.objectNode();
+            ObjectNode patch = JsonNodes.FACTORY.objectNode();
             ArrayNode left = patch.putObject("metadata")
                     .put("resourceVersion", metadata.path("resourceVersion").asString("")).putArray("finalizers");
             for (JsonNode one : metadata.path("finalizers")) {

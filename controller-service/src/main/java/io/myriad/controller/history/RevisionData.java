@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.controller.pods.PodTemplates;
 
 /**
@@ -29,7 +29,7 @@ final class RevisionData {
     /** Returns the patch for a template, with sorted keys. */
     static ObjectNode of(JsonNode template) {
         ObjectNode replacing = template.deepCopy().asObject().put(DIRECTIVE, "replace");
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("spec").set("template", sorted(replacing));
         return patch;
     }

@@ -14,7 +14,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.JsonValues;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
@@ -138,7 +138,7 @@ public final class RevisionHistory {
         ObjectNode data = RevisionData.of(template);
         String hash = RevisionData.hash(data, collisions);
         String name = RevisionData.name(key.name(), hash);
-        ObjectNode revision = Nodes.FACTORY.objectNode().put("apiVersion", "apps/v1").put("kind",
+        ObjectNode revision = JsonNodes.FACTORY.objectNode().put("apiVersion", "apps/v1").put("kind",
                 "ControllerRevision");
         ObjectNode metadata = revision.putObject("metadata").put("name", name);
         ObjectNode labels = metadata.putObject("labels");

@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.controller.model.Conditions;
 
@@ -25,7 +25,7 @@ final class JobStatus {
     final Set<String> failedPods;
 
     JobStatus(JsonNode old) {
-        tree = old instanceof ObjectNode object ? object.deepCopy() : Nodes.FACTORY.objectNode();
+        tree = old instanceof ObjectNode object ? object.deepCopy() : JsonNodes.FACTORY.objectNode();
         succeededPods = uids(tree.path(UNCOUNTED).path("succeeded"));
         failedPods = uids(tree.path(UNCOUNTED).path("failed"));
     }

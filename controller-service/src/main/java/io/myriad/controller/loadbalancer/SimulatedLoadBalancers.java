@@ -7,7 +7,7 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Cidr;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
@@ -81,7 +81,7 @@ public final class SimulatedLoadBalancers implements LoopController {
     }
 
     private void give(Target target, String address) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("status").putObject("loadBalancer").putArray("ingress").addObject().put("ip", address);
         ApiPath path = ApiPath.of(target.resource).in(target.key.namespace()).named(target.key.name()).sub("status");
         ApiErrors.ignoreNotFound(() -> context.client().patch(path, PatchType.MERGE, patch));

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.controller.model.Conditions;
 
@@ -69,7 +69,7 @@ record NamespaceDeletionStatus(List<String> undiscovered, List<String> failures,
 
     private static boolean set(ObjectNode status, String type, boolean bad, String badReason, String badMessage,
             String goodReason, String goodMessage, Instant now) {
-        ObjectNode fresh = Nodes.FACTORY.objectNode().put("type", type).put("status", bad ? "True" : "False")
+        ObjectNode fresh = JsonNodes.FACTORY.objectNode().put("type", type).put("status", bad ? "True" : "False")
                 .put("lastTransitionTime", Timestamps.format(now)).put("reason", bad ? badReason : goodReason)
                 .put("message", bad ? badMessage : goodMessage);
         ObjectNode known = Conditions.find(status, type);

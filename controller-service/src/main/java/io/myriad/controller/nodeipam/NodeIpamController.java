@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Cidr;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
@@ -139,7 +139,7 @@ public final class NodeIpamController implements LoopController {
             record(key, node, "CIDRNotAvailable");
             return Requeue.RETRY;
         }
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("metadata").put("uid", node.uid);
         ArrayNode list = patch.putObject("spec").put("podCIDR", taken.getFirst()).putArray("podCIDRs");
         taken.forEach(list::add);

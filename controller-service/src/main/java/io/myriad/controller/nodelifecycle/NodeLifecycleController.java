@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
@@ -273,7 +273,7 @@ public final class NodeLifecycleController implements Controller {
 
     private void markUnknown(String name, Node node) {
         String now = Timestamps.format(context.clock().instant());
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("metadata").put("resourceVersion", node.meta().resourceVersion());
         ArrayNode conditions = patch.putObject("status").putArray("conditions");
         for (String type : KUBELET_CONDITIONS) {
@@ -319,7 +319,7 @@ public final class NodeLifecycleController implements Controller {
         if (wanted.equals(node.taints())) {
             return Requeue.after(again);
         }
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("metadata").put("resourceVersion", node.meta().resourceVersion());
         ArrayNode taints = patch.putObject("spec").putArray("taints");
         for (Taint taint : wanted) {
@@ -345,7 +345,7 @@ public final class NodeLifecycleController implements Controller {
             if (!pod.ready()) {
                 continue;
             }
-            ObjectNode patch = Nodes.FACTORY.objectNode();
+            ObjectNode patch = JsonNodes.FACTORY.objectNode();
             patch.putObject("metadata").put("uid", pod.meta().uid());
             patch.putObject("status").putArray("conditions").addObject().put("type", "Ready").put("status", "False")
                     .put("lastTransitionTime", Timestamps.format(context.clock().instant()));
@@ -359,7 +359,7 @@ public final class NodeLifecycleController implements Controller {
     }
 
     private void reconcileLabels(String name, Node node) {
-        ObjectNode labels = Nodes.FACTORY.objectNode();
+        ObjectNode labels = JsonNodes.FACTORY.objectNode();
         OLD_LABELS.forEach((label, old) -> {
             String value = node.meta().labels().get(label);
             if (value != null && !value.equals(node.meta().labels().get(old))) {
@@ -367,7 +367,7 @@ public final class NodeLifecycleController implements Controller {
             }
         });
         if (!labels.isEmpty()) {
-            ObjectNode patch = Nodes.FACTORY.objectNode();
+            ObjectNode patch = JsonNodes.FACTORY.objectNode();
             patch.putObject("metadata").set("labels", labels);
             writes.wrote(name, nodes,
                     context.client().patch(ApiPath.of(Resources.NODES).named(name), PatchType.MERGE, patch));

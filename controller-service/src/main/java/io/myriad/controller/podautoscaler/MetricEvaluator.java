@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.selector.LabelSelector;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Quantity;
 import io.myriad.controller.model.PrintedSelector;
 import io.myriad.controller.podautoscaler.ReplicaCalculator.Proposal;
@@ -98,7 +98,7 @@ final class MetricEvaluator {
             throw new MetricException("unknown metric source type " + metric.path("type"));
         }
         Evaluation evaluation = type.source.evaluate(this, metric.path(type.field));
-        ObjectNode status = Nodes.FACTORY.objectNode().put("type", metric.path("type").asString(""));
+        ObjectNode status = JsonNodes.FACTORY.objectNode().put("type", metric.path("type").asString(""));
         status.set(type.field, evaluation.status);
         return new Evaluation(evaluation.replicas, evaluation.description, status);
     }
@@ -106,7 +106,7 @@ final class MetricEvaluator {
     private Evaluation resource(JsonNode source, String container) throws MetricException {
         String name = source.path("name").asString("");
         JsonNode target = source.path("target");
-        ObjectNode status = Nodes.FACTORY.objectNode();
+        ObjectNode status = JsonNodes.FACTORY.objectNode();
         if (!container.isEmpty()) {
             status.put("container", container);
         }
@@ -194,7 +194,7 @@ final class MetricEvaluator {
     }
 
     private static ObjectNode status(JsonNode source, String field, long milli) {
-        ObjectNode status = Nodes.FACTORY.objectNode();
+        ObjectNode status = JsonNodes.FACTORY.objectNode();
         status.set("metric", source.path("metric"));
         if (source.has("describedObject")) {
             status.set("describedObject", source.get("describedObject"));

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.PatchType;
@@ -132,7 +132,7 @@ public final class PodGarbageCollector implements LoopController {
         ApiPath path = ApiPath.of(Resources.PODS).in(pod.meta().namespace()).named(pod.meta().name());
         ApiErrors.ignoreNotFound(() -> {
             if (!pod.finished()) {
-                ObjectNode patch = Nodes.FACTORY.objectNode();
+                ObjectNode patch = JsonNodes.FACTORY.objectNode();
                 patch.putObject("metadata").put("uid", pod.meta().uid());
                 ObjectNode status = patch.putObject("status").put("phase", "Failed");
                 if (!disruption.isEmpty()) {

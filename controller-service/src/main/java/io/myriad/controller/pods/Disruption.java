@@ -4,7 +4,7 @@ import java.time.Instant;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
@@ -21,7 +21,7 @@ import io.myriad.controller.model.Pod;
 public record Disruption(String reason, String message) {
     /** Returns the condition to patch into the pod's status. */
     public ObjectNode condition(Pod pod, Instant now) {
-        return Nodes.FACTORY.objectNode().put("type", "DisruptionTarget")
+        return JsonNodes.FACTORY.objectNode().put("type", "DisruptionTarget")
                 .put("observedGeneration", pod.meta().generation()).put("status", "True").put("reason", reason)
                 .put("message", message).put("lastTransitionTime", Timestamps.format(now));
     }
@@ -31,7 +31,7 @@ public record Disruption(String reason, String message) {
         ApiPath path = ApiPath.of(Resources.PODS).in(pod.meta().namespace()).named(pod.meta().name());
         ApiErrors.ignoreNotFound(() -> {
             if (!pod.disrupted()) {
-                ObjectNode patch = Nodes.FACTORY.objectNode();
+                ObjectNode patch = JsonNodes.FACTORY.objectNode();
                 patch.putObject("metadata").put("uid", pod.meta().uid());
                 patch.putObject("status").putArray("conditions").add(condition(pod, now));
                 client.patch(path.sub("status"), PatchType.STRATEGIC, patch);

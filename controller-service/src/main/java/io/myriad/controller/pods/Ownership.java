@@ -4,7 +4,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.events.ObjectReference;
@@ -16,14 +16,14 @@ public final class Ownership {
 
     /** Returns a controller reference to {@code owner}. */
     public static ObjectNode controller(ObjectReference owner) {
-        return Nodes.FACTORY.objectNode().put("apiVersion", owner.apiVersion()).put("kind", owner.kind())
+        return JsonNodes.FACTORY.objectNode().put("apiVersion", owner.apiVersion()).put("kind", owner.kind())
                 .put("name", owner.name()).put("uid", owner.uid()).put("controller", true)
                 .put("blockOwnerDeletion", true);
     }
 
     /** Returns the strategic merge patch that makes {@code owner} the controller of the object with this UID. */
     public static ObjectNode adoption(ObjectReference owner, String uid) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("metadata").put("uid", uid).putArray("ownerReferences").add(controller(owner));
         return patch;
     }

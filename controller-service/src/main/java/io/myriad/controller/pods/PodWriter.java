@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Names;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
@@ -252,11 +252,11 @@ public final class PodWriter {
      * Returns patch metadata with the pod's UID, so that the patch cannot apply to a recreated pod of the same name.
      */
     private static ObjectNode metadata(Pod pod) {
-        return Nodes.FACTORY.objectNode().put("uid", pod.meta().uid());
+        return JsonNodes.FACTORY.objectNode().put("uid", pod.meta().uid());
     }
 
     private CompletableFuture<ObjectNode> patch(Pod pod, ObjectNode metadata) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.set("metadata", metadata);
         return client.patchAsync(path(pod), PatchType.STRATEGIC, patch);
     }
@@ -267,7 +267,7 @@ public final class PodWriter {
 
     /** Builds a pod from a template, with a controller reference to the owner and a {@code generateName}. */
     public static ObjectNode fromTemplate(ObjectReference owner, JsonNode template) {
-        ObjectNode pod = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Pod");
+        ObjectNode pod = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Pod");
         ObjectNode metadata = pod.putObject("metadata");
         String prefix = owner.name() + "-";
         metadata.put("generateName", Names.dns1123Subdomain(prefix + "a").isEmpty() ? prefix : owner.name());

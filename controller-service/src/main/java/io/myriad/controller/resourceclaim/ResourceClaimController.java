@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.Resources;
@@ -218,7 +218,7 @@ public final class ResourceClaimController implements LoopController {
     }
 
     private static ObjectNode claim(ClaimingPod pod, ObjectKey key, ClaimingPod.Claim claim, JsonNode template) {
-        ObjectNode object = Nodes.FACTORY.objectNode().put("apiVersion", CLAIMS.apiVersion()).put("kind",
+        ObjectNode object = JsonNodes.FACTORY.objectNode().put("apiVersion", CLAIMS.apiVersion()).put("kind",
                 "ResourceClaim");
         ObjectNode metadata = object.putObject("metadata").put("generateName", prefix(key.name(), claim.name()));
         if (template.path("metadata").has("labels")) {
@@ -248,7 +248,7 @@ public final class ResourceClaimController implements LoopController {
     }
 
     private void report(ObjectKey pod, Map<String, String> names) {
-        ObjectNode applied = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Pod");
+        ObjectNode applied = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Pod");
         applied.putObject("metadata").put("name", pod.name()).put("namespace", pod.namespace());
         ArrayNode statuses = applied.putObject("status").putArray("resourceClaimStatuses");
         names.forEach((claim, object) -> statuses.addObject().put("name", claim).put("resourceClaimName", object));

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.quota.ObjectUsage;
 import io.myriad.api.quota.QuotaScopes;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Quantity;
 import io.myriad.api.value.Timestamps;
 
@@ -76,7 +76,7 @@ final class Usage {
 
     /** Returns the quota's computed status. */
     ObjectNode status() {
-        ObjectNode status = Nodes.FACTORY.objectNode();
+        ObjectNode status = JsonNodes.FACTORY.objectNode();
         JsonNode hard = spec.path("hard");
         if (hard.isEmpty()) {
             return status;

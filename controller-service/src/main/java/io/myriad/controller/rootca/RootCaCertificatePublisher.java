@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Resources;
@@ -93,7 +93,7 @@ public final class RootCaCertificatePublisher implements LoopController {
             return Requeue.NONE;
         }
         ApiPath path = ApiPath.of(Resources.CONFIG_MAPS).in(key.name());
-        ObjectNode configMap = Nodes.FACTORY.objectNode();
+        ObjectNode configMap = JsonNodes.FACTORY.objectNode();
         ObjectNode metadata = configMap.putObject("metadata");
         metadata.putObject("annotations").put(DESCRIPTION_KEY, DESCRIPTION);
         configMap.putObject("data").put(KEY, authorities);

@@ -7,7 +7,7 @@ import java.util.List;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.Resources;
@@ -67,7 +67,7 @@ public final class TrustBundlePublisher implements LoopController {
         ApiPath path = ApiPath.of(Resources.CLUSTER_TRUST_BUNDLES);
         String known = bundles.get(name);
         if (known == null) {
-            ObjectNode bundle = Nodes.FACTORY.objectNode()
+            ObjectNode bundle = JsonNodes.FACTORY.objectNode()
                     .put("apiVersion", Resources.CLUSTER_TRUST_BUNDLES.apiVersion()).put("kind", "ClusterTrustBundle");
             bundle.putObject("metadata").put("name", name.name());
             bundle.putObject("spec").put("signerName", SIGNER).put("trustBundle", authorities);

@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
@@ -143,7 +143,7 @@ public final class LegacyTokenCleaner implements LoopController {
             context.client().delete(path, DeleteOptions.DEFAULT.withResourceVersion(secret.resourceVersion()));
             return;
         }
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("metadata").put("uid", secret.uid()).putObject("labels").put(INVALID_SINCE,
                 LocalDate.ofInstant(now, ZoneOffset.UTC).toString());
         context.client().patch(path, PatchType.MERGE, patch);

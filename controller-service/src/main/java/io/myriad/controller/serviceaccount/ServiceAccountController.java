@@ -4,7 +4,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
@@ -54,7 +54,7 @@ public final class ServiceAccountController implements LoopController {
         if (namespace == null || !namespace.active() || accounts.get(key.name(), DEFAULT) != null) {
             return Requeue.NONE;
         }
-        ObjectNode account = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind",
+        ObjectNode account = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind",
                 "ServiceAccount");
         account.putObject("metadata").put("name", DEFAULT);
         try {

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiPath;
@@ -92,7 +92,7 @@ public final class ServiceCidrController implements LoopController {
     }
 
     private void patchFinalizer(ServiceRange range, String directive) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("metadata").putArray(directive).add(ServiceRange.FINALIZER);
         ApiErrors.ignoreNotFound(() -> context.client().patch(path(range), PatchType.STRATEGIC, patch));
     }
@@ -101,7 +101,7 @@ public final class ServiceCidrController implements LoopController {
         if (range.ready().equals(status + " " + message)) {
             return;
         }
-        ObjectNode applied = Nodes.FACTORY.objectNode()
+        ObjectNode applied = JsonNodes.FACTORY.objectNode()
                 .put("apiVersion", Resources.SERVICE_CIDRS.apiVersion()).put("kind", "ServiceCIDR");
         applied.putObject("metadata").put("name", range.name());
         applied.putObject("status").putArray("conditions").addObject().put("type", "Ready").put("status", status)

@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.controller.model.Node;
 
 /** Builds the PersistentVolume that is provisioned for a claim. */
@@ -24,7 +24,7 @@ final class SimulatedVolume {
      * @param node the node that the scheduler selected, or null
      */
     static ObjectNode of(JsonNode claim, JsonNode storageClass, @Nullable Node node) {
-        ObjectNode volume = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind",
+        ObjectNode volume = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind",
                 "PersistentVolume");
         volume.putObject("metadata").put("name", name(claim)).putObject("annotations")
                 .put("pv.kubernetes.io/provisioned-by", SimulatedProvisioner.NAME);

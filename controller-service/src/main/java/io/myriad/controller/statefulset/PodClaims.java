@@ -13,7 +13,7 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Resources;
@@ -112,7 +112,7 @@ final class PodClaims implements StatefulSetPlan.ClaimStates {
     }
 
     private ObjectNode claim(JsonNode template, String name) {
-        ObjectNode claim = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind",
+        ObjectNode claim = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind",
                 "PersistentVolumeClaim");
         ObjectNode metadata = claim.putObject("metadata").put("name", name);
         ObjectNode labels = metadata.putObject("labels");

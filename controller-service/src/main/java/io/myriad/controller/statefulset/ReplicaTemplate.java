@@ -4,7 +4,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.events.ObjectReference;
 import io.myriad.controller.history.Revision;
 import io.myriad.controller.pods.PodWriter;
@@ -40,7 +40,7 @@ final class ReplicaTemplate {
 
     /** Returns the pod's volumes. Those from claim templates replace pod template volumes of the same name. */
     private static ArrayNode volumes(StatefulSetView set, JsonNode others, int ordinal) {
-        ArrayNode volumes = Nodes.FACTORY.arrayNode();
+        ArrayNode volumes = JsonNodes.FACTORY.arrayNode();
         for (JsonNode template : set.claimTemplates()) {
             volumes.addObject().put("name", template.path("metadata").path("name").asString(""))
                     .putObject("persistentVolumeClaim").put("claimName", set.claimName(template, ordinal));

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
@@ -225,7 +225,7 @@ public final class StatefulSetController implements LoopController {
             if (!set.wants(set.ordinal(pod))) {
                 return; // the pod is condemned
             }
-            ObjectNode patch = Nodes.FACTORY.objectNode();
+            ObjectNode patch = JsonNodes.FACTORY.objectNode();
             ObjectNode metadata = patch.putObject("metadata").put("uid", pod.meta().uid());
             ReplicaTemplate.identify(metadata.putObject("labels"), name, set.ordinal(pod));
             ApiErrors.ignoreNotFound(() -> writes.wrote(key, pods, context.client().patch(

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
@@ -142,7 +142,7 @@ public final class StorageVersionMigrator implements LoopController {
 
     /** Rewrites one object. Returns the error if that fails permanently, otherwise null. */
     private @Nullable StatusException rewrite(Discovery.ApiResource resource, ApiObject object) {
-        ObjectNode patch = Nodes.FACTORY.objectNode().put("apiVersion", resource.name().apiVersion())
+        ObjectNode patch = JsonNodes.FACTORY.objectNode().put("apiVersion", resource.name().apiVersion())
                 .put("kind", resource.kind().kind());
         patch.putObject("metadata").put("resourceVersion", object.resourceVersion());
         try {
@@ -164,7 +164,7 @@ public final class StorageVersionMigrator implements LoopController {
     }
 
     private ObjectNode condition(String type, String value, String reason, String message) {
-        return Nodes.FACTORY.objectNode().put("type", type).put("status", value)
+        return JsonNodes.FACTORY.objectNode().put("type", type).put("status", value)
                 .put("lastTransitionTime", Timestamps.format(context.clock().instant())).put("reason", reason)
                 .put("message", message);
     }
@@ -210,7 +210,7 @@ public final class StorageVersionMigrator implements LoopController {
 
     private void applyDefinition(Migration migration, ObjectNode definition, ObjectNode condition, boolean migrated) {
         JsonNode metadata = definition.path("metadata");
-        ObjectNode applied = Nodes.FACTORY.objectNode()
+        ObjectNode applied = JsonNodes.FACTORY.objectNode()
                 .put("apiVersion", Resources.CUSTOM_RESOURCE_DEFINITIONS.apiVersion())
                 .put("kind", "CustomResourceDefinition");
         applied.putObject("metadata").put("name", metadata.path("name").asString("")).put("resourceVersion",

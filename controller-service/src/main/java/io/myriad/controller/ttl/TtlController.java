@@ -2,7 +2,7 @@ package io.myriad.controller.ttl;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
@@ -51,7 +51,7 @@ public final class TtlController implements LoopController {
         String known = nodes.get(key);
         String wanted = wanted();
         if (known != null && !known.equals(wanted)) {
-            ObjectNode patch = Nodes.FACTORY.objectNode();
+            ObjectNode patch = JsonNodes.FACTORY.objectNode();
             patch.putObject("metadata").putObject("annotations").put(ANNOTATION, wanted);
             ApiErrors.ignoreNotFound(() -> context.client().patch(ApiPath.of(Resources.NODES).named(key.name()),
                     PatchType.MERGE, patch));

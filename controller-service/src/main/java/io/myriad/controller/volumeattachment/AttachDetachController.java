@@ -21,7 +21,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
@@ -358,7 +358,7 @@ public final class AttachDetachController implements LoopController {
         if (Set.copyOf(known.attached()).equals(Set.copyOf(attached))) {
             return known;
         }
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         ArrayNode list = patch.putObject("status").putArray("volumesAttached");
         attached.forEach(name -> list.addObject().put("name", name).put("devicePath", ""));
         AtomicReference<@Nullable NodeVolumes> answer = new AtomicReference<>();

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
@@ -90,7 +90,7 @@ final class VolumeAttachments {
     }
 
     private ObjectNode create(AttachedVolume volume, String node) {
-        ObjectNode attachment = Nodes.FACTORY.objectNode().put("apiVersion", "storage.k8s.io/v1").put("kind",
+        ObjectNode attachment = JsonNodes.FACTORY.objectNode().put("apiVersion", "storage.k8s.io/v1").put("kind",
                 "VolumeAttachment");
         attachment.putObject("metadata").put("name", volume.attachmentTo(node));
         attachment.putObject("spec").put("attacher", volume.driver()).put("nodeName", node).putObject("source")

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
@@ -133,7 +133,7 @@ public final class ClaimProtectionController implements LoopController {
         if (known != null && known.path("status").asString("").equals(status)) {
             return;
         }
-        Conditions.put(tree.withObject("status"), Nodes.FACTORY.objectNode().put("type", UNUSED)
+        Conditions.put(tree.withObject("status"), JsonNodes.FACTORY.objectNode().put("type", UNUSED)
                 .put("status", status).put("lastTransitionTime", Timestamps.format(context.clock().instant()))
                 .put("reason", used ? "PodUsingPVC" : "NoPodsUsingPVC")
                 .put("message", used

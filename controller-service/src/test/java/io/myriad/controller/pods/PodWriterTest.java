@@ -11,7 +11,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ClientOptions;
 import io.myriad.control.client.Credentials;
@@ -38,7 +38,7 @@ class PodWriterTest {
             var writer = new PodWriter(client, recorder);
             for (int i = 0; i <= PodWriter.IN_FLIGHT_MAX; i++) {
                 var prerequisite = new CompletableFuture<Void>();
-                assertThatThrownBy(() -> writer.create(owner, List.of(Nodes.FACTORY.objectNode()), _ -> {
+                assertThatThrownBy(() -> writer.create(owner, List.of(JsonNodes.FACTORY.objectNode()), _ -> {
                     Thread.currentThread().interrupt();
                     return prerequisite;
                 }, _ -> {})).isInstanceOf(TransportException.class).hasMessage("interrupted");

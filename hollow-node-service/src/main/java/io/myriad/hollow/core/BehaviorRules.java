@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.selector.LabelSelector;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Rules from a behavior file, which give default behavior annotations to pods:
@@ -129,7 +129,7 @@ public final class BehaviorRules {
         if (!behavior.isObject()) {
             throw new IllegalArgumentException(at + ": must say what the pods do, such as {fail: oom}, or {}");
         }
-        ObjectNode annotations = Nodes.FACTORY.objectNode();
+        ObjectNode annotations = JsonNodes.FACTORY.objectNode();
         behavior.forEachEntry((name, value) -> {
             if (!value.isString() && !value.isNumber() && !value.isBoolean()) {
                 throw new IllegalArgumentException(at + "." + name + ": must be a string, a number or a boolean");
@@ -172,13 +172,13 @@ public final class BehaviorRules {
     private static Optional<String> contradictedLabel(JsonNode selector) {
         Map<String, ArrayNode> byKey = new LinkedHashMap<>();
         Function<String, ArrayNode> requirements = key -> byKey.computeIfAbsent(key,
-                added -> Nodes.FACTORY.arrayNode());
+                added -> JsonNodes.FACTORY.arrayNode());
         selector.path("matchLabels").forEachEntry((key, value) -> requirements.apply(key).addObject().put("key", key)
                 .put("operator", "In").putArray("values").add(value));
         selector.path("matchExpressions").forEach(one -> requirements.apply(one.path("key").asString("")).add(one));
         return byKey.keySet().stream().filter(key -> {
             LabelSelector ofKey = LabelSelector
-                    .of(Nodes.FACTORY.objectNode().set("matchExpressions", requirements.apply(key)));
+                    .of(JsonNodes.FACTORY.objectNode().set("matchExpressions", requirements.apply(key)));
             Stream<String> named = requirements.apply(key).valueStream()
                     .flatMap(one -> one.path("values").valueStream()).map(value -> value.asString(""));
             return !ofKey.matches(Map.of())

@@ -12,7 +12,7 @@ import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.codec.Renewal;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.model.simulation.SimulatedNodes;
 
@@ -55,7 +55,7 @@ record LeaseState(String holder, String nodeUid, String simulator, String endpoi
 
     /** Builds a new Lease for the node, as JSON. */
     static byte[] created(NodeProfile profile, NodeState node, Instant now) {
-        ObjectNode lease = Nodes.FACTORY.objectNode().put("apiVersion", "coordination.k8s.io/v1")
+        ObjectNode lease = JsonNodes.FACTORY.objectNode().put("apiVersion", "coordination.k8s.io/v1")
                 .put("kind", "Lease");
         lease.putObject("metadata").put("name", node.name()).put("namespace", SimulatedNodes.LEASE_NAMESPACE);
         return withHolder(lease, profile, node, now).toString().getBytes(StandardCharsets.UTF_8);

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Cidr;
 import io.myriad.model.simulation.SimulatedNodes;
 
@@ -20,7 +20,7 @@ public final class NodeObjects {
 
     /** Builds the manifest of a default node, without its addresses and conditions. */
     public static ObjectNode node(NodeProfile profile, String name) {
-        ObjectNode node = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Node");
+        ObjectNode node = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Node");
         ObjectNode metadata = node.putObject("metadata").put("name", name);
         metadata.putObject("labels").put("beta.kubernetes.io/arch", "amd64").put("beta.kubernetes.io/os", "linux")
                 .put(NodeState.ARCH_LABEL, "amd64").put(HOSTNAME_LABEL, name)
@@ -61,7 +61,7 @@ public final class NodeObjects {
      * empty if it has them.
      */
     static ObjectNode registration(NodeProfile profile, NodeState node) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         if (!node.labels().containsKey(SimulatedNodes.LABEL)) {
             patch.putObject("metadata").putObject("labels").put(SimulatedNodes.LABEL, "true");
         }
@@ -77,7 +77,7 @@ public final class NodeObjects {
 
     /** Returns a patch with those labels of every simulated node that a Node lacks; empty if it has them all. */
     static ObjectNode missingLabels(NodeState node) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         Map.of(SimulatedNodes.LABEL, "true", HOSTNAME_LABEL, node.name(), NodeState.OS_LABEL, node.os(),
                 NodeState.ARCH_LABEL, node.architecture()).forEach((key, value) -> {
                     if (!node.labels().containsKey(key) && isLabelValue(value)) {

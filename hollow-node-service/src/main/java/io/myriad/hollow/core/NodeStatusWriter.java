@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.model.simulation.NodeOutage;
 
 /**
@@ -125,7 +125,7 @@ final class NodeStatusWriter {
 
     private void write(boolean corrects) {
         NodeState node = kubelet.state();
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         ObjectNode status = patch.putObject("status");
         if (node.version() > writtenVersion && needsCompletion()) {
             kubelet.status().complete(status, true);

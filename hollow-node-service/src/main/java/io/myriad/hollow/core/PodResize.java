@@ -5,7 +5,7 @@ import java.util.stream.IntStream;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** The in-place resize of a pod, from the change of its spec until its containers have the new resources. */
 final class PodResize {
@@ -94,7 +94,7 @@ final class PodResize {
     }
 
     private static ObjectNode summary(PodView pod, PodSpec spec, String error) {
-        ObjectNode summary = Nodes.FACTORY.objectNode();
+        ObjectNode summary = JsonNodes.FACTORY.objectNode();
         for (Container container : spec.containers()) {
             if (container.kind() != Container.Kind.EPHEMERAL) {
                 summary.withArray(container.kind().list).addObject().put("name", container.name()).set("resources",

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.quota.PodResources;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Names;
 import io.myriad.api.value.Quantity;
 import io.myriad.hollow.preflight.ContainerChecks;
@@ -76,7 +76,7 @@ final class PodSpecReader {
                 .map(policy -> policy.path("resourceName").asString("")).toList();
         return new Container(container.path("name").asString(""), kind, container.path("image").asString(""),
                 RestartRules.of(spec, container, kind),
-                resources.isObject() ? resources : Nodes.FACTORY.objectNode(), restartOnResize,
+                resources.isObject() ? resources : JsonNodes.FACTORY.objectNode(), restartOnResize,
                 Probe.allOf(container), Hook.allOf(container), launch(container),
                 volumeMounts(container.path("volumeMounts")), user(spec.path("securityContext"), container));
     }
@@ -123,7 +123,7 @@ final class PodSpecReader {
     }
 
     private static JsonNode volumeMounts(JsonNode mounts) {
-        ArrayNode statuses = Nodes.FACTORY.arrayNode(mounts.size());
+        ArrayNode statuses = JsonNodes.FACTORY.arrayNode(mounts.size());
         for (JsonNode mount : mounts) {
             String name = mount.path("name").asString("");
             ObjectNode status = statuses.addObject()
@@ -142,7 +142,7 @@ final class PodSpecReader {
     private static JsonNode user(JsonNode pod, JsonNode container) {
         JsonNode own = container.path("securityContext");
         long group = own.path("runAsGroup").asLong(pod.path("runAsGroup").asLong(0));
-        ObjectNode user = Nodes.FACTORY.objectNode();
+        ObjectNode user = JsonNodes.FACTORY.objectNode();
         ArrayNode groups = user.putObject("linux")
                 .put("uid", own.path("runAsUser").asLong(pod.path("runAsUser").asLong(0))).put("gid", group)
                 .putArray("supplementalGroups");
@@ -156,7 +156,7 @@ final class PodSpecReader {
     }
 
     private static JsonNode resources(JsonNode spec) {
-        ObjectNode resources = Nodes.FACTORY.objectNode();
+        ObjectNode resources = JsonNodes.FACTORY.objectNode();
         put(resources, "requests", PodResources.requests(spec));
         put(resources, "limits", PodResources.limits(spec));
         return resources;

@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Names;
 import io.myriad.api.value.Timestamps;
 
@@ -80,7 +80,7 @@ final class PodStatuses {
 
     /** Returns a patch of {@code observedGeneration} only. */
     static ObjectNode generation(PodView pod) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         ObjectNode metadata = patch.putObject("metadata").put("uid", pod.uid());
         if (pod.ruleAnnotations() != null) {
             metadata.set("annotations", pod.ruleAnnotations());

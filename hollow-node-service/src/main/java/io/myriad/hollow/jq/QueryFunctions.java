@@ -19,7 +19,7 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.StringNode;
 
 import io.myriad.api.regex.RegexSession;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.JsonCost;
 
@@ -104,7 +104,7 @@ final class QueryFunctions {
         unary("keys", (input, budget) -> Values.array(keys(input, budget), budget));
         unary("to_entries", (input, budget) -> Values.array(keys(input, budget).stream().map(key -> {
             budget.occupy(Budget.bytes(0) * 4);
-            return (JsonNode) Nodes.FACTORY.objectNode().set("key", key)
+            return (JsonNode) JsonNodes.FACTORY.objectNode().set("key", key)
                     .set("value", Values.index(input, key, budget));
         }).toList(), budget));
         unary("first", (input, budget) -> Values.index(input, Values.number(0), budget));

@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.StringNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Parses a jq expression. Function definitions and loops are not supported, so an expression's size bounds its
@@ -261,7 +261,7 @@ final class QueryParser {
 
     /** Parses an object constructor as the sum of single-field objects. */
     private Filter object() {
-        Filter object = Filter.constant(Nodes.FACTORY.objectNode());
+        Filter object = Filter.constant(JsonNodes.FACTORY.objectNode());
         if (take("}")) {
             return object;
         }
@@ -270,7 +270,7 @@ final class QueryParser {
                     ? closedBy(")")
                     : isAt("\"") ? string() : Filter.constant(StringNode.valueOf(name()));
             Filter value = take(":") ? nested(this::alternative) : Filter.IDENTITY.combine(key, Values::index);
-            object = object.combine(key.combine(value, (name, content, budget) -> Nodes.FACTORY.objectNode()
+            object = object.combine(key.combine(value, (name, content, budget) -> JsonNodes.FACTORY.objectNode()
                     .set(Values.text(name, budget), content)), Values::add);
         } while (take(","));
         expect("}");

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.JsonCost;
 
@@ -66,8 +66,8 @@ final class Values {
             throw new QueryException("number out of range");
         }
         return value == Math.rint(value) && Math.abs(value) <= EXACT_MAX
-                ? Nodes.FACTORY.numberNode((long) value)
-                : Nodes.FACTORY.numberNode(value);
+                ? JsonNodes.FACTORY.numberNode((long) value)
+                : JsonNodes.FACTORY.numberNode(value);
     }
 
     private static double divisor(double value) {
@@ -108,7 +108,7 @@ final class Values {
 
     static ArrayNode array(List<JsonNode> elements, Budget budget) {
         budget.allocate(2L * elements.size());
-        return JsonCost.measured(Nodes.FACTORY.arrayNode().addAll(elements), budget);
+        return JsonCost.measured(JsonNodes.FACTORY.arrayNode().addAll(elements), budget);
     }
 
     static List<JsonNode> keys(JsonNode object, Budget budget) {
@@ -197,7 +197,7 @@ final class Values {
         }
         if (left instanceof ObjectNode first && right instanceof ObjectNode second) {
             budget.occupy(Budget.bytes(0) * (2L + first.size() + second.size()));
-            ObjectNode merged = Nodes.FACTORY.objectNode();
+            ObjectNode merged = JsonNodes.FACTORY.objectNode();
             merged.setAll(JsonCost.measured(first, budget));
             return merged.setAll(JsonCost.measured(second, budget));
         }

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
@@ -111,7 +111,7 @@ public final class PoolReconciler {
             if (e.status().reason() != StatusReason.NOT_FOUND) {
                 throw e;
             }
-            return Nodes.FACTORY.objectNode();
+            return JsonNodes.FACTORY.objectNode();
         }
     }
 
@@ -169,7 +169,7 @@ public final class PoolReconciler {
                 foreign.add(name);
                 changes.add(() -> retain(name));
             } else if (shard.test(name) && (member == null || !PoolNodes.isUpToDate(node.labels(), node.annotations(),
-                    poolNodes.apply(member.pool, member.index, Nodes.FACTORY.objectNode())))) {
+                    poolNodes.apply(member.pool, member.index, JsonNodes.FACTORY.objectNode())))) {
                 changes.add(() -> reconcile(name, member));
             }
         });
@@ -180,7 +180,7 @@ public final class PoolReconciler {
         ApiPath path = NODES.named(name);
         if (poolNodes.isRegisteredByPool(api.get(path))) {
             log.info("Retaining Node {}, which is not part of a pool of this installation", name);
-            ObjectNode patch = Nodes.FACTORY.objectNode();
+            ObjectNode patch = JsonNodes.FACTORY.objectNode();
             patch.putObject("metadata").putObject("labels").put(PoolNodes.RETAINED_LABEL, "true");
             api.patch(path, patch);
         }

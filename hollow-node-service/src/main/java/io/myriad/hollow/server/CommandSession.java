@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.TransportException;
 import io.myriad.hollow.program.LimitException;
 import io.myriad.hollow.program.Slot;
@@ -61,7 +61,7 @@ final class CommandSession {
     }
 
     private void fail(String message) {
-        ObjectNode status = Nodes.FACTORY.objectNode();
+        ObjectNode status = JsonNodes.FACTORY.objectNode();
         status.putObject("metadata");
         end(status.put("status", "Failure").put("message", message).put("reason", "InternalError")
                 .put("code", 500));
@@ -87,7 +87,7 @@ final class CommandSession {
     }
 
     private static ObjectNode status(int exitCode) {
-        ObjectNode status = Nodes.FACTORY.objectNode();
+        ObjectNode status = JsonNodes.FACTORY.objectNode();
         status.putObject("metadata");
         if (exitCode == 0) {
             return status.put("status", "Success");

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
 import io.myriad.control.serving.ServerExchange;
@@ -190,7 +190,7 @@ final class KubeletApi {
         }
         switch (path) {
             case "pods", "runningpods/" -> {
-                ObjectNode list = Nodes.FACTORY.objectNode().put("kind", "PodList").put("apiVersion", "v1");
+                ObjectNode list = JsonNodes.FACTORY.objectNode().put("kind", "PodList").put("apiVersion", "v1");
                 list.putObject("metadata");
                 list.putArray("items").addAll(pods.pods(node));
                 json(exchange, list);

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.hollow.file.FileEntry;
 import io.myriad.hollow.file.FilePaths;
 import io.myriad.hollow.file.Volume;
@@ -175,7 +175,7 @@ record InitialFiles(ContainerView view, long created) {
     private String token() {
         String subject = "system:serviceaccount:" + view.namespace() + ":"
                 + view.pod.path("spec").path("serviceAccountName").asString("default");
-        String claims = Nodes.FACTORY.objectNode().put("iss", "simulated").put("sub", subject).toString();
+        String claims = JsonNodes.FACTORY.objectNode().put("iss", "simulated").put("sub", subject).toString();
         return encode("{\"alg\":\"none\"}") + "." + encode(claims) + "." + encode("not signed");
     }
 

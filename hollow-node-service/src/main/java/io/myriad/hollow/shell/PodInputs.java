@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Names;
 import io.myriad.hollow.preflight.ContainerChecks;
 import io.myriad.hollow.preflight.Image;
@@ -82,7 +82,7 @@ public final class PodInputs {
     }
 
     private static ObjectNode select(JsonNode object, List<String> fields) {
-        ObjectNode selected = Nodes.FACTORY.objectNode();
+        ObjectNode selected = JsonNodes.FACTORY.objectNode();
         fields.stream().filter(object::has).forEach(field -> selected.set(field, object.get(field)));
         return selected;
     }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.LimitException;
 import io.myriad.hollow.shell.ContainerOutcome.Handler;
@@ -33,7 +33,7 @@ public final class PodInterpreter {
      * @param checkpoint see {@link Budget}
      */
     public static PodOutcome shared(String inputs, Runnable checkpoint) {
-        JsonNode pod = Nodes.FACTORY.objectNode().set("spec", JsonMapper.shared().readTree(inputs));
+        JsonNode pod = JsonNodes.FACTORY.objectNode().set("spec", JsonMapper.shared().readTree(inputs));
         PodPrediction prediction = new PodPrediction(pod, null, checkpoint, bytes -> true);
         return new PodOutcome(outcomes(prediction), prediction.needsPod);
     }

@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.NullNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.JsonCost;
 
@@ -275,10 +275,10 @@ final class GoTemplate {
         list.propertyNames().forEach(key -> scope.budget.spend(key.length()));
         List<JsonNode> keys = new ArrayList<>();
         if (list.isObject()) {
-            list.propertyNames().stream().sorted().forEach(key -> keys.add(Nodes.FACTORY.stringNode(key)));
+            list.propertyNames().stream().sorted().forEach(key -> keys.add(JsonNodes.FACTORY.stringNode(key)));
         } else {
             for (int i = 0; i < list.size(); i++) {
-                keys.add(Nodes.FACTORY.numberNode(i));
+                keys.add(JsonNodes.FACTORY.numberNode(i));
             }
         }
         for (JsonNode key : keys) {
@@ -417,7 +417,7 @@ final class GoTemplate {
 
     private static JsonNode literal(String token) {
         if (token.startsWith("`")) {
-            return Nodes.FACTORY.stringNode(token.substring(1, token.length() - 1));
+            return JsonNodes.FACTORY.stringNode(token.substring(1, token.length() - 1));
         }
         try {
             if (!token.startsWith("\"") && token.length() > NUMBER_LENGTH_MAX) {

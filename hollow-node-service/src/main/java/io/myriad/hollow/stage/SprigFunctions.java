@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.StringNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 import static io.myriad.hollow.stage.TemplateFunctions.argument;
 import static java.util.Map.entry;
@@ -61,7 +61,7 @@ final class SprigFunctions {
     }
 
     private static JsonNode number(long value) {
-        return Nodes.FACTORY.numberNode(value);
+        return JsonNodes.FACTORY.numberNode(value);
     }
 
     private static String string(List<JsonNode> arguments, int index) {

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.YamlReader;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.PatchType;
 
 /**
@@ -94,7 +94,7 @@ public record Stage(String name, GroupVersionKind kind, Selector selects, Settin
             }
             remove.forEach(names::remove);
             names.addAll(add);
-            ObjectNode patch = Nodes.FACTORY.objectNode();
+            ObjectNode patch = JsonNodes.FACTORY.objectNode();
             ArrayNode list = patch.putObject("metadata").putArray("finalizers");
             names.forEach(list::add);
             return patch;
@@ -126,12 +126,12 @@ public record Stage(String name, GroupVersionKind kind, Selector selects, Settin
             } catch (StatusException e) {
                 throw new IllegalArgumentException("the template's result is not YAML: " + e.getMessage(), e);
             }
-            JsonNode described = documents.isEmpty() ? Nodes.FACTORY.objectNode() : documents.getFirst();
+            JsonNode described = documents.isEmpty() ? JsonNodes.FACTORY.objectNode() : documents.getFirst();
             if (root.isEmpty()) {
                 return described;
             }
             if (type != PatchType.JSON) {
-                return Nodes.FACTORY.objectNode().set(root, described);
+                return JsonNodes.FACTORY.objectNode().set(root, described);
             }
             for (JsonNode operation : described) {
                 if (!(operation instanceof ObjectNode fields)) {

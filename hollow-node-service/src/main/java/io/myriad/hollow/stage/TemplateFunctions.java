@@ -14,7 +14,7 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.JsonCost;
@@ -73,7 +73,7 @@ final class TemplateFunctions implements GoTemplate.Functions {
         add("Version", arguments -> text("myriad"));
         add("NodeConditions", arguments -> CONDITIONS);
         add("NodeName", arguments -> text(node));
-        add("NodePort", arguments -> Nodes.FACTORY.numberNode(network.kubeletPort()));
+        add("NodePort", arguments -> JsonNodes.FACTORY.numberNode(network.kubeletPort()));
         add("NodeIP", arguments -> first(network.ofNode(node)));
         add("NodeIPWith", arguments -> first(network.ofNode(argument(arguments, 0).asString(""))));
         add("NodeIPsWith", arguments -> all(network.ofNode(argument(arguments, 0).asString(""))));
@@ -87,7 +87,7 @@ final class TemplateFunctions implements GoTemplate.Functions {
     }
 
     private static JsonNode all(List<String> addresses) {
-        return Nodes.FACTORY.arrayNode().addAll(addresses.stream().map(TemplateFunctions::text).toList());
+        return JsonNodes.FACTORY.arrayNode().addAll(addresses.stream().map(TemplateFunctions::text).toList());
     }
 
     /** Returns pod IPs. The arguments are the node name and whether the pod uses the host network. */
@@ -111,7 +111,7 @@ final class TemplateFunctions implements GoTemplate.Functions {
         deep("le", arguments -> BooleanNode.valueOf(compare(arguments) <= 0));
         deep("gt", arguments -> BooleanNode.valueOf(compare(arguments) > 0));
         deep("ge", arguments -> BooleanNode.valueOf(compare(arguments) >= 0));
-        add("len", arguments -> Nodes.FACTORY.numberNode(argument(arguments, 0).isString()
+        add("len", arguments -> JsonNodes.FACTORY.numberNode(argument(arguments, 0).isString()
                 ? argument(arguments, 0).asString().length()
                 : argument(arguments, 0).size()));
         add("index", TemplateFunctions::index);
@@ -199,7 +199,7 @@ final class TemplateFunctions implements GoTemplate.Functions {
     }
 
     private static JsonNode dict(List<JsonNode> arguments) {
-        ObjectNode dict = Nodes.FACTORY.objectNode();
+        ObjectNode dict = JsonNodes.FACTORY.objectNode();
         for (int i = 0; i + 1 < arguments.size(); i += 2) {
             dict.set(arguments.get(i).asString(""), arguments.get(i + 1));
         }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 
 /** {@code /stats/summary}: the kubelet's Summary API. */
@@ -15,7 +15,7 @@ final class SummaryPage {
     private SummaryPage() {}
 
     static ObjectNode of(NodeStats stats) {
-        ObjectNode summary = Nodes.FACTORY.objectNode();
+        ObjectNode summary = JsonNodes.FACTORY.objectNode();
         usage(summary.putObject("node").put("nodeName", stats.name()), stats.started(), stats.usage(),
                 NodeStats.capacity(stats.node(), "memory"), stats.now());
         ArrayNode pods = summary.putArray("pods");

@@ -16,13 +16,13 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.DocumentVisitor;
 import io.myriad.api.codec.YamlReader;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** Parses the text of a file into documents, and passes on the items of lists one at a time. */
 final class DumpParser {
     private static final Pattern YAML_LINE = Pattern.compile("line (\\d+): ");
     /** Reads one value of a stream at a time. */
-    private static final ObjectReader JSON = JsonMapper.builder().nodeFactory(Nodes.FACTORY)
+    private static final ObjectReader JSON = JsonMapper.builder().nodeFactory(JsonNodes.FACTORY)
             .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build().readerFor(JsonNode.class);
 
     private DumpParser() {}

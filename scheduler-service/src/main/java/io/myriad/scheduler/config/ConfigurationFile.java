@@ -18,7 +18,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.YamlReader;
 import io.myriad.api.schema.ObjectType;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.election.LeaderElection;
 import io.myriad.files.TextFile;
 import io.myriad.flags.FlagValues;
@@ -128,7 +128,7 @@ public final class ConfigurationFile {
         findings.require(document.at("/clientConnection/burst").asInt(0) >= 0, FieldError.invalid(
                 "clientConnection.burst", document.at("/clientConnection/burst").asInt(0), "must be non-negative"));
         JsonNode given = document.path("profiles").isEmpty()
-                ? Nodes.FACTORY.arrayNode().add(Nodes.FACTORY.objectNode())
+                ? JsonNodes.FACTORY.arrayNode().add(JsonNodes.FACTORY.objectNode())
                 : document.path("profiles");
         int percent = ProfileReader.percent(document, "", 0, findings);
         ExtendersReader extendersReader = new ExtendersReader(findings);

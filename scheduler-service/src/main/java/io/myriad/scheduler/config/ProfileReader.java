@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.selector.NodeRequirement;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Names;
 import io.myriad.flags.FlagValues;
 import io.myriad.scheduler.core.Plugin;
@@ -27,7 +27,7 @@ import io.myriad.scheduler.model.SpreadConstraint;
 /** Converts a {@code KubeSchedulerProfile} to a {@link Profile}. */
 final class ProfileReader {
     private static final int MAX_CUSTOM_SCORE = 10;
-    private static final JsonNode NOTHING = Nodes.FACTORY.objectNode();
+    private static final JsonNode NOTHING = JsonNodes.FACTORY.objectNode();
 
     private final JsonNode given;
     private final String path;

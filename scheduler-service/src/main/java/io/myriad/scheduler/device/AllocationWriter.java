@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.scheduler.model.Node;
 
 /** Builds a claim's {@code status.allocation} from its allocated devices. */
@@ -28,7 +28,7 @@ final class AllocationWriter {
     }
 
     ObjectNode write(List<Search.Grant> grants) {
-        ObjectNode allocation = Nodes.FACTORY.objectNode();
+        ObjectNode allocation = JsonNodes.FACTORY.objectNode();
         ObjectNode devices = allocation.putObject("devices");
         ArrayNode results = devices.putArray("results");
         Map<DeviceClaim.Request, DeviceClaim.Alternative> chosen = new LinkedHashMap<>();
@@ -51,7 +51,7 @@ final class AllocationWriter {
     private static ObjectNode result(DeviceClaim.Request request, Search.Grant grant) {
         DeviceClaim.Alternative asked = grant.task().asked();
         Device device = grant.device();
-        ObjectNode result = Nodes.FACTORY.objectNode().put("request", request.nameOf(asked))
+        ObjectNode result = JsonNodes.FACTORY.objectNode().put("request", request.nameOf(asked))
                 .put("driver", device.id.driver()).put("pool", device.id.pool()).put("device", device.id.name());
         if (asked.adminAccess()) {
             result.put("adminAccess", true);
@@ -82,7 +82,7 @@ final class AllocationWriter {
      * applies to all requests.
      */
     private ArrayNode config(Map<DeviceClaim.Request, DeviceClaim.Alternative> chosen) {
-        ArrayNode config = Nodes.FACTORY.arrayNode();
+        ArrayNode config = JsonNodes.FACTORY.arrayNode();
         Map<String, Set<String>> users = new LinkedHashMap<>();
         chosen.forEach((request, asked) -> users.computeIfAbsent(asked.className(), any -> new LinkedHashSet<>())
                 .add(request.nameOf(asked)));
@@ -104,7 +104,7 @@ final class AllocationWriter {
 
     private static ObjectNode config(String source, Set<String> requests, JsonNode given,
             Map<DeviceClaim.Request, DeviceClaim.Alternative> chosen) {
-        ObjectNode config = Nodes.FACTORY.objectNode().put("source", source);
+        ObjectNode config = JsonNodes.FACTORY.objectNode().put("source", source);
         boolean forAll = chosen.entrySet().stream()
                 .allMatch(choice -> isFor(requests, choice.getKey(), choice.getValue()));
         if (!requests.isEmpty() && !forAll) {
@@ -126,7 +126,7 @@ final class AllocationWriter {
 
     /** Returns the node selector for the nodes that can use all the devices, or null if every node can. */
     private @Nullable JsonNode nodes(List<Search.Grant> grants) {
-        ObjectNode selector = Nodes.FACTORY.objectNode();
+        ObjectNode selector = JsonNodes.FACTORY.objectNode();
         ObjectNode term = selector.putArray("nodeSelectorTerms").addObject();
         for (Search.Grant grant : grants) {
             DeviceNodeSelection nodes = grant.slice().nodesPerDevice ? grant.device().nodes : grant.slice().nodes;

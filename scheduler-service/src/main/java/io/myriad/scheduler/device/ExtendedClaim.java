@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.scheduler.model.ExtendedRequest;
 import io.myriad.scheduler.model.Pod;
 
@@ -28,7 +28,7 @@ public record ExtendedClaim(DeviceClaim claim, ObjectNode spec, ArrayNode mappin
 
     /** @param classes the DeviceClass of each extended resource that the node does not advertise */
     static ExtendedClaim of(Pod pod, Map<String, DeviceClass> classes) {
-        ArrayNode mappings = Nodes.FACTORY.arrayNode();
+        ArrayNode mappings = JsonNodes.FACTORY.arrayNode();
         Map<String, Asked> requests = new TreeMap<>();
         new TreeMap<>(classes).forEach((resource, type) -> {
             List<ExtendedRequest> uses = pod.template().extended().stream()
@@ -44,7 +44,7 @@ public record ExtendedClaim(DeviceClaim claim, ObjectNode spec, ArrayNode mappin
             }
             brief(uses, lasting, type, requests, mappings);
         });
-        ObjectNode claim = Nodes.FACTORY.objectNode().put("apiVersion", "resource.k8s.io/v1").put("kind",
+        ObjectNode claim = JsonNodes.FACTORY.objectNode().put("apiVersion", "resource.k8s.io/v1").put("kind",
                 "ResourceClaim");
         ObjectNode metadata = claim.putObject("metadata").put("generateName", pod.name() + "-extended-resources-")
                 .put("namespace", pod.namespace());

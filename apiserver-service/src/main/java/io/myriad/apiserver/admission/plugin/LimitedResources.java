@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.quota.QuotaScopes;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.config.ConfigNode;
 
@@ -50,7 +50,7 @@ record LimitedResources(List<Limit> limits) {
 
     private static JsonNode scope(ConfigNode given) {
         ConfigNode.Fields fields = given.fields("scopeName", "operator", "values");
-        ObjectNode scope = Nodes.FACTORY.objectNode().put("scopeName", fields.at("scopeName").text())
+        ObjectNode scope = JsonNodes.FACTORY.objectNode().put("scopeName", fields.at("scopeName").text())
                 .put("operator", fields.at("operator").text());
         fields.at("values").texts().forEach(scope.putArray("values")::add);
         return scope;
@@ -90,7 +90,7 @@ record LimitedResources(List<Limit> limits) {
     }
 
     private static ObjectNode selector(JsonNode scope) {
-        ObjectNode spec = Nodes.FACTORY.objectNode();
+        ObjectNode spec = JsonNodes.FACTORY.objectNode();
         spec.putObject("scopeSelector").putArray("matchExpressions").add(scope);
         return spec;
     }

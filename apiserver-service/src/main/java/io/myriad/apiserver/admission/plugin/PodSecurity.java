@@ -18,7 +18,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.admission.IndexedInformer;
 import io.myriad.apiserver.admission.plugin.PodSecurityPolicy.Standard;
@@ -175,7 +175,7 @@ final class PodSecurity implements AdmissionPlugin {
         }
         ObjectNode current = lookup.current(NAMESPACES, "", namespace);
         return settings.policy(current == null
-                ? Nodes.FACTORY.missingNode()
+                ? JsonNodes.FACTORY.missingNode()
                 : current.path("metadata").path("labels"));
     }
 

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.admission.AdmissionPlugin.Attributes;
 import io.myriad.apiserver.config.ConfigNode;
@@ -37,7 +37,7 @@ record PodSecuritySettings(PodSecurityPolicy defaults, Set<String> usernames, Se
     static PodSecuritySettings of(ConfigNode document) {
         ConfigNode.Fields root = document.document(TYPES, "defaults", "exemptions");
         ConfigNode.Fields defaults = root.at("defaults").fields(DEFAULTS.toArray(String[]::new));
-        ObjectNode labels = Nodes.FACTORY.objectNode();
+        ObjectNode labels = JsonNodes.FACTORY.objectNode();
         for (String name : DEFAULTS) {
             ConfigNode value = defaults.at(name);
             if (!value.text().isEmpty()) {

@@ -10,7 +10,7 @@ import java.util.Set;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.admission.WarningRecorder;
 import io.myriad.cel.CostBudget;
 
@@ -21,7 +21,7 @@ final class AuditAnnotations {
     private static final int MAX_CHARACTERS = 10 * 1024;
 
     private final Map<String, Set<String>> values = new LinkedHashMap<>();
-    private final ArrayNode failures = Nodes.FACTORY.arrayNode();
+    private final ArrayNode failures = JsonNodes.FACTORY.arrayNode();
 
     /** Records a failed validation for a binding with the {@code Audit} action. */
     void failed(Binding binding, int index, String message) {

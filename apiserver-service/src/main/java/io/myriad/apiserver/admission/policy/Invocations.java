@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.admission.AdmittedObjects;
 import io.myriad.apiserver.admission.Configurations;
@@ -134,6 +134,6 @@ public final class Invocations {
     }
 
     static Object value(@Nullable JsonNode node) {
-        return AdmissionExpression.value(node == null ? Nodes.FACTORY.nullNode() : node);
+        return AdmissionExpression.value(node == null ? JsonNodes.FACTORY.nullNode() : node);
     }
 }

@@ -17,7 +17,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.admission.AdmittedObjects;
 import io.myriad.apiserver.authentication.User;
@@ -47,7 +47,7 @@ public final class Review {
      */
     public static ObjectNode request(String uid, AdmissionPlugin.Attributes write, AdmittedObjects.Version sent,
             @Nullable ObjectNode object, @Nullable ObjectNode old) {
-        ObjectNode request = Nodes.FACTORY.objectNode();
+        ObjectNode request = JsonNodes.FACTORY.objectNode();
         request.put("uid", uid);
         request.set("kind", kind(sent.kind()));
         request.set("resource", resource(sent.resource()));
@@ -77,17 +77,17 @@ public final class Review {
     }
 
     private static ObjectNode kind(GroupVersionKind kind) {
-        return Nodes.FACTORY.objectNode().put("group", kind.group()).put("version", kind.version())
+        return JsonNodes.FACTORY.objectNode().put("group", kind.group()).put("version", kind.version())
                 .put("kind", kind.kind());
     }
 
     private static ObjectNode resource(GroupVersionResource resource) {
-        return Nodes.FACTORY.objectNode().put("group", resource.group()).put("version", resource.version())
+        return JsonNodes.FACTORY.objectNode().put("group", resource.group()).put("version", resource.version())
                 .put("resource", resource.resource());
     }
 
     private static ObjectNode user(User user) {
-        ObjectNode info = Nodes.FACTORY.objectNode();
+        ObjectNode info = JsonNodes.FACTORY.objectNode();
         put(info, "username", user.name());
         put(info, "uid", user.uid());
         if (!user.groups().isEmpty()) {
@@ -108,7 +108,7 @@ public final class Review {
 
     /** Encodes an AdmissionReview of the given {@code admission.k8s.io} version. */
     static byte[] body(String version, ObjectNode request) {
-        ObjectNode review = Nodes.FACTORY.objectNode().put("kind", "AdmissionReview").put("apiVersion",
+        ObjectNode review = JsonNodes.FACTORY.objectNode().put("kind", "AdmissionReview").put("apiVersion",
                 "admission.k8s.io/" + version);
         review.set("request", request);
         return review.toString().getBytes(StandardCharsets.UTF_8);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.authentication.AnonymousAccess;
 import io.myriad.apiserver.authentication.Authenticator;
 import io.myriad.apiserver.authentication.User;
@@ -118,7 +118,7 @@ public final class AuthenticationConfiguration implements Authenticator {
     }
 
     private static ObjectNode entry(Flags flags) throws IOException {
-        ObjectNode entry = Nodes.FACTORY.objectNode();
+        ObjectNode entry = JsonNodes.FACTORY.objectNode();
         entry.putObject("issuer").put("url", flags.issuer)
                 .put("certificateAuthority", flags.authorities == null ? "" : TextFile.readAscii(flags.authorities))
                 .putArray("audiences").add(flags.clientId);

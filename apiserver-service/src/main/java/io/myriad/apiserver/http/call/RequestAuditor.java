@@ -20,7 +20,7 @@ import io.myriad.api.codec.ProtobufReader;
 import io.myriad.api.codec.YamlReader;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.audit.AuditRecord;
 import io.myriad.apiserver.audit.AuditTrail;
 import io.myriad.apiserver.authentication.User;
@@ -87,7 +87,7 @@ public final class RequestAuditor {
 
     private ObjectNode message(byte[] body) throws MalformedException {
         Envelope envelope = Envelope.parse(body);
-        ObjectNode object = Nodes.FACTORY.objectNode().put("kind", envelope.kind()).put("apiVersion",
+        ObjectNode object = JsonNodes.FACTORY.objectNode().put("kind", envelope.kind()).put("apiVersion",
                 envelope.apiVersion());
         ObjectType type = schema.kind(GroupVersionKind.of(envelope.apiVersion(), envelope.kind()));
         if (type != null) {

@@ -10,7 +10,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** Builds the {@code Status} object of a response. */
 public final class StatusTree {
@@ -47,7 +47,7 @@ public final class StatusTree {
     }
 
     private static ObjectNode head(String continueToken) {
-        ObjectNode tree = Nodes.FACTORY.objectNode();
+        ObjectNode tree = JsonNodes.FACTORY.objectNode();
         tree.put("kind", "Status").put("apiVersion", "v1");
         put(tree.putObject("metadata"), "continue", continueToken);
         return tree;

@@ -14,7 +14,7 @@ import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.codec.YamlList;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.stream.ChunkedBody;
 import io.myriad.apiserver.registry.CustomKind;
@@ -165,7 +165,7 @@ final class ListWriter {
 
     /** Returns a list's metadata. Lists of custom resources always have a {@code continue} field, as upstream's do. */
     static ObjectNode listMeta(ServedResource resource, ListResult list, boolean typed) {
-        ObjectNode metadata = Nodes.FACTORY.objectNode();
+        ObjectNode metadata = JsonNodes.FACTORY.objectNode();
         boolean custom = resource.form().encoding() == Encoding.JSON && !typed && resource.custom();
         if (!list.continueToken().isEmpty() || custom) {
             metadata.put("continue", list.continueToken());

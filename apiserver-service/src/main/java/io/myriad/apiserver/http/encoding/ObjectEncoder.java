@@ -19,7 +19,7 @@ import io.myriad.api.codec.Varints;
 import io.myriad.api.codec.WireReader;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.StoredKind.Encoding;
@@ -100,7 +100,7 @@ public final class ObjectEncoder {
 
     /** Converts an object to PartialObjectMetadata. */
     public ObjectNode partial(ObjectNode object, String version) {
-        ObjectNode tree = Nodes.FACTORY.objectNode();
+        ObjectNode tree = JsonNodes.FACTORY.objectNode();
         tree.put("kind", PARTIAL).put("apiVersion", META_GROUP + "/" + version);
         JsonNode metadata = object.get("metadata");
         if (metadata != null) {

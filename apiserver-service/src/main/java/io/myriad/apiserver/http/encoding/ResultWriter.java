@@ -16,7 +16,7 @@ import io.myriad.api.codec.ProtobufReader;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.StatusTree;
 import io.myriad.apiserver.registry.Result;
@@ -64,7 +64,7 @@ public final class ResultWriter {
         }
         byte[] message = ProtobufWriter.write(bookmark, resource.type());
         ObjectNode shown = ProtobufReader.read(message, 0, message.length, resource.type());
-        ObjectNode tree = Nodes.FACTORY.objectNode();
+        ObjectNode tree = JsonNodes.FACTORY.objectNode();
         tree.set("kind", bookmark.get("kind"));
         tree.set("apiVersion", bookmark.get("apiVersion"));
         tree.setAll(shown);
@@ -177,7 +177,7 @@ public final class ResultWriter {
                 if (tree.resource() == null) {
                     throw OutputFormat.notAcceptable(true);
                 }
-                ObjectNode metadata = Nodes.FACTORY.objectNode();
+                ObjectNode metadata = JsonNodes.FACTORY.objectNode();
                 String version = tree.object().path("metadata").path("resourceVersion").asString("");
                 if (!version.isEmpty()) {
                     metadata.put("resourceVersion", version);
@@ -189,13 +189,13 @@ public final class ResultWriter {
 
     /** Returns the list metadata for a Table of one object. */
     public static ObjectNode version(CachedObject object) {
-        return Nodes.FACTORY.objectNode().put("resourceVersion",
+        return JsonNodes.FACTORY.objectNode().put("resourceVersion",
                 Long.toString(object.resourceVersion()));
     }
 
     /** Responds with a Table of non-persisted objects of a built-in kind. */
     public void respondTable(HttpCall call, GroupVersionKind kind, List<ObjectNode> objects, OutputFormat format) {
-        respondTable(call, 200, columns.of(kind), objects, Nodes.FACTORY.objectNode(), format);
+        respondTable(call, 200, columns.of(kind), objects, JsonNodes.FACTORY.objectNode(), format);
     }
 
     private void respondTable(HttpCall call, int code, Columns<?> printed, List<ObjectNode> objects,

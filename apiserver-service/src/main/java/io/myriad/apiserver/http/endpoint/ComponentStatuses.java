@@ -11,7 +11,7 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Resource;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.http.encoding.OutputFormat;
@@ -48,7 +48,7 @@ public final class ComponentStatuses {
             view(call, resource, store(), format);
             return;
         }
-        ObjectNode list = Nodes.FACTORY.objectNode().put("kind", "ComponentStatusList").put("apiVersion",
+        ObjectNode list = JsonNodes.FACTORY.objectNode().put("kind", "ComponentStatusList").put("apiVersion",
                 "v1");
         list.putObject("metadata");
         ArrayNode items = list.putArray("items");
@@ -66,7 +66,7 @@ public final class ComponentStatuses {
 
     private ObjectNode store() {
         boolean healthy = storeHealthy.getAsBoolean();
-        ObjectNode status = Nodes.FACTORY.objectNode();
+        ObjectNode status = JsonNodes.FACTORY.objectNode();
         status.putObject("metadata").put("name", STORE);
         status.putArray("conditions").addObject().put("type", "Healthy").put("status", healthy ? "True" : "False")
                 .put("message", healthy ? "ok" : "store is not responding");

@@ -5,7 +5,7 @@ import java.util.List;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.encoding.BufferedBody;
 import io.myriad.apiserver.http.encoding.ResultWriter;
@@ -25,7 +25,7 @@ public final class IssuerPaths implements NonResourcePaths.PathHandler {
      * @param keys the JWKS as JSON
      */
     public IssuerPaths(String issuer, String jwksUri, List<String> algorithms, String keys) {
-        ObjectNode description = Nodes.FACTORY.objectNode().put("issuer", issuer).put("jwks_uri", jwksUri);
+        ObjectNode description = JsonNodes.FACTORY.objectNode().put("issuer", issuer).put("jwks_uri", jwksUri);
         description.putArray("response_types_supported").add("id_token");
         description.putArray("subject_types_supported").add("public");
         algorithms.forEach(description.putArray("id_token_signing_alg_values_supported")::add);

@@ -16,7 +16,7 @@ import io.myriad.api.codec.MediaType;
 import io.myriad.api.codec.PrettyJson;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.zpages.DebugPages;
 import io.myriad.apiserver.discovery.DiscoveryDocuments;
 import io.myriad.apiserver.http.call.HttpCall;
@@ -201,7 +201,7 @@ public final class NonResourcePaths {
     }
 
     private void index(HttpCall call) {
-        ObjectNode document = Nodes.FACTORY.objectNode();
+        ObjectNode document = JsonNodes.FACTORY.objectNode();
         listed().forEach(document.putArray("paths")::add);
         json(call, document);
     }

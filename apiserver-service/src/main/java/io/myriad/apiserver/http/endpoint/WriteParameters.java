@@ -14,7 +14,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.apply.ManagedFields;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.admission.WarningRecorder;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.http.call.HttpCall;
@@ -75,7 +75,7 @@ final class WriteParameters {
 
     private static boolean dryRun(List<String> values, List<FieldError> errors) {
         if (!values.stream().allMatch("All"::equals)) {
-            ArrayNode sent = Nodes.FACTORY.arrayNode();
+            ArrayNode sent = JsonNodes.FACTORY.arrayNode();
             values.forEach(sent::add);
             errors.add(FieldError.notSupported("dryRun", sent, List.of("All")));
         }

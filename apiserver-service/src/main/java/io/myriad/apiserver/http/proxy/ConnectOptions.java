@@ -9,7 +9,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.http.call.QueryParameters;
 
 /** Builds the options object of a CONNECT request, such as PodExecOptions, for admission. */
@@ -26,7 +26,7 @@ public final class ConnectOptions {
      * @param type the type of {@code kind}
      */
     public static ObjectNode read(QueryParameters query, String rest, GroupVersionKind kind, ObjectType type) {
-        ObjectNode options = Nodes.FACTORY.objectNode().put("kind", kind.kind()).put("apiVersion",
+        ObjectNode options = JsonNodes.FACTORY.objectNode().put("kind", kind.kind()).put("apiVersion",
                 kind.apiVersion());
         for (Field field : type.fields()) {
             String name = field.name();

@@ -13,7 +13,7 @@ import io.myriad.api.codec.ByteArraySink;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.codec.Varints;
 import io.myriad.api.schema.ObjectType;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.http.call.ClientAccount;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.StatusTree;
@@ -129,7 +129,7 @@ public final class WatchFrames {
     }
 
     private ObjectNode bookmark(Event event) {
-        ObjectNode bookmark = Nodes.FACTORY.objectNode();
+        ObjectNode bookmark = JsonNodes.FACTORY.objectNode();
         bookmark.put("kind", kind.kind()).put("apiVersion", kind.apiVersion());
         ObjectNode metadata = bookmark.putObject("metadata");
         metadata.put("resourceVersion", Long.toString(event.resourceVersion()));
@@ -140,7 +140,7 @@ public final class WatchFrames {
     }
 
     private ObjectNode bookmarkTable(ObjectNode bookmark) {
-        ObjectNode table = Nodes.FACTORY.objectNode();
+        ObjectNode table = JsonNodes.FACTORY.objectNode();
         table.put("kind", "Table").put("apiVersion", ObjectEncoder.META_GROUP + "/" + format.viewVersion());
         table.putObject("metadata").set("resourceVersion", bookmark.path("metadata").get("resourceVersion"));
         table.putNull("columnDefinitions");

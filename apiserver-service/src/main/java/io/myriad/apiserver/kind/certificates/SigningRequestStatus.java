@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.difference.Difference;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Certificates;
@@ -119,7 +119,7 @@ public final class SigningRequestStatus {
     }
 
     private static JsonNode list(List<JsonNode> elements) {
-        return Nodes.FACTORY.arrayNode().addAll(elements);
+        return JsonNodes.FACTORY.arrayNode().addAll(elements);
     }
 
     /** @param before the types of the old conditions, whose existing errors are tolerated */

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.kind.autoscaling.AutoscalerAnnotations;
 import io.myriad.apiserver.kind.strategy.Defaults;
 
@@ -28,7 +28,7 @@ final class AutoscalerConversion implements Conversion {
         AutoscalerAnnotations.drop(stored);
         TreeMap<String, JsonNode> travelling = new TreeMap<>();
         if (stored.get("spec") instanceof ObjectNode spec) {
-            ArrayNode others = Nodes.FACTORY.arrayNode();
+            ArrayNode others = JsonNodes.FACTORY.arrayNode();
             JsonNode metrics = spec.remove("metrics");
             if (metrics != null) {
                 for (JsonNode metric : metrics) {
@@ -80,7 +80,7 @@ final class AutoscalerConversion implements Conversion {
         if (served.get("spec") instanceof ObjectNode spec) {
             ArrayNode metrics = readAnnotation(metadata, AutoscalerAnnotations.METRICS) instanceof ArrayNode others
                     ? AutoscalerMetrics.targetsFromOld(others)
-                    : Nodes.FACTORY.arrayNode();
+                    : JsonNodes.FACTORY.arrayNode();
             JsonNode cpu = spec.remove("targetCPUUtilizationPercentage");
             if (cpu != null) {
                 addCpu(metrics, "target").put("type", "Utilization").set("averageUtilization", cpu);
@@ -125,7 +125,7 @@ final class AutoscalerConversion implements Conversion {
 
     private static void keep(TreeMap<String, JsonNode> travelling, String name, JsonNode value) {
         if (!value.isEmpty()) {
-            travelling.put(name, Nodes.FACTORY
+            travelling.put(name, JsonNodes.FACTORY
                     .stringNode(new String(JsonWriter.write(value), StandardCharsets.UTF_8)));
         }
     }

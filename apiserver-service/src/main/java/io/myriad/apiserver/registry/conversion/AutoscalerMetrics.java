@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Converts metrics and behavior to and from the round-trip annotations of {@code autoscaling/v1}. Their format differs
@@ -47,7 +47,7 @@ final class AutoscalerMetrics {
     }
 
     private static ArrayNode each(JsonNode metrics, Form form) {
-        ArrayNode converted = Nodes.FACTORY.arrayNode();
+        ArrayNode converted = JsonNodes.FACTORY.arrayNode();
         for (JsonNode metric : metrics) {
             ObjectNode one = converted.addObject();
             set(one, "type", metric.get("type"));
@@ -61,7 +61,7 @@ final class AutoscalerMetrics {
     }
 
     private static ObjectNode toOld(String source, JsonNode metric, String value) {
-        ObjectNode old = Nodes.FACTORY.objectNode();
+        ObjectNode old = JsonNodes.FACTORY.objectNode();
         JsonNode amount = metric.path(value);
         JsonNode name = metric.path("metric").get("name");
         JsonNode selector = metric.path("metric").get("selector");
@@ -100,8 +100,8 @@ final class AutoscalerMetrics {
     }
 
     private static ObjectNode fromOld(String source, JsonNode old, String value) {
-        ObjectNode metric = Nodes.FACTORY.objectNode();
-        ObjectNode amount = Nodes.FACTORY.objectNode();
+        ObjectNode metric = JsonNodes.FACTORY.objectNode();
+        ObjectNode amount = JsonNodes.FACTORY.objectNode();
         boolean aim = value.equals("target");
         if (source.equals("object") && old.get("target") instanceof ObjectNode described) {
             metric.set("describedObject", described);
@@ -142,7 +142,7 @@ final class AutoscalerMetrics {
 
     /** Converts {@code spec.behavior} to the annotation format: Go field names, and null for absent fields. */
     static ObjectNode behaviorToOld(JsonNode behavior) {
-        ObjectNode old = Nodes.FACTORY.objectNode();
+        ObjectNode old = JsonNodes.FACTORY.objectNode();
         for (String direction : DIRECTIONS) {
             if (!(behavior.get(direction) instanceof ObjectNode rules)) {
                 old.putNull(capitalize(direction));
@@ -152,7 +152,7 @@ final class AutoscalerMetrics {
             for (String field : List.of("stabilizationWindowSeconds", "selectPolicy", "policies", "tolerance")) {
                 JsonNode value = rules.get(field);
                 oldRules.set(capitalize(field), value == null
-                        ? Nodes.FACTORY.nullNode()
+                        ? JsonNodes.FACTORY.nullNode()
                         : field.equals("policies") ? renamed(value, AutoscalerMetrics::capitalize) : value);
             }
         }
@@ -167,7 +167,7 @@ final class AutoscalerMetrics {
     /** Returns a copy with renamed fields and without null values. */
     private static JsonNode renamed(JsonNode node, UnaryOperator<String> name) {
         if (node instanceof ObjectNode object) {
-            ObjectNode copy = Nodes.FACTORY.objectNode();
+            ObjectNode copy = JsonNodes.FACTORY.objectNode();
             object.properties().forEach(property -> {
                 if (!property.getValue().isNull()) {
                     copy.set(name.apply(property.getKey()), renamed(property.getValue(), name));
@@ -176,7 +176,7 @@ final class AutoscalerMetrics {
             return copy;
         }
         if (node instanceof ArrayNode array) {
-            ArrayNode copy = Nodes.FACTORY.arrayNode();
+            ArrayNode copy = JsonNodes.FACTORY.arrayNode();
             array.forEach(item -> copy.add(renamed(item, name)));
             return copy;
         }
@@ -192,7 +192,7 @@ final class AutoscalerMetrics {
     }
 
     private static JsonNode orZero(@Nullable JsonNode quantity) {
-        return quantity == null ? Nodes.FACTORY.stringNode("0") : quantity;
+        return quantity == null ? JsonNodes.FACTORY.stringNode("0") : quantity;
     }
 
     private static void set(ObjectNode object, String name, @Nullable JsonNode value) {

@@ -3,7 +3,7 @@ package io.myriad.apiserver.registry.conversion;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Sets {@code apiVersion} and {@code kind} on a StatefulSet's {@code volumeClaimTemplates}, which protobuf storage
@@ -14,7 +14,7 @@ final class ClaimTemplates implements Conversion {
     public ObjectNode toServed(ObjectNode stored) {
         if (stored.path("spec").get("volumeClaimTemplates") instanceof ArrayNode templates) {
             for (int i = 0; i < templates.size(); i++) {
-                ObjectNode typed = Nodes.FACTORY.objectNode();
+                ObjectNode typed = JsonNodes.FACTORY.objectNode();
                 typed.put("kind", "PersistentVolumeClaim").put("apiVersion", "v1");
                 typed.setAll((ObjectNode) templates.get(i));
                 templates.set(i, typed);

@@ -5,7 +5,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.kind.strategy.Strategy;
 
 /**
@@ -79,7 +79,7 @@ final class DeviceConversion implements Conversion {
     }
 
     private static ObjectNode takeAllBut(ObjectNode object, List<String> kept) {
-        ObjectNode taken = Nodes.FACTORY.objectNode();
+        ObjectNode taken = JsonNodes.FACTORY.objectNode();
         for (String name : List.copyOf(object.propertyNames())) {
             if (!kept.contains(name)) {
                 taken.set(name, object.remove(name));

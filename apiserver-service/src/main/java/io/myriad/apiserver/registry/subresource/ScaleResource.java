@@ -20,7 +20,7 @@ import io.myriad.api.apply.ScaleOwnership;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.selector.LabelSelector;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.registry.Metadata;
@@ -200,7 +200,7 @@ public final class ScaleResource implements ObjectPart {
 
     /** Returns the Scale of an object. */
     private ObjectNode scaleOf(ObjectNode object) {
-        ObjectNode result = Nodes.FACTORY.objectNode().put("kind", KIND.kind()).put("apiVersion",
+        ObjectNode result = JsonNodes.FACTORY.objectNode().put("kind", KIND.kind()).put("apiVersion",
                 KIND.apiVersion());
         ObjectNode metadata = result.putObject("metadata");
         for (String field : List.of("name", "namespace", "uid", "resourceVersion", "creationTimestamp")) {
@@ -241,7 +241,7 @@ public final class ScaleResource implements ObjectPart {
         for (String part : path) {
             node = node.path(part);
         }
-        return path.isEmpty() ? Nodes.FACTORY.missingNode() : node;
+        return path.isEmpty() ? JsonNodes.FACTORY.missingNode() : node;
     }
 
     private static void put(ObjectNode object, List<String> path, int value) {

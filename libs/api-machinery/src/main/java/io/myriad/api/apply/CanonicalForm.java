@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Converts objects to the form that they have after upstream has decoded and encoded them: omits empty {@code
@@ -19,7 +19,7 @@ import io.myriad.api.tree.Nodes;
  * differs from a new one. Custom resources, which have no protobuf type, are left unchanged.
  */
 final class CanonicalForm {
-    private static final JsonNodeFactory NODES = Nodes.FACTORY;
+    private static final JsonNodeFactory NODES = JsonNodes.FACTORY;
 
     private CanonicalForm() {}
 
@@ -28,7 +28,7 @@ final class CanonicalForm {
      * unchanged parts.
      */
     static ObjectNode of(ObjectNode object, ObjectType type) {
-        if (type.protoName() == null || Nodes.encoded(object) != null) {
+        if (type.protoName() == null || JsonNodes.encoded(object) != null) {
             return object;
         }
         ObjectNode copy = null;

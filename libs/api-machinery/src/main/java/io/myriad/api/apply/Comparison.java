@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.JsonValues;
 
 /**
@@ -102,7 +102,7 @@ record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
 
     /** Compares two values, one of which may be absent. */
     private static Change compare(Shape shape, @Nullable JsonNode before, @Nullable JsonNode after) {
-        if (before == after || Nodes.haveSameEncoding(before, after)) {
+        if (before == after || JsonNodes.haveSameEncoding(before, after)) {
             return Change.NONE;
         }
         JsonNode present = after != null && !after.isNull() || before == null ? after : before;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * A set of field paths, such as the fields that one manager owns. It is a tree, serialized as {@code fieldsV1}. A path
@@ -99,7 +99,7 @@ public final class FieldSet {
     }
 
     private ObjectNode toJson(boolean member) {
-        ObjectNode json = Nodes.FACTORY.objectNode();
+        ObjectNode json = JsonNodes.FACTORY.objectNode();
         if (member && elements.length > 0) {
             json.putObject(".");
         }

@@ -7,7 +7,7 @@ import io.myriad.api.codec.ByteArraySink;
 import io.myriad.api.codec.DirectMappedCache;
 import io.myriad.api.codec.EncodedJson;
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Converts between field sets and {@code fieldsV1} without building its tree, which is as large as the rest of an
@@ -24,7 +24,7 @@ final class FieldsV1 {
 
     /** See {@link FieldSet#parse}. */
     static FieldSet parse(JsonNode fieldsV1) {
-        if (!(Nodes.encoded(fieldsV1) instanceof EncodedJson text) || text.length() > MAX_CACHED_BYTES) {
+        if (!(JsonNodes.encoded(fieldsV1) instanceof EncodedJson text) || text.length() > MAX_CACHED_BYTES) {
             return FieldSet.parse(fieldsV1);
         }
         return PARSED.get(text.data(), text.offset(), text.offset() + text.length(), fieldsV1, FieldSet::parse);
@@ -37,7 +37,7 @@ final class FieldsV1 {
         }
         ByteArraySink out = new ByteArraySink(24 * set.size());
         write(set, false, out);
-        return Nodes.lazy(new EncodedJson(out.array(), 0, out.size()));
+        return JsonNodes.lazy(new EncodedJson(out.array(), 0, out.size()));
     }
 
     private static void write(FieldSet set, boolean member, ByteArraySink out) {

@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** The decoded {@code metadata.managedFields} of an object. Not thread-safe. */
 final class Managers {
@@ -122,7 +122,7 @@ final class Managers {
     ArrayNode encode() {
         List<Map.Entry<Id, Owned>> sorted = new ArrayList<>(owners.entrySet());
         sorted.sort(ENTRY_ORDER);
-        ArrayNode entries = Nodes.FACTORY.arrayNode(sorted.size());
+        ArrayNode entries = JsonNodes.FACTORY.arrayNode(sorted.size());
         for (Map.Entry<Id, Owned> owner : sorted) {
             ObjectNode entry = entries.addObject();
             entry.put("manager", owner.getKey().manager);

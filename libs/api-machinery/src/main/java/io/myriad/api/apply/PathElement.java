@@ -13,7 +13,7 @@ import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.JsonValues;
 
 /**
@@ -116,7 +116,7 @@ sealed interface PathElement extends Comparable<PathElement> {
 
     private static String serializedJson(PathElement step) {
         if (step instanceof Key key) {
-            ObjectNode object = Nodes.FACTORY.objectNode();
+            ObjectNode object = JsonNodes.FACTORY.objectNode();
             key.fields.forEach(field -> object.set(field.name, field.value));
             return "k:" + json(object);
         }

@@ -16,14 +16,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Merges configurations into objects and removes fields from them. Results share unchanged parts with the arguments,
  * which are not modified.
  */
 final class Trees {
-    private static final JsonNodeFactory NODES = Nodes.FACTORY;
+    private static final JsonNodeFactory NODES = JsonNodes.FACTORY;
 
     private Trees() {}
 

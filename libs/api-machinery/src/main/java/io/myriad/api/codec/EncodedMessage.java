@@ -6,7 +6,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.tree.Encoded;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** An object as a protobuf message. */
 final class EncodedMessage extends Encoded {
@@ -32,6 +32,6 @@ final class EncodedMessage extends Encoded {
 
     /** Returns the message that a node was decoded from, if it has this type and the node is unmodified. */
     static @Nullable EncodedMessage of(@Nullable JsonNode node, ObjectType type) {
-        return Nodes.encoded(node) instanceof EncodedMessage message && message.type.equals(type) ? message : null;
+        return JsonNodes.encoded(node) instanceof EncodedMessage message && message.type.equals(type) ? message : null;
     }
 }

@@ -25,7 +25,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Decodes JSON to a tree by the rules with which upstream decodes it to a struct: field names are case-sensitive,
@@ -43,7 +43,7 @@ public final class JsonReader {
      */
     public record Parsed(ObjectNode object, List<String> problems) {}
 
-    private static final JsonNodeFactory NODES = Nodes.FACTORY;
+    private static final JsonNodeFactory NODES = JsonNodes.FACTORY;
     private static final JsonFactory FACTORY = JsonFactory.builder().streamReadConstraints(
             StreamReadConstraints.builder().maxNestingDepth(CodecLimits.MAX_DEPTH).maxNumberLength(1000).build())
             .build();

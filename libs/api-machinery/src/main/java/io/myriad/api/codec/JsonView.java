@@ -5,7 +5,7 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** A view of a JSON value. Its members are located once; everything else is decoded on demand. */
 final class JsonView extends DecodedView {
@@ -40,7 +40,7 @@ final class JsonView extends DecodedView {
         String text = JsonScanner.text(data, offset, length);
         return new TreeView(text == null
                 ? JsonReader.readValue(data, offset, length)
-                : Nodes.FACTORY.stringNode(text));
+                : JsonNodes.FACTORY.stringNode(text));
     }
 
     @Override

@@ -19,7 +19,7 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
 import io.myriad.api.schema.WireLayout;
 import io.myriad.api.schema.WireLayout.Slot;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.GoDuration;
 import io.myriad.api.value.Quantity;
 import io.myriad.api.value.Timestamps;
@@ -31,7 +31,7 @@ import io.myriad.api.value.Timestamps;
  * accepted, as protobuf requires.
  */
 public final class ProtobufReader {
-    private static final JsonNodeFactory NODES = Nodes.FACTORY;
+    private static final JsonNodeFactory NODES = JsonNodes.FACTORY;
     private static final JsonMapper RAW = JsonMapper
             .builder(JsonFactory.builder()
                     // Do not intern property names: those in managed fields contain IP addresses, so the table would
@@ -78,7 +78,7 @@ public final class ProtobufReader {
     }
 
     /**
-     * Like {@link #read}, but nested objects are {@linkplain Nodes#lazy lazy}. It is meant for messages that an API server
+     * Like {@link #read}, but nested objects are {@linkplain JsonNodes#lazy lazy}. It is meant for messages that an API server
      * has encoded: a malformed part fails only when it is accessed, and unmodified parts keep any unknown fields.
      */
     public static ObjectNode readLazily(byte[] message, int offset, int length, ObjectType type) {
@@ -283,7 +283,7 @@ public final class ProtobufReader {
         return switch (type.form()) {
             case OBJECT -> {
                 if (lazy && length > 0) {
-                    yield Nodes.lazy(new EncodedMessage(data, offset, length, type, depth));
+                    yield JsonNodes.lazy(new EncodedMessage(data, offset, length, type, depth));
                 }
                 ObjectNode object = NODES.objectNode();
                 readFields(object, type.layout(), offset, length, depth);
@@ -366,7 +366,7 @@ public final class ProtobufReader {
         }
         int from = (int) (place >>> 32);
         return lazy && data[from] == '{'
-                ? Nodes.lazy(new EncodedJson(data, from, (int) place))
+                ? JsonNodes.lazy(new EncodedJson(data, from, (int) place))
                 : readJson(data, from, (int) place);
     }
 

@@ -5,7 +5,7 @@ import java.util.Objects;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.schema.ObjectType;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Transcodes a protobuf message to JSON in a single pass, without an intermediate tree or allocations per field. The
@@ -84,7 +84,7 @@ public final class ProtobufToJson {
 
     private static void writeViaTree(byte[] message, int offset, int length, ObjectType type, String apiVersion,
             String kind, ByteArraySink out) {
-        ObjectNode object = Nodes.FACTORY.objectNode();
+        ObjectNode object = JsonNodes.FACTORY.objectNode();
         if (!kind.isEmpty()) {
             object.put("kind", kind);
         }

@@ -17,7 +17,7 @@ import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.WireLayout;
 import io.myriad.api.schema.WireLayout.Slot;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.GoDuration;
 import io.myriad.api.value.Quantity;
 import io.myriad.api.value.Timestamps;
@@ -27,7 +27,7 @@ import io.myriad.api.value.Timestamps;
  * fields even if zero, maps sorted by key, and no packed lists.
  */
 public final class ProtobufWriter {
-    private static final ObjectNode NOTHING = Nodes.FACTORY.objectNode();
+    private static final ObjectNode NOTHING = JsonNodes.FACTORY.objectNode();
 
     private final ReverseBuffer out;
 
@@ -198,7 +198,7 @@ public final class ProtobufWriter {
             case RAW_JSON, RAW_OBJECT -> {
                 if (value != null) {
                     int end = out.size();
-                    if (Nodes.encoded(value) instanceof EncodedJson text) {
+                    if (JsonNodes.encoded(value) instanceof EncodedJson text) {
                         out.raw(text.data(), text.offset(), text.length());
                     } else {
                         out.raw(JsonWriter.write(value));

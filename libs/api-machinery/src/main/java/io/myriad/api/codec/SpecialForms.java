@@ -9,14 +9,14 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.GoDuration;
 import io.myriad.api.value.Quantity;
 import io.myriad.api.value.Timestamps;
 
 /** Canonical strings and zero values of the types with custom JSON marshalling, such as timestamps and quantities. */
 final class SpecialForms {
-    private static final JsonNodeFactory NODES = Nodes.FACTORY;
+    private static final JsonNodeFactory NODES = JsonNodes.FACTORY;
 
     private SpecialForms() {}
 

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Copies a tree that has no unknown fields and no values of the wrong type, with the result of {@link JsonReader}. It
@@ -19,7 +19,7 @@ import io.myriad.api.tree.Nodes;
  */
 final class TypedCopy implements BiConsumer<String, JsonNode> {
     private final Shape shape;
-    private @Nullable ObjectNode copy = Nodes.FACTORY.objectNode();
+    private @Nullable ObjectNode copy = JsonNodes.FACTORY.objectNode();
 
     private TypedCopy(Shape shape) {
         this.shape = shape;
@@ -65,7 +65,7 @@ final class TypedCopy implements BiConsumer<String, JsonNode> {
     }
 
     private static @Nullable JsonNode elements(ArrayNode array, Shape shape) {
-        ArrayNode elements = Nodes.FACTORY.arrayNode(array.size());
+        ArrayNode elements = JsonNodes.FACTORY.arrayNode(array.size());
         for (int i = 0; i < array.size(); i++) {
             JsonNode element = of(array.get(i), shape);
             if (element == null) {

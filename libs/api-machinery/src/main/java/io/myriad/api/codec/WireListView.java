@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.schema.WireLayout.Cardinality;
 import io.myriad.api.schema.WireLayout.Slot;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** A view of a protobuf list or map: the repeated field with one number in the enclosing message. */
 final class WireListView extends ObjectView {
@@ -116,11 +116,11 @@ final class WireListView extends ObjectView {
     @Override
     public JsonNode tree() {
         if (slot.cardinality() == Cardinality.MAP) {
-            ObjectNode map = Nodes.FACTORY.objectNode();
+            ObjectNode map = JsonNodes.FACTORY.objectNode();
             entries((key, value) -> map.set(key, value.tree()));
             return map;
         }
-        ArrayNode list = Nodes.FACTORY.arrayNode();
+        ArrayNode list = JsonNodes.FACTORY.arrayNode();
         forEach(element -> list.add(element.tree()));
         return list;
     }

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -45,7 +45,7 @@ public final class YamlList implements ConvertingSink {
                 ObjectNode element = object(Arrays.copyOfRange(bytes, from, offset + length));
                 // Sequences are not indented, so an element has the same text at the top level as under a top-level
                 // key.
-                byte[] text = YamlText.write(Nodes.FACTORY.arrayNode().add(element));
+                byte[] text = YamlText.write(JsonNodes.FACTORY.arrayNode().add(element));
                 to.write(text, 0, text.length);
             }
 

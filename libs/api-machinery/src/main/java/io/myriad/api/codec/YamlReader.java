@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.schema.ObjectType;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Reads YAML into a tree by the rules of sigs.k8s.io/yaml, which converts YAML 1.1 to JSON: {@code yes}, {@code on} and
@@ -47,7 +47,7 @@ public final class YamlReader {
     private static final String STR_TAG = "tag:yaml.org,2002:str";
     private static final String BINARY_TAG = "tag:yaml.org,2002:binary";
 
-    private static final JsonNodeFactory NODES = Nodes.FACTORY;
+    private static final JsonNodeFactory NODES = JsonNodes.FACTORY;
 
     private final ParserImpl parser;
     private final Map<String, JsonNode> anchors = new HashMap<>();

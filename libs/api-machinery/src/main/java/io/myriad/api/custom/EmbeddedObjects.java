@@ -12,7 +12,7 @@ import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Coerces the metadata of custom resources and of embedded resources to a valid {@code ObjectMeta}, regardless of their
@@ -68,7 +68,7 @@ public final class EmbeddedObjects {
     }
 
     private static void coerceMetadata(ObjectNode object, String path, @Nullable List<String> problems) {
-        ObjectNode alone = Nodes.FACTORY.objectNode();
+        ObjectNode alone = JsonNodes.FACTORY.objectNode();
         alone.set("metadata", object.path("metadata"));
         JsonReader.Parsed parsed = JsonReader.read(JsonWriter.write(alone), Holder.TYPE);
         JsonNode metadata = parsed.object().get("metadata");

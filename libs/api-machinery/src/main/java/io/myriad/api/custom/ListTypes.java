@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** Validates lists of type {@code set} and {@code map}: elements and keys must be unique. */
 public final class ListTypes {
@@ -56,7 +56,7 @@ public final class ListTypes {
                         "must be an object for an array of list-type map"));
                 return;
             }
-            ObjectNode key = Nodes.FACTORY.objectNode();
+            ObjectNode key = JsonNodes.FACTORY.objectNode();
             for (String name : schema.mapKeys()) {
                 if (element.has(name)) {
                     key.set(name, element.path(name));

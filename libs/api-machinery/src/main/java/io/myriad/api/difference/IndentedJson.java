@@ -9,7 +9,7 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** Formats JSON as lines, like Go's {@code json.MarshalIndent} with an indent of one space. */
 final class IndentedJson {
@@ -37,7 +37,7 @@ final class IndentedJson {
             for (Iterator<Map.Entry<String, JsonNode>> fields = value.properties().iterator(); fields.hasNext();) {
                 Map.Entry<String, JsonNode> field = fields.next();
                 newLine();
-                line.append(scalar(Nodes.FACTORY.stringNode(field.getKey()))).append(": ");
+                line.append(scalar(JsonNodes.FACTORY.stringNode(field.getKey()))).append(": ");
                 write(field.getValue());
                 line.append(fields.hasNext() ? "," : "");
             }

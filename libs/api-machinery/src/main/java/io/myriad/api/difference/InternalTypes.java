@@ -16,7 +16,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Converts objects to the form of upstream's internal API types, which its diffs are based on: fields have their Go
@@ -67,30 +67,30 @@ final class InternalTypes {
     static JsonNode show(String type, JsonNode value) {
         boolean absent = value.isMissingNode() || value.isNull();
         if (type.startsWith("*")) {
-            return absent ? Nodes.FACTORY.nullNode() : show(type.substring(1), value);
+            return absent ? JsonNodes.FACTORY.nullNode() : show(type.substring(1), value);
         }
         if (type.startsWith("[]")) {
             if (absent) {
-                return Nodes.FACTORY.nullNode();
+                return JsonNodes.FACTORY.nullNode();
             }
-            ArrayNode list = Nodes.FACTORY.arrayNode(value.size());
+            ArrayNode list = JsonNodes.FACTORY.arrayNode(value.size());
             value.forEach(element -> list.add(show(type.substring(2), element)));
             return list;
         }
         if (type.startsWith("{}")) {
             if (absent) {
-                return Nodes.FACTORY.nullNode();
+                return JsonNodes.FACTORY.nullNode();
             }
             TreeMap<String, JsonNode> entries = new TreeMap<>();
             value.forEachEntry((key, entry) -> entries.put(key, show(type.substring(2), entry)));
-            return Nodes.FACTORY.objectNode().setAll(entries);
+            return JsonNodes.FACTORY.objectNode().setAll(entries);
         }
         List<Field> fields = TYPES.get(type);
         return fields != null ? struct(fields, value) : absent ? zero(type) : value;
     }
 
     private static ObjectNode struct(List<Field> fields, JsonNode value) {
-        ObjectNode struct = Nodes.FACTORY.objectNode();
+        ObjectNode struct = JsonNodes.FACTORY.objectNode();
         for (Field field : fields) {
             JsonNode found = value;
             for (String name : field.path) {
@@ -106,7 +106,7 @@ final class InternalTypes {
     }
 
     private static JsonNode zero(String type) {
-        JsonNodeFactory nodes = Nodes.FACTORY;
+        JsonNodeFactory nodes = JsonNodes.FACTORY;
         return switch (type) {
             case "string" -> nodes.stringNode("");
             case "quantity" -> nodes.stringNode("0");

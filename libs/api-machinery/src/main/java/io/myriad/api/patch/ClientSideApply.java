@@ -13,7 +13,7 @@ import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Client-side {@code kubectl apply}. It sets what a manifest has, removes what only the previously applied manifest
@@ -40,7 +40,7 @@ public final class ClientSideApply {
         ObjectNode annotated = annotated(manifest);
         if (live == null) {
             // kubectl drops nulls from a new object, as a patch would.
-            return MergePatch.apply(Nodes.FACTORY.objectNode(), annotated);
+            return MergePatch.apply(JsonNodes.FACTORY.objectNode(), annotated);
         }
         JsonNode previous = lastApplied(live);
         ObjectNode result = type == null

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.schema.Shape;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Merges and orders the lists of a strategic merge patch. A primitive element is identified by its value, and an object
@@ -257,6 +257,6 @@ final class ListMerge {
     }
 
     private static ArrayNode listOf(List<JsonNode> elements) {
-        return Nodes.FACTORY.arrayNode(elements.size()).addAll(elements);
+        return JsonNodes.FACTORY.arrayNode(elements.size()).addAll(elements);
     }
 }

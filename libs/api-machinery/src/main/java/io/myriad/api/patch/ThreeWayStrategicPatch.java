@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.patch.StrategicMergePatch.Strategy;
 import io.myriad.api.schema.Shape;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Computes the strategic merge patch with which kubectl applies a manifest to an object of a built-in type. Unchanged
@@ -150,7 +150,7 @@ final class ThreeWayStrategicPatch {
     }
 
     private static ObjectNode key(JsonNode element, String mergeKey) {
-        return Nodes.FACTORY.objectNode().set(mergeKey, element.get(mergeKey));
+        return JsonNodes.FACTORY.objectNode().set(mergeKey, element.get(mergeKey));
     }
 
     private static void setUnlessEmpty(ObjectNode patch, String name, ArrayNode list) {

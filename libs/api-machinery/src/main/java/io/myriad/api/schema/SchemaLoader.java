@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Loads the tables {@code types.json} and {@code resources.json} into a {@link Schema}. All types are created by name
@@ -144,7 +144,7 @@ final class SchemaLoader {
     }
 
     private static JsonNode defaultValue(Object value) {
-        JsonNodeFactory nodes = Nodes.FACTORY;
+        JsonNodeFactory nodes = JsonNodes.FACTORY;
         if (value instanceof String text) {
             return nodes.stringNode(text);
         }

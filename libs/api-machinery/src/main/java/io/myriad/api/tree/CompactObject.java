@@ -12,7 +12,7 @@ final class CompactObject extends ObjectNode {
     private static final long serialVersionUID = 1L;
 
     CompactObject(PropertyMap properties) {
-        super(Nodes.FACTORY, properties);
+        super(JsonNodes.FACTORY, properties);
     }
 
     PropertyMap map() {
@@ -37,12 +37,12 @@ final class CompactObject extends ObjectNode {
 
     @Override
     public boolean equals(Comparator<JsonNode> comparator, JsonNode other) {
-        return Nodes.haveSameEncoding(this, other) || super.equals(comparator, other);
+        return JsonNodes.haveSameEncoding(this, other) || super.equals(comparator, other);
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof ObjectNode object && (Nodes.haveSameEncoding(this, object) || super.equals(object));
+        return other instanceof ObjectNode object && (JsonNodes.haveSameEncoding(this, object) || super.equals(object));
     }
 
     @Override

@@ -16,7 +16,7 @@ public abstract class Encoded {
         this.length = length;
     }
 
-    /** Decodes the bytes to a new object from {@link Nodes#FACTORY}, whose own objects may be lazy. */
+    /** Decodes the bytes to a new object from {@link JsonNodes#FACTORY}, whose own objects may be lazy. */
     protected abstract ObjectNode decode();
 
     /** Returns the schema or syntax of the bytes. Equal bytes in equal formats are equal objects. */

@@ -102,7 +102,7 @@ final class PropertyMap extends AbstractMap<String, JsonNode> {
             for (int i = 0; i < array.size(); i++) {
                 elements.add(tracked(array.get(i)));
             }
-            return new ArrayNode(Nodes.FACTORY, new ElementList(elements, this));
+            return new ArrayNode(JsonNodes.FACTORY, new ElementList(elements, this));
         }
         return value;
     }

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * Equality and order of JSON values: numbers are compared by value regardless of their node type, objects regardless
@@ -19,7 +19,7 @@ public final class JsonValues {
 
     /** Whether two values are semantically equal. */
     public static boolean equal(JsonNode left, JsonNode right) {
-        if (left == right || Nodes.haveSameEncoding(left, right)) {
+        if (left == right || JsonNodes.haveSameEncoding(left, right)) {
             return true;
         }
         if (left.isNumber()) {

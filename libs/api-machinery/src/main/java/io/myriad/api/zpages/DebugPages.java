@@ -25,7 +25,7 @@ import io.myriad.api.codec.MediaType;
 import io.myriad.api.codec.PrettyJson;
 import io.myriad.api.codec.YamlText;
 import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 
 /**
@@ -158,7 +158,7 @@ public final class DebugPages {
     }
 
     private Page document(Form form, String kind, String version) {
-        ObjectNode document = Nodes.FACTORY.objectNode().put("kind", kind).put("apiVersion",
+        ObjectNode document = JsonNodes.FACTORY.objectNode().put("kind", kind).put("apiVersion",
                 GROUP + "/" + version);
         document.putObject("metadata").put("name", component);
         if (kind.equals("Statusz")) {

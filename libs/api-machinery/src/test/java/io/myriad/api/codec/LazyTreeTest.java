@@ -21,7 +21,7 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.testing.RandomObjects;
 import io.myriad.api.tree.Encoded;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -119,7 +119,7 @@ class LazyTreeTest {
                     (_, _) -> null);
             assertThat(lazy.path("metadata").toString()).as("%s", type).isEqualTo(eager.path("metadata").toString());
             for (JsonNode entry : lazy.path("metadata").path("managedFields")) {
-                Encoded text = Nodes.encoded(entry.deepCopy().get("fieldsV1"));
+                Encoded text = JsonNodes.encoded(entry.deepCopy().get("fieldsV1"));
                 if (text != null) {
                     assertThat(Arrays.copyOf(text.data(), text.length()))
                             .isEqualTo(JsonWriter.write(FieldSet.parse(entry.get("fieldsV1")).toJson()));

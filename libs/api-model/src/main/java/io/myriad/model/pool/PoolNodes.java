@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.model.simulation.SimulatedNodes;
 import io.myriad.model.taint.Taint;
 
@@ -173,7 +173,7 @@ public record PoolNodes(String namePrefix) {
      * template is the same. It must be applied before {@link #patch}, which records the change as done.
      */
     public static ObjectNode statusPatch(JsonNode existing, JsonNode wanted) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         if (applied(existing).equals(applied(wanted))) {
             return patch;
         }
@@ -195,7 +195,7 @@ public record PoolNodes(String namePrefix) {
      * that others have added. The taints are a single value, so the patch requires the Node's resource version.
      */
     public static ObjectNode patch(JsonNode existing, JsonNode wanted) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         ObjectNode metadata = patch.putObject("metadata");
         Set<String> labels = Part.LABELS.keys(existing, wanted);
         labels.addAll(List.of(NodePool.LABEL, RETAINED_LABEL));

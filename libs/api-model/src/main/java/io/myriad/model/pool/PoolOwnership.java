@@ -5,7 +5,7 @@ import java.net.URI;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * The ConfigMap in which a simulator records that it has applied its pools to a cluster's data. A Node that no pool has is
@@ -31,7 +31,7 @@ public record PoolOwnership(String namePrefix, URI server) {
 
     /** Returns the ConfigMap with only this simulator's entry, for server-side apply. */
     public ObjectNode configMap() {
-        ObjectNode configMap = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "ConfigMap");
+        ObjectNode configMap = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "ConfigMap");
         configMap.putObject("metadata").put("name", NAME).put("namespace", NAMESPACE);
         configMap.putObject("data").put(key(), server.toString());
         return configMap;

@@ -7,7 +7,7 @@ import java.util.Map;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** Builds the ResourceSlices in which the drivers of a pool's nodes would publish their devices. */
 public final class ResourceSlices {
@@ -32,7 +32,7 @@ public final class ResourceSlices {
             int count = Math.ceilDiv(devices.size(), SLICE_DEVICES_MAX);
             String name = node + "-" + driver + "-" + PoolNodes.digest(pool.name() + " " + nodeUid + " " + devices);
             for (int part = 0; part < count; part++) {
-                ObjectNode slice = Nodes.FACTORY.objectNode().put("apiVersion", "resource.k8s.io/v1")
+                ObjectNode slice = JsonNodes.FACTORY.objectNode().put("apiVersion", "resource.k8s.io/v1")
                         .put("kind", "ResourceSlice");
                 ObjectNode metadata = slice.putObject("metadata").put("name", part == 0 ? name : name + "-" + part);
                 metadata.putObject("labels").put(NodePool.LABEL, pool.name());
@@ -49,7 +49,7 @@ public final class ResourceSlices {
     }
 
     private static ObjectNode device(Devices devices, int index) {
-        ObjectNode device = Nodes.FACTORY.objectNode().put("name", devices.name() + "-" + index);
+        ObjectNode device = JsonNodes.FACTORY.objectNode().put("name", devices.name() + "-" + index);
         devices.attributes().forEach((name, attribute) -> {
             ObjectNode typed = device.withObjectProperty("attributes").putObject(name);
             switch (attribute.value()) {

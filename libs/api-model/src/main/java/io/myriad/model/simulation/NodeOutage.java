@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.ObjectView;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /** The ways in which a simulated node can fail, as values of the Node annotation {@link #ANNOTATION}. */
 public enum NodeOutage {
@@ -62,7 +62,7 @@ public enum NodeOutage {
 
     /** Returns the merge patch that sets a Node's annotations, or removes those that are null. */
     public static ObjectNode patch(@Nullable NodeOutage outage, @Nullable String rebootSeconds) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("metadata").putObject("annotations").put(ANNOTATION, outage == null ? null : outage.text)
                 .put(REBOOT_SECONDS, rebootSeconds);
         return patch;

@@ -3,7 +3,7 @@ package io.myriad.control.client;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * The options of a DELETE request.
@@ -36,7 +36,7 @@ public record DeleteOptions(@Nullable String propagation, @Nullable Integer grac
     }
 
     ObjectNode body() {
-        ObjectNode body = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "DeleteOptions");
+        ObjectNode body = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "DeleteOptions");
         if (gracePeriodSeconds != null) {
             body.put("gracePeriodSeconds", gracePeriodSeconds);
         }

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
@@ -61,7 +61,7 @@ public final class ApiLeaseStore implements LeaseStore {
 
     @Override
     public LeaseRecord create(LeaseRecord record, long timeoutMillis) {
-        ObjectNode lease = Nodes.FACTORY.objectNode().put("apiVersion", "coordination.k8s.io/v1")
+        ObjectNode lease = JsonNodes.FACTORY.objectNode().put("apiVersion", "coordination.k8s.io/v1")
                 .put("kind", "Lease");
         lease.putObject("metadata").put("namespace", path.namespace()).put("name", path.name());
         return write("POST", path.named("").text(), fill(lease, record), timeoutMillis);
@@ -71,7 +71,7 @@ public final class ApiLeaseStore implements LeaseStore {
     public LeaseRecord update(LeaseRecord record, long timeoutMillis) {
         ObjectNode known = last;
         ObjectNode lease = known == null
-                ? Nodes.FACTORY.objectNode().put("apiVersion", "coordination.k8s.io/v1").put("kind", "Lease")
+                ? JsonNodes.FACTORY.objectNode().put("apiVersion", "coordination.k8s.io/v1").put("kind", "Lease")
                 : known.deepCopy();
         lease.withObject("metadata").put("namespace", path.namespace()).put("name", path.name()).put("resourceVersion",
                 record.resourceVersion());
@@ -110,7 +110,7 @@ public final class ApiLeaseStore implements LeaseStore {
         }
         ObjectNode metadata = lease.withObject("metadata");
         if (!record.written().isEmpty()) {
-            ObjectNode written = Nodes.FACTORY.objectNode();
+            ObjectNode written = JsonNodes.FACTORY.objectNode();
             record.written().forEach(written::put);
             metadata.withObject("annotations").put(WRITTEN, written.toString());
         } else if (metadata.get("annotations") instanceof ObjectNode annotations) {

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
@@ -179,7 +179,7 @@ public final class EventRecorder implements AutoCloseable {
     }
 
     private CompletableFuture<ApiResponse> count(EventCorrelator.Observation observation) {
-        ObjectNode patch = Nodes.FACTORY.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         switch (api) {
             case CORE -> patch.put("count", observation.count()).put("message", observation.event().message())
                     .put("lastTimestamp", seconds(observation.last()));
@@ -196,7 +196,7 @@ public final class EventRecorder implements AutoCloseable {
 
     private ObjectNode coreEvent(EventCorrelator.Observation observation) {
         Event event = observation.event();
-        ObjectNode tree = Nodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Event");
+        ObjectNode tree = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Event");
         tree.putObject("metadata");
         tree.set("involvedObject", event.about().tree());
         tree.put("reason", event.reason()).put("message", event.message()).put("type", event.type());
@@ -212,7 +212,7 @@ public final class EventRecorder implements AutoCloseable {
 
     private ObjectNode newEvent(EventCorrelator.Observation observation) {
         Event event = observation.event();
-        ObjectNode tree = Nodes.FACTORY.objectNode().put("apiVersion", "events.k8s.io/v1").put("kind",
+        ObjectNode tree = JsonNodes.FACTORY.objectNode().put("apiVersion", "events.k8s.io/v1").put("kind",
                 "Event");
         tree.putObject("metadata");
         tree.put("eventTime", Timestamps.formatMicro(observation.first())).put("reportingController", component)

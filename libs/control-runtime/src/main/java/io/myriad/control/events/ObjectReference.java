@@ -3,7 +3,7 @@ package io.myriad.control.events;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 
 /**
  * A reference to the object that an event is about.
@@ -31,7 +31,7 @@ public record ObjectReference(String apiVersion, String kind, String namespace, 
     }
 
     ObjectNode tree() {
-        ObjectNode tree = Nodes.FACTORY.objectNode().put("kind", kind);
+        ObjectNode tree = JsonNodes.FACTORY.objectNode().put("kind", kind);
         put(tree, "namespace", namespace);
         put(tree, "name", name);
         put(tree, "uid", uid);

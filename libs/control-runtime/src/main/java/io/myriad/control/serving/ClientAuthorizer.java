@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.cache.Caches;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.certificates.CertificateSubject;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
@@ -143,7 +143,7 @@ public final class ClientAuthorizer {
     }
 
     private @Nullable User user(String token) {
-        ObjectNode review = Nodes.FACTORY.objectNode().put("apiVersion", TOKEN_REVIEWS.apiVersion())
+        ObjectNode review = JsonNodes.FACTORY.objectNode().put("apiVersion", TOKEN_REVIEWS.apiVersion())
                 .put("kind", "TokenReview");
         review.putObject("spec").put("token", token);
         JsonNode status = reviews.create(TOKEN_REVIEWS, review).path("status");
@@ -156,7 +156,7 @@ public final class ClientAuthorizer {
     }
 
     private Decision ask(User user, Access access) {
-        ObjectNode review = Nodes.FACTORY.objectNode().put("apiVersion", ACCESS_REVIEWS.apiVersion())
+        ObjectNode review = JsonNodes.FACTORY.objectNode().put("apiVersion", ACCESS_REVIEWS.apiVersion())
                 .put("kind", "SubjectAccessReview");
         ObjectNode spec = review.putObject("spec").put("user", user.name);
         user.groups.forEach(spec.putArray("groups")::add);

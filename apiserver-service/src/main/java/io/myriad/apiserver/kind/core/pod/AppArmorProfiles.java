@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.TreeComparison;
 
@@ -42,7 +42,7 @@ final class AppArmorProfiles {
 
     /** Converts an annotation value to a profile; null if it is invalid. */
     private static @Nullable ObjectNode profile(String annotation) {
-        ObjectNode profile = Nodes.FACTORY.objectNode();
+        ObjectNode profile = JsonNodes.FACTORY.objectNode();
         if (annotation.startsWith(LOCALHOST)) {
             String path = annotation.substring(LOCALHOST.length());
             return path.isEmpty() || !path.equals(path.strip()) || path.length() > PATH_LIMIT

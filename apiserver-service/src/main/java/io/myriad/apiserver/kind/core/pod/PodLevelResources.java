@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.quota.PodResources;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Check;
@@ -54,7 +54,7 @@ final class PodLevelResources {
     }
 
     private static JsonNode containers(JsonNode spec) {
-        ObjectNode containers = Nodes.FACTORY.objectNode();
+        ObjectNode containers = JsonNodes.FACTORY.objectNode();
         containers.set("containers", spec.path("containers"));
         containers.set("initContainers", spec.path("initContainers"));
         return containers;

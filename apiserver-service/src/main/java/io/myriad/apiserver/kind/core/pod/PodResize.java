@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.TreeComparison;
@@ -49,7 +49,7 @@ public final class PodResize {
     }
 
     private static ArrayNode resized(JsonNode sent, JsonNode old) {
-        ArrayNode containers = Nodes.FACTORY.arrayNode();
+        ArrayNode containers = JsonNodes.FACTORY.arrayNode();
         if (!names(sent).equals(names(old))) {
             // The containers differ in name or order: keep them as sent, so that validation rejects them.
             sent.forEach(containers::add);

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.JsonSyntax;
-import io.myriad.api.tree.Nodes;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.kind.validation.Check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -42,7 +42,7 @@ final class TolerationsAnnotation {
             return null;
         }
         boolean valid = list.isArray() || list.isNull();
-        ArrayNode tolerations = Nodes.FACTORY.arrayNode();
+        ArrayNode tolerations = JsonNodes.FACTORY.arrayNode();
         for (JsonNode item : list) {
             valid &= item.isObject() || item.isNull();
             ObjectNode toleration = tolerations.addObject();

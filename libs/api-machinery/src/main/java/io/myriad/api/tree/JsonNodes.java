@@ -12,11 +12,11 @@ import tools.jackson.databind.node.ObjectNode;
  * or anything below it is modified. Until then it is copied, compared and encoded as bytes. Any number of threads may
  * read a tree that none modifies.
  */
-public final class Nodes {
+public final class JsonNodes {
     /** Creates objects that take a quarter of the memory of Jackson's. */
     public static final JsonNodeFactory FACTORY = new Factory();
 
-    private Nodes() {}
+    private JsonNodes() {}
 
     /** Returns an object that is decoded on first access. */
     public static ObjectNode lazy(Encoded encoded) {

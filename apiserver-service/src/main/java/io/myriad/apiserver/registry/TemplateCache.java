@@ -11,7 +11,7 @@ import io.myriad.api.codec.JsonWriter;
  * Shares defaults and managed fields among the objects that a controller creates from one template. Their requests are
  * equal, so the result differs only in the second that the managed fields record. Thread-safe.
  */
-final class Replicas {
+final class TemplateCache {
     /** The limit for the encoded size of the cached objects. Their trees take about twenty times as much. */
     private static final int MAX_ENCODED_BYTES = 256 << 10;
 
@@ -23,7 +23,7 @@ final class Replicas {
             (prefix, template) -> template.bytes);
     private final Writes writes;
 
-    Replicas(Writes writes) {
+    TemplateCache(Writes writes) {
         this.writes = writes;
     }
 
