@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import picocli.CommandLine.ParseResult;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.cli.api.Concurrently;
 import io.myriad.cli.cluster.AdminClients;
 import io.myriad.cli.terminal.Json;
@@ -24,7 +24,7 @@ import io.myriad.model.simulation.Imported;
 final class ResumeCommand implements Action {
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        ObjectNode unlabel = JsonNodeFactory.instance.objectNode();
+        ObjectNode unlabel = JsonNodes.FACTORY.objectNode();
         unlabel.putObject("metadata").putObject("labels").putNull(Imported.PAUSED_LABEL);
         ObjectNode unsuspend = unlabel.deepCopy();
         unsuspend.putObject("spec").put("suspend", false);

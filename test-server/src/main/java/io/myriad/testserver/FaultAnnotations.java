@@ -6,9 +6,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
@@ -31,7 +31,7 @@ final class FaultAnnotations {
         if (wanted.equals(current)) {
             return;
         }
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         ObjectNode changes = patch.putObject("metadata").putObject("annotations");
         Stream.concat(current.keySet().stream(), wanted.keySet().stream())
                 .filter(key -> !Objects.equals(current.get(key), wanted.get(key)))
@@ -50,7 +50,7 @@ final class FaultAnnotations {
             }
         });
         if (!fault.isEmpty()) {
-            ObjectNode replaced = JsonNodeFactory.instance.objectNode();
+            ObjectNode replaced = JsonNodes.FACTORY.objectNode();
             fault.forEach((key, value) -> replaced.putArray(key).add(value).add(annotations.get(key)));
             annotations.putAll(fault);
             annotations.put(REPLACED, replaced.toString());

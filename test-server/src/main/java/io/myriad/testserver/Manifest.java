@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.YamlReader;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.cli.error.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -49,7 +49,7 @@ record Manifest(String file, ObjectNode object) {
     }
 
     static ObjectNode newObject(String apiVersion, String kind, String name) {
-        ObjectNode object = JsonNodeFactory.instance.objectNode().put("apiVersion", apiVersion).put("kind", kind);
+        ObjectNode object = JsonNodes.FACTORY.objectNode().put("apiVersion", apiVersion).put("kind", kind);
         object.putObject("metadata").put("name", name);
         return object;
     }

@@ -3,9 +3,9 @@ package io.myriad.cli.bench;
 import java.time.Instant;
 
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 
 /** Builds the objects that a load creates. */
@@ -31,7 +31,7 @@ final class StoredObjects {
     }
 
     private ObjectNode object(String apiVersion, String kind, String name) {
-        ObjectNode object = JsonNodeFactory.instance.objectNode().put("apiVersion", apiVersion).put("kind", kind);
+        ObjectNode object = JsonNodes.FACTORY.objectNode().put("apiVersion", apiVersion).put("kind", kind);
         object.putObject("metadata").put("name", name).putObject("labels").put(Workspace.LABEL, workspace);
         return object;
     }
@@ -96,7 +96,7 @@ final class StoredObjects {
 
     /** Builds a merge patch that replaces a Deployment's pods, as {@code kubectl rollout restart} does. */
     static ObjectNode rollingUpdate() {
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("spec").putObject("template").putObject("metadata").putObject("annotations")
                 .put(Workspace.LABEL, "updated");
         return patch;

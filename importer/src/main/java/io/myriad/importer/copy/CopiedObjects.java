@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
@@ -21,6 +20,7 @@ import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.api.schema.ObjectType;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.api.value.Uuids;
 import io.myriad.model.simulation.Imported;
@@ -127,7 +127,7 @@ public final class CopiedObjects {
     /** Returns a new object of a built-in kind, labelled as a placeholder. It is not added. */
     public ObjectNode placeholder(Key key) {
         GroupVersionKind kind = Objects.requireNonNull(builtin(key.kind())).resource().kind();
-        ObjectNode object = JsonNodeFactory.instance.objectNode().put("apiVersion", kind.apiVersion())
+        ObjectNode object = JsonNodes.FACTORY.objectNode().put("apiVersion", kind.apiVersion())
                 .put("kind", kind.kind());
         object.putObject("metadata").put("namespace", key.namespace()).put("name", key.name()).putObject("labels")
                 .put(Imported.PLACEHOLDER_LABEL, "true");

@@ -62,7 +62,7 @@ final class DumpParser {
     }
 
     private static ObjectNode readObject(JsonParser parser, DocumentVisitor visitor) {
-        ObjectNode document = JSON.createObjectNode();
+        ObjectNode document = JsonNodes.FACTORY.objectNode();
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             if (parser.nextToken() == JsonToken.START_ARRAY && name.equals("items")) {
                 document.putArray(name);

@@ -7,12 +7,12 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.ObjectView;
 import io.myriad.api.quota.PodResources;
 import io.myriad.api.selector.NodeRequirement;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Quantity;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.informer.ObjectKey;
@@ -140,7 +140,7 @@ public record PodInfo(ObjectKey key, String uid, Workload owner, Management mana
     }
 
     private static ObjectNode copy(ObjectView object, List<String> fields) {
-        ObjectNode copy = JsonNodeFactory.instance.objectNode();
+        ObjectNode copy = JsonNodes.FACTORY.objectNode();
         for (String field : fields) {
             ObjectView value = object.at(field);
             if (value.isPresent()) {

@@ -10,11 +10,11 @@ import dev.cel.runtime.CelEvaluationException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.custom.CorrelatedObject;
 import io.myriad.api.custom.Structural;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.JsonValues;
 
 /**
@@ -90,7 +90,7 @@ final class Evaluation {
         Structural items = list.items();
         Structural property = items == null ? null : items.properties().get(key);
         JsonNode standard = property == null ? null : property.defaultValue();
-        return standard == null ? JsonNodeFactory.instance.missingNode() : standard;
+        return standard == null ? JsonNodes.FACTORY.missingNode() : standard;
     }
 
     private void evaluateRules(SchemaProgram program, JsonNode value, @Nullable JsonNode old,

@@ -11,6 +11,8 @@ import dev.cel.runtime.CelEvaluationException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
+import io.myriad.api.tree.JsonNodes;
+
 /** An expression over one dynamically typed object, {@code self}. Immutable and thread-safe. */
 public final class ObjectExpression {
     private static final String SELF = "self";
@@ -43,7 +45,7 @@ public final class ObjectExpression {
      * @throws IllegalStateException if the evaluation exceeds the cost limit
      */
     public JsonNode evaluate(JsonNode self) {
-        JsonNodeFactory json = JsonNodeFactory.instance;
+        JsonNodeFactory json = JsonNodes.FACTORY;
         try {
             return switch (Environment.evaluate(program, Map.of(SELF, SchemaValues.of(self, null)),
                     CostBudget.ofRequest())) {

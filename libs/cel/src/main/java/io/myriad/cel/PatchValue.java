@@ -17,12 +17,13 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 
 @SuppressWarnings("Immutable") // CEL values are immutable
 /** An object in a mutation expression: a value of one of the {@link PatchTypes}. Immutable. */
 final class PatchValue extends StructValue<String, PatchValue> {
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final JsonNodeFactory NODES = JsonNodes.FACTORY;
 
     private final String type;
     private final Map<String, Object> fields;

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.scheduler.config.ExtenderSettings;
 import io.myriad.scheduler.core.ExtenderException;
 import io.myriad.scheduler.core.Extenders;
@@ -112,7 +112,7 @@ public final class HttpExtenders implements Extenders {
     }
 
     private ObjectNode about(HttpExtender extender, Pod pod, List<String> nodes) {
-        ObjectNode question = JsonMapper.shared().createObjectNode();
+        ObjectNode question = JsonNodes.FACTORY.objectNode();
         question.set("Pod", objects.pod(pod));
         if (extender.settings.knowsNodes()) {
             ArrayNode names = question.putNull("Nodes").putArray("NodeNames");
@@ -164,7 +164,7 @@ public final class HttpExtenders implements Extenders {
     }
 
     private Map<String, Victims> preempt(HttpExtender extender, Pod pod, Map<String, Victims> candidates) {
-        ObjectNode question = JsonMapper.shared().createObjectNode();
+        ObjectNode question = JsonNodes.FACTORY.objectNode();
         question.set("Pod", objects.pod(pod));
         boolean names = extender.settings.knowsNodes();
         ObjectNode byNode = question.putNull(names ? "NodeNameToVictims" : "NodeNameToMetaVictims")
@@ -175,7 +175,7 @@ public final class HttpExtenders implements Extenders {
             ArrayNode list = told.putArray("Pods");
             for (Pod victim : victims.pods()) {
                 pods.put(node + "/" + victim.uid(), victim);
-                list.add(names ? JsonMapper.shared().createObjectNode().put("UID", victim.uid()) : objects.pod(victim));
+                list.add(names ? JsonNodes.FACTORY.objectNode().put("UID", victim.uid()) : objects.pod(victim));
             }
         });
         Map<String, Victims> left = new HashMap<>();
@@ -220,7 +220,7 @@ public final class HttpExtenders implements Extenders {
 
     private static JsonNode bind(HttpExtender extender, Pod pod) {
         JsonNode answer = extender.send(extender.settings.bind(),
-                JsonMapper.shared().createObjectNode().put("PodName", pod.name()).put("PodNamespace", pod.namespace())
+                JsonNodes.FACTORY.objectNode().put("PodName", pod.name()).put("PodNamespace", pod.namespace())
                         .put("PodUID", pod.uid()).put("Node", pod.node()));
         String error = answer.path("Error").asString("");
         if (!error.isEmpty()) {

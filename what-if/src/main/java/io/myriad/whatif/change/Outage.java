@@ -12,12 +12,12 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.analysis.ClusterSnapshot;
 import io.myriad.analysis.NodeInfo;
 import io.myriad.analysis.PodInfo;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.model.simulation.SimulatedNodes;
 import io.myriad.model.taint.Taint;
@@ -136,7 +136,7 @@ public record Outage(Set<String> unreachable, Set<String> removed, Map<Fate, Lis
     }
 
     private static ObjectNode condition(String type, String status, String reason, Instant now) {
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("status").putArray("conditions").addObject().put("type", type).put("status", status)
                 .put("reason", reason).put("lastTransitionTime", Timestamps.format(now));
         return patch;

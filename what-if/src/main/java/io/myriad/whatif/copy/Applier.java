@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
@@ -19,6 +18,7 @@ import io.myriad.api.StatusReason;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.patch.ClientSideApply;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.imports.RemoteServers;
 import io.myriad.control.client.ApiClient;
@@ -177,7 +177,7 @@ final class Applier {
                         Math.min(replicas, spec.path("maxReplicas").asInt(replicas)));
                 // An autoscaler leaves a target alone that has been scaled to zero.
                 if (replicas > 0 && bounded != replicas) {
-                    ObjectNode patch = JsonNodeFactory.instance.objectNode();
+                    ObjectNode patch = JsonNodes.FACTORY.objectNode();
                     patch.putObject("spec").put("replicas", bounded);
                     ObjectNode scaled = client.patch(path, PatchType.MERGE, patch);
                     cluster.expect(path.resource(), scaled);

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.analysis.PodInfo;
@@ -17,6 +16,7 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.cli.api.Concurrently;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
@@ -73,7 +73,7 @@ final class Disruptions {
     }
 
     private void evict(PodInfo pod) {
-        ObjectNode eviction = JsonNodeFactory.instance.objectNode().put("apiVersion", "policy/v1").put("kind",
+        ObjectNode eviction = JsonNodes.FACTORY.objectNode().put("apiVersion", "policy/v1").put("kind",
                 "Eviction");
         eviction.putObject("metadata").put("name", pod.key().name());
         eviction.putObject("deleteOptions").putObject("preconditions").put("uid", pod.uid());

@@ -13,7 +13,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.analysis.ClusterSnapshot;
@@ -23,6 +22,7 @@ import io.myriad.analysis.Workload;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Quantity;
 import io.myriad.cli.api.Concurrently;
 import io.myriad.cli.cluster.AdminClients;
@@ -136,7 +136,7 @@ public final class RunningCopy implements Simulator, AutoCloseable {
     @Override
     public void cordon(Collection<String> nodes, boolean cordoned) throws InterruptedException {
         starting = Set.of();
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("spec").put("unschedulable", cordoned);
         Concurrently.forEach(nodes, name -> watched.expect(Resources.NODES,
                 client.patch(ApiPath.of(Resources.NODES).named(name), PatchType.MERGE, patch)));
@@ -229,7 +229,7 @@ public final class RunningCopy implements Simulator, AutoCloseable {
         /** Any change of an object makes its controller sync it. Quotas come first, since they may be stale. */
         @Override
         public void retry(List<ControllerInfo> failed) throws InterruptedException {
-            ObjectNode patch = JsonNodeFactory.instance.objectNode();
+            ObjectNode patch = JsonNodes.FACTORY.objectNode();
             patch.putObject("metadata").putObject("annotations").put("myriad.io/retry", Long.toString(nanoTime()));
             Set<String> namespaces = failed.stream().map(one -> one.id().namespace()).collect(Collectors.toSet());
             Concurrently.forEach(watched.quotasIn(namespaces), path -> client.patch(path, PatchType.MERGE, patch));
@@ -240,7 +240,7 @@ public final class RunningCopy implements Simulator, AutoCloseable {
 
         @Override
         public void clearFailures(List<ControllerInfo> failed) throws InterruptedException {
-            ObjectNode patch = JsonNodeFactory.instance.objectNode();
+            ObjectNode patch = JsonNodes.FACTORY.objectNode();
             patch.putObject("status").putNull("conditions");
             Concurrently.forEach(
                     failed.stream().map(ControllerInfo::id)

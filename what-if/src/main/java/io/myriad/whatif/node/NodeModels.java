@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.analysis.NodeInfo;
 import io.myriad.analysis.PodInfo;
 import io.myriad.api.codec.ObjectView;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiObject;
 import io.myriad.importer.copy.Key;
 import io.myriad.model.pool.NodePool;
@@ -107,7 +107,7 @@ public final class NodeModels {
 
     /** Returns the model of a replacement for a node of the source. */
     public NodeModel like(NodeInfo original) {
-        ObjectNode node = JsonNodeFactory.instance.objectNode();
+        ObjectNode node = JsonNodes.FACTORY.objectNode();
         original.labels().forEach(node.putObject("metadata").putObject("labels")::put);
         ArrayNode taints = node.putObject("spec").putArray("taints");
         lastingTaints(original).forEach(taint -> taints.addObject().put("key", taint.key()).put("value", taint.value())
@@ -129,7 +129,7 @@ public final class NodeModels {
     private Stream<ObjectNode> drivers(NodeInfo node) {
         ObjectView spec = source.view(CSI_NODE, "", node.name()).at("spec");
         return spec.isPresent()
-                ? Stream.of(JsonNodeFactory.instance.objectNode().put("apiVersion", "storage.k8s.io/v1")
+                ? Stream.of(JsonNodes.FACTORY.objectNode().put("apiVersion", "storage.k8s.io/v1")
                         .put("kind", "CSINode").set("spec", spec.tree()))
                 : Stream.empty();
     }
@@ -143,7 +143,7 @@ public final class NodeModels {
     }
 
     private NodeModel defined(NodePool pool, String zone) {
-        ObjectNode node = new PoolNodes("").apply(pool, 0, JsonNodeFactory.instance.objectNode());
+        ObjectNode node = new PoolNodes("").apply(pool, 0, JsonNodes.FACTORY.objectNode());
         node.withObjectProperty("metadata").remove("annotations"); // the pool's ownership, and its start delay
         ObjectNode labels = node.withObjectProperty("metadata").withObjectProperty("labels");
         // A node of the same zone shows which drivers run there; one of another zone is the next best.

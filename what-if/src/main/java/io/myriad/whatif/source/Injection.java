@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Quantity;
 
 /**
@@ -43,7 +43,7 @@ record Injection(JsonNode template, JsonNode running) {
 
     private static JsonNode named(JsonNode containers, JsonNode like) {
         return containers.valueStream().filter(one -> one.path("name").equals(like.path("name"))).findFirst()
-                .orElseGet(JsonNodeFactory.instance::missingNode);
+                .orElseGet(JsonNodes.FACTORY::missingNode);
     }
 
     /** The arguments are containers, or pod specs for pod-level resources. */

@@ -16,9 +16,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.tree.JsonNodes;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -45,7 +45,7 @@ final class RelayedRequest {
 
     /** Responds with a Status, and closes the connection. */
     static void refuse(Channel client, HttpResponseStatus status, String message) {
-        byte[] body = JsonWriter.write(JsonNodeFactory.instance.objectNode().put("kind", "Status")
+        byte[] body = JsonWriter.write(JsonNodes.FACTORY.objectNode().put("kind", "Status")
                 .put("apiVersion", "v1").put("code", status.code()).put("message", message));
         String head = "HTTP/1.1 " + status + "\r\nconnection: close\r\ncontent-length: " + body.length + "\r\n\r\n";
         client.writeAndFlush(Unpooled.wrappedBuffer(head.getBytes(ISO_8859_1), body))

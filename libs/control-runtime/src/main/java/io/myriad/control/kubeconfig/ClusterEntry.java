@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.Credentials;
 import io.myriad.control.client.InsecureTrustManager;
 import io.myriad.control.http.Authority;
@@ -80,7 +80,7 @@ record ClusterEntry(KubeConfigEntry entry) {
 
     /** Returns {@code spec.cluster} of the ExecCredential that a plugin with {@code provideClusterInfo} gets. */
     ObjectNode describe() throws IOException {
-        ObjectNode cluster = JsonNodeFactory.instance.objectNode();
+        ObjectNode cluster = JsonNodes.FACTORY.objectNode();
         Stream.of("server", "tls-server-name", "proxy-url").filter(entry::isSet)
                 .forEach(key -> cluster.put(key, entry.text(key)));
         Stream.of("insecure-skip-tls-verify", "disable-compression").filter(entry::flag)

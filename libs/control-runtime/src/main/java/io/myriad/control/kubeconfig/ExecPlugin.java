@@ -14,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.certificates.CredentialChain;
 import io.myriad.control.client.Credentials;
@@ -54,7 +54,7 @@ final class ExecPlugin implements RenewedCredentials.Issuer {
         for (KubeConfigEntry variable : exec.list("env")) {
             builder.environment().put(variable.required("name"), variable.text("value"));
         }
-        ObjectNode request = JsonNodeFactory.instance.objectNode().put("kind", "ExecCredential").put("apiVersion",
+        ObjectNode request = JsonNodes.FACTORY.objectNode().put("kind", "ExecCredential").put("apiVersion",
                 version);
         ObjectNode spec = request.putObject("spec").put("interactive", interactive);
         if (exec.flag("provideClusterInfo")) {

@@ -3,16 +3,16 @@ package io.myriad.benchmarks.sizes;
 import java.util.Locale;
 import java.util.Map;
 
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.benchmarks.Latencies;
 import io.myriad.benchmarks.processes.Processes;
 
 /** Prints the results as a table or as JSON. */
 final class Report {
     private final StringBuilder text = new StringBuilder();
-    private final ObjectNode tree = JsonNodeFactory.instance.objectNode();
+    private final ObjectNode tree = JsonNodes.FACTORY.objectNode();
 
     void created(int nodes, double seconds, Map<String, Processes.Memory> memory) {
         line("%d nodes ready %.1f s after 'create cluster', %d MiB resident", nodes, seconds,

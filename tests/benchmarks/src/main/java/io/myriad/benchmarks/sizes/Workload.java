@@ -2,10 +2,10 @@ package io.myriad.benchmarks.sizes;
 
 import java.util.Locale;
 
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.Resources;
 
 /** The workload kinds that the scale test can create. */
@@ -41,11 +41,11 @@ enum Workload {
      * @param pods the number of replicas; DaemonSets have one pod per node instead
      */
     ObjectNode object(String name, int pods) {
-        ObjectNode object = JsonNodeFactory.instance.objectNode().put("apiVersion", resource.apiVersion())
+        ObjectNode object = JsonNodes.FACTORY.objectNode().put("apiVersion", resource.apiVersion())
                 .put("kind", kind);
         object.putObject("metadata").put("name", name);
         ObjectNode spec = object.putObject("spec");
-        ObjectNode template = JsonNodeFactory.instance.objectNode();
+        ObjectNode template = JsonNodes.FACTORY.objectNode();
         ObjectNode metadata = template.putObject("metadata");
         metadata.putObject("labels").put("app", name);
         ObjectNode pod = template.putObject("spec");

@@ -3,14 +3,15 @@ package io.myriad.benchmarks.store;
 import java.util.Locale;
 import java.util.Map;
 
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.tree.JsonNodes;
 
 /** Prints the results as a table or as JSON. */
 final class Report {
     private final StringBuilder table = new StringBuilder(
             String.format("%-24s %-22s %12s %12s %8s  %s%n", "load", "", "etcd", "myriad", "ratio", "goal"));
-    private final ObjectNode tree = JsonNodeFactory.instance.objectNode();
+    private final ObjectNode tree = JsonNodes.FACTORY.objectNode();
 
     void add(Load load, Map<Metric, Double> etcd, Map<Metric, Double> myriad) {
         ObjectNode node = tree.putObject(load.name());
