@@ -3,6 +3,7 @@ package io.myriad.apiserver.cache;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import io.myriad.apiserver.storage.Indexer;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.KeyValueStore.CompactedException;
 import io.myriad.apiserver.storage.StoredKind;
+import io.myriad.apiserver.storage.WriteFailedException;
 
 /**
  * The objects of one resource in the store: maps names to keys, and converts between stored and cached bytes. Values
@@ -74,7 +76,7 @@ final class ResourceStore {
             throw new StatusException(Status.badRequest("invalid object name: " + name));
         }
         byte[] value = envelope(stored);
-        long revision = metrics.request("create", () -> store.create(kind.key(namespace, name), value, ttlSeconds));
+        long revision = write("create", () -> store.create(kind.key(namespace, name), value, ttlSeconds));
         return revision == 0 ? null : written(namespace, name, stored, revision);
     }
 
@@ -82,7 +84,7 @@ final class ResourceStore {
     @Nullable
     CachedObject replace(CachedObject expected, byte[] stored, long ttlSeconds) {
         byte[] value = envelope(stored);
-        long revision = metrics.request("update", () -> store.replace(
+        long revision = write("update", () -> store.replace(
                 kind.key(expected.namespace(), expected.name()), expected.resourceVersion(), value, ttlSeconds));
         return revision == 0 ? null : written(expected.namespace(), expected.name(), stored, revision);
     }
@@ -97,9 +99,17 @@ final class ResourceStore {
     /** Deletes an object. Returns null if {@code expected} is not its current version. */
     @Nullable
     CachedObject remove(CachedObject expected) {
-        long revision = metrics.request("delete", () -> store.remove(
+        long revision = write("delete", () -> store.remove(
                 kind.key(expected.namespace(), expected.name()), expected.resourceVersion()));
         return revision == 0 ? null : written(expected.namespace(), expected.name(), expected.bytes(), revision);
+    }
+
+    private long write(String operation, Supplier<Long> request) {
+        try {
+            return metrics.request(operation, request);
+        } catch (StatusException e) {
+            throw new WriteFailedException(e.status());
+        }
     }
 
     /** Deletes the value at an object's key if it is corrupt. */

@@ -15,6 +15,7 @@ import io.myriad.api.StatusReason;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.storage.CachedObject;
+import io.myriad.apiserver.storage.WriteFailedException;
 
 /**
  * Updates objects: shared by PUT, PATCH and writable subresources. The update is first applied to the cached object
@@ -102,6 +103,8 @@ public final class Updater {
                 if (result != null) {
                     return result;
                 }
+            } catch (WriteFailedException e) {
+                throw e;
             } catch (StatusException e) {
                 // The failure may be due to a stale cached object: report it only after a consistent read.
                 if (fresh) {

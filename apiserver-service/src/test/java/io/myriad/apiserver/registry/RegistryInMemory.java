@@ -5,13 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.kind.Strategies;
+import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.ProtobufIndexer;
 import io.myriad.apiserver.storage.StorageKeys;
 import io.myriad.apiserver.storage.StoredKind;
@@ -36,7 +39,17 @@ final class RegistryInMemory {
 
     /** @param resources what is stored, as {@code leases.coordination.k8s.io} */
     RegistryInMemory(Set<String> resources, AdmissionChain admission, InstantSource clock) {
+        this(resources, admission, clock, inMemory());
+    }
+
+    private static Function<Resource, ObjectStorage> inMemory() {
         InMemoryStore store = new InMemoryStore();
+        return resource -> store.storage(resource.name().groupResource(),
+                new ProtobufIndexer(resource.type(), Map.of()));
+    }
+
+    RegistryInMemory(Set<String> resources, AdmissionChain admission, InstantSource clock,
+            Function<Resource, ObjectStorage> storages) {
         StorageKeys keys = new StorageKeys("/registry/");
         catalog = new BuiltinCatalog(Schema.builtin(), Map.of(), (resource, strategy) -> {
             String name = resource.name().groupResource();
@@ -44,7 +57,7 @@ final class RegistryInMemory {
                 return null;
             }
             StoredKind stored = keys.builtin(resource);
-            return new StorageProvider.Stored(store.storage(name, new ProtobufIndexer(resource.type(), Map.of())),
+            return new StorageProvider.Stored(storages.apply(resource),
                     stored.kind(), stored.encoding());
         }, new Strategies(clock)::of).build().state();
         registry = new Registry(admission, new SchemaOwnership(() -> catalog, clock), new Everything(), clock,

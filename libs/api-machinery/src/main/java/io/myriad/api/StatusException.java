@@ -4,7 +4,7 @@ package io.myriad.api;
  * Ends a request with a {@link Status}. Has no stack trace, because it is a response and not a fault, and creating
  * the trace would make every rejected request more expensive.
  */
-public final class StatusException extends RuntimeException {
+public class StatusException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient Status status;

@@ -9,6 +9,7 @@ import io.myriad.apiserver.registry.Metadata;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.Updater;
 import io.myriad.apiserver.storage.CachedObject;
+import io.myriad.apiserver.storage.WriteFailedException;
 
 /**
  * Updates objects for operations that only change a part of them, such as binding a pod: without strategy, admission
@@ -50,7 +51,7 @@ final class Modifier {
                     return written;
                 }
             } catch (StatusException e) {
-                if (fresh) {
+                if (fresh || e instanceof WriteFailedException) {
                     throw e;
                 }
             }

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
     private long nowSeconds;
     private boolean held;
     private @Nullable StatusException failure;
+    private final AtomicReference<StatusException> failureAfterWrite = new AtomicReference<>();
     private int revisionRequests;
     private Runnable afterRange = () -> {};
 
@@ -53,6 +55,11 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
     /** Makes every call fail with this, or none with null. */
     public synchronized void fail(@Nullable StatusException with) {
         failure = with;
+    }
+
+    /** Applies the next write, and then fails it, as if its response was lost. */
+    public void failAfterNextWrite(StatusException with) {
+        failureAfterWrite.set(with);
     }
 
     /** Runs this after every range that is read, before its reader has it. */
@@ -204,6 +211,10 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
             written = write(key, value, ttlSeconds);
         }
         pump();
+        StatusException lost = failureAfterWrite.getAndSet(null);
+        if (lost != null) {
+            throw lost;
+        }
         return written;
     }
 
