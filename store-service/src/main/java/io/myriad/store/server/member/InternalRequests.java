@@ -1,5 +1,6 @@
 package io.myriad.store.server.member;
 
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 import org.slf4j.Logger;
@@ -23,6 +24,8 @@ import io.myriad.store.state.StoreMachine;
 /** The operations that a member proposes on its own behalf. */
 final class InternalRequests {
     private static final Logger log = LoggerFactory.getLogger(InternalRequests.class);
+    private static final Set<StoreError> TIMEOUTS = Set.of(StoreError.TIMEOUT, StoreError.TIMEOUT_LEADER_FAILED,
+            StoreError.NO_LEADER);
 
     private final Bootstrap bootstrap;
     private final StoreMachine machine;
@@ -42,6 +45,11 @@ final class InternalRequests {
     /** Publishes the name and client URLs if they have changed, and calls back when the member has caught up. */
     void publish(Runnable done) {
         Failpoint.BEFORE_PUBLISHING.hit();
+        publishUntilApplied(done);
+    }
+
+    /** Retries after a timeout, because a member without client URLs counts as one that has never started. */
+    private void publishUntilApplied(Runnable done) {
         Member attributes = Member.newBuilder().setID(bootstrap.self().id())
                 .setName(bootstrap.self().name())
                 .addAllClientURLs(bootstrap.clientUrls()).build();
@@ -51,6 +59,10 @@ final class InternalRequests {
             proposer.propose(Command.MEMBER_PUBLISH, attributes.toByteArray(), reply -> {
                 if (reply instanceof StoreError error) {
                     log.warn("Failed to publish this member's client URLs: {}", error.text());
+                    if (TIMEOUTS.contains(error) && !closed.getAsBoolean()) {
+                        publishUntilApplied(done);
+                        return;
+                    }
                 }
                 catchUp(done);
             });
