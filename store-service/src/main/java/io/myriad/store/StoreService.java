@@ -115,12 +115,18 @@ public final class StoreService implements Service {
         boolean soleVoter = opening.log().group().isSoleVoter();
         if (soleVoter) {
             // Wins the election before peers can connect, since removed members may still campaign.
-            awaitLeader(opening, System.nanoTime() + SINGLE_MEMBER_LEADER_WAIT_NANOS);
+            awaitLeader(opening);
         }
         listenForPeers(transport, soleVoter);
-        serveClients(opening, new StagedRestore(directory, options.cluster(), Bootstrap.diskOf(raft),
-                () -> restored.complete(null)));
-        publish(opening, soleVoter);
+        GrpcEndpoint endpoint = listenForClients(opening,
+                new StagedRestore(directory, options.cluster(), Bootstrap.diskOf(raft),
+                        () -> restored.complete(null)));
+        if (soleVoter) {
+            endpoint.acceptClients();
+            opening.publish(() -> ready(endpoint));
+        } else {
+            Thread.ofVirtual().name("store-ready").start(() -> catchUp(opening, endpoint));
+        }
     }
 
     private void createCertificates() throws IOException {
@@ -205,7 +211,7 @@ public final class StoreService implements Service {
                 raft, logDirectory == null ? Bootstrap.diskOf(raft) : Bootstrap.diskOf(raft, logDirectory));
     }
 
-    private void serveClients(StoreMember opening, StagedRestore restore) throws IOException {
+    private GrpcEndpoint listenForClients(StoreMember opening, StagedRestore restore) throws IOException {
         List<GrpcEndpoint.Listen> listens = listens();
         GrpcEndpoint endpoint = new GrpcEndpoint(opening, metrics, listens,
                 Math.max(1, Runtime.getRuntime().availableProcessors() / 2), options.clients(),
@@ -220,23 +226,36 @@ public final class StoreService implements Service {
                     listen.ssl() == null ? "http://" : listen.plaintextToo() ? "http:// and https://" : "https://",
                     listen.address().getHostString(), clientPorts.get(i));
         }
+        return endpoint;
     }
 
-    /** Publishes this member's client URLs as soon as there is a leader, and then becomes ready. */
-    private void publish(StoreMember opening, boolean soleVoter) {
-        Runnable ready = () -> {
-            caughtUp = true;
-            log.info("ready to serve client requests");
-        };
-        if (soleVoter) {
-            opening.publish(ready);
-        } else {
-            Thread.ofVirtual().name("store-ready").start(() -> {
-                if (awaitLeader(opening, Long.MAX_VALUE)) {
-                    opening.publish(ready);
+    /**
+     * Publishes this member's client URLs as soon as there is a leader. As in etcd, it accepts clients when it has
+     * caught up: until then its revision is older than before the restart, and clients should use other members. Without
+     * a leader it accepts them after the request timeout, so that a cluster without a quorum can be inspected and
+     * restored.
+     */
+    private void catchUp(StoreMember opening, GrpcEndpoint endpoint) {
+        long timeoutNanos = options.member().raft().timing().requestTimeoutNanos();
+        long leaderSeenNanos = System.nanoTime();
+        boolean published = false;
+        while (!caughtUp && !opening.isClosed() && pause()) {
+            if (opening.log().leadership().known()) {
+                leaderSeenNanos = System.nanoTime();
+                if (!published) {
+                    published = true;
+                    opening.publish(() -> ready(endpoint));
                 }
-            });
+            } else if (System.nanoTime() - leaderSeenNanos > timeoutNanos) {
+                endpoint.acceptClients();
+            }
         }
+    }
+
+    private void ready(GrpcEndpoint endpoint) {
+        endpoint.acceptClients();
+        caughtUp = true;
+        log.info("ready to serve client requests");
     }
 
     private SslContext tls(Reloaded<SslContext> files) {
@@ -313,19 +332,23 @@ public final class StoreService implements Service {
         }
     }
 
-    private boolean awaitLeader(StoreMember opening, long deadlineNanos) {
-        while (!opening.log().leadership().known()) {
-            if (opening.isClosed() || deadlineNanos != Long.MAX_VALUE && System.nanoTime() - deadlineNanos > 0) {
-                return false;
-            }
-            try {
-                TimeUnit.MILLISECONDS.sleep(LEADER_POLL_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return false;
-            }
+    private static void awaitLeader(StoreMember opening) {
+        long deadlineNanos = System.nanoTime() + SINGLE_MEMBER_LEADER_WAIT_NANOS;
+        boolean waiting = true;
+        while (waiting && !opening.log().leadership().known()) {
+            waiting = !opening.isClosed() && System.nanoTime() - deadlineNanos < 0 && pause();
         }
-        return true;
+    }
+
+    /** Sleeps between two checks for a leader; returns false if the thread was interrupted. */
+    private static boolean pause() {
+        try {
+            TimeUnit.MILLISECONDS.sleep(LEADER_POLL_MILLIS);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     @Override

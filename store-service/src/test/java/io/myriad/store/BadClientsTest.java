@@ -83,6 +83,7 @@ class BadClientsTest {
                         new GrpcEndpoint.Listen(here, GrpcEndpoint.Serving.PAGES, null, true)),
                 1, limits,
                 new BcryptPasswords(4), new StagedRestore(null, null, null, null));
+        endpoint.acceptClients();
         started = endpoint;
         return endpoint;
     }

@@ -85,6 +85,17 @@ final class MemberReadinessTest {
         assertThat(countHere(stores.get(2))).isEqualTo(50);
     }
 
+    @Test
+    void restartedMemberServesClientsOnlyWhenItHasCaughtUp() throws Exception {
+        stores.get(2).close();
+        String large = "x".repeat(1 << 20);
+        for (int i = 0; i < 50; i++) {
+            stores.get(0).kv().put(Requests.put("k" + i, large));
+        }
+        stores.set(2, start(2, "first"));
+        assertThat(countHere(stores.get(2))).isEqualTo(50);
+    }
+
     /** Until nobody is left who was there in the beginning. */
     @Test
     void eachLosesItsDataAndNothingIsLost() throws Exception {

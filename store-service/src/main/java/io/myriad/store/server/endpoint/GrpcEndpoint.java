@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -18,6 +19,7 @@ import io.grpc.protobuf.services.HealthStatusManager;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -92,7 +94,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     }
 
     /**
-     * Starts serving.
+     * Binds the addresses. Only those for metrics are served before {@link #acceptClients}.
      *
      * @param listens the addresses and their protocols
      * @param limits the limits for clients
@@ -160,11 +162,17 @@ public final class GrpcEndpoint implements AutoCloseable {
 
     private Channel bind(Listen listen, Listener clients) throws IOException {
         ChannelFuture bound = new ServerBootstrap().group(loops).channel(NioServerSocketChannel.class)
+                .option(ChannelOption.AUTO_READ, listen.serving() == Serving.PAGES)
                 .childHandler(clients).bind(listen.address()).awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new IOException("Failed to bind to address " + listen.address(), bound.cause());
         }
         return bound.channel();
+    }
+
+    /** Starts accepting connections on the client URLs, including those in the listen backlog. Thread-safe. */
+    public void acceptClients() {
+        Stream.concat(servers.stream(), pages.stream()).forEach(server -> server.config().setAutoRead(true));
     }
 
     private static int portOf(Channel channel) {
