@@ -46,6 +46,8 @@ public final class StoreService implements Service {
     private static final Logger log = LoggerFactory.getLogger(StoreService.class);
     private static final long LEADER_POLL_MILLIS = 2;
     private static final long SINGLE_MEMBER_LEADER_WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** Twice the time after which a leader replaces a connection to this member that has gone silent. */
+    private static final long MAX_WITHOUT_LEADER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final StoreOptions options;
     private final StoreMetrics metrics;
@@ -232,11 +234,10 @@ public final class StoreService implements Service {
     /**
      * Publishes this member's client URLs as soon as there is a leader. As in etcd, it accepts clients when it has
      * caught up: until then its revision is older than before the restart, and clients should use other members. Without
-     * a leader it accepts them after the request timeout, so that a cluster without a quorum can be inspected and
+     * a leader it accepts them after ten seconds, so that a cluster without a quorum can be inspected and
      * restored.
      */
     private void catchUp(StoreMember opening, GrpcEndpoint endpoint) {
-        long timeoutNanos = options.member().raft().timing().requestTimeoutNanos();
         long leaderSeenNanos = System.nanoTime();
         boolean published = false;
         while (!caughtUp && !opening.isClosed() && pause()) {
@@ -246,7 +247,7 @@ public final class StoreService implements Service {
                     published = true;
                     opening.publish(() -> ready(endpoint));
                 }
-            } else if (System.nanoTime() - leaderSeenNanos > timeoutNanos) {
+            } else if (System.nanoTime() - leaderSeenNanos > MAX_WITHOUT_LEADER_NANOS) {
                 endpoint.acceptClients();
             }
         }

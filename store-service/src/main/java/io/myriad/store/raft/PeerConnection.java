@@ -147,7 +147,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     private void closeOnReadTimeout() {
-        if (System.nanoTime() - lastReadNanos > READ_TIMEOUT_NANOS) {
+        if (channel.isOpen() && System.nanoTime() - lastReadNanos > READ_TIMEOUT_NANOS) {
             log.warn("No response from peer {}, reconnecting", remoteAddress());
             channel.close();
         }
