@@ -19,8 +19,11 @@ cd "$work"
 export GOTOOLCHAIN=local GOFLAGS="-buildvcs=false -mod=mod" CGO_ENABLED=0
 [ -f go.mod ] || { printf 'module tests\n\ngo 1.26.0\n' > go.mod; go get "go.etcd.io/etcd/tests/v3@v$ETCD"; }
 certificates=$(go list -m -f '{{.Dir}}' go.etcd.io/etcd/tests/v3)/fixtures
+# The tests ask for the version dozens of times in each scenario.
+"$work/assets/etcd" --version > version
 cat > bin/etcd << LAUNCHER
 #!/usr/bin/env bash
+[ "\$*" != --version ] || exec cat "$work/version"
 MYRIAD_SEPARATE=true exec "$work/assets/etcd" "\$@"
 LAUNCHER
 chmod +x bin/etcd

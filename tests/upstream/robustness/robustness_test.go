@@ -29,6 +29,10 @@ import (
 // validateLimit is the time that the check of linearizability may take.
 const validateLimit = 5 * time.Minute
 
+// warmUp is the additional time before the failpoint. The tests require a minimum rate of requests until then, which a JVM does not
+// reach in its first second.
+const warmUp = 4 * time.Second
+
 func TestMain(m *testing.M) {
 	framework.E2eTestRunner.TestMain(m)
 }
@@ -52,6 +56,7 @@ func run(t *testing.T, all []scenarios.TestScenario) {
 			if err != nil {
 				t.Fatal(err)
 			}
+			discardProxyErrors(t, cluster)
 			defer func() {
 				for _, member := range cluster.Procs {
 					_ = member.Kill()
@@ -65,6 +70,24 @@ func run(t *testing.T, all []scenarios.TestScenario) {
 			}
 			t.Run(scenario.Failpoint.Name(), func(t *testing.T) { play(t, scenario, cluster) })
 		})
+	}
+}
+
+// discardProxyErrors reads the errors of the peer proxies. A proxy buffers 16 of them, and then stops accepting connections for
+// good. Each connection to a stopped member is one error, and a JVM restarts more slowly than etcd.
+func discardProxyErrors(t *testing.T, cluster *e2e.EtcdProcessCluster) {
+	for _, member := range cluster.Procs {
+		if proxy := member.PeerProxy(); proxy != nil {
+			go func() {
+				for {
+					select {
+					case <-proxy.Error():
+					case <-t.Context().Done():
+						return
+					}
+				}
+			}()
+		}
 	}
 }
 
@@ -123,8 +146,10 @@ func load(t *testing.T, scenario scenarios.TestScenario, cluster *e2e.EtcdProces
 	injected := make(chan report.FailpointInjection, 1)
 	newest := make(chan int64, 1)
 	var breaking []report.ClientReport
+	trafficFinished := false
 	group.Go(func() error {
 		defer close(injected)
+		time.Sleep(warmUp)
 		calm()
 		result, err := failpoint.Inject(ctx, t, log, cluster, scenario.Failpoint, start, ids)
 		if err != nil {
@@ -139,6 +164,7 @@ func load(t *testing.T, scenario scenarios.TestScenario, cluster *e2e.EtcdProces
 		defer close(newest)
 		newest <- report.OperationsMaxRevision(
 			traffic.SimulateTraffic(ctx, t, log, cluster, scenario.Profile, scenario.Traffic, injected, writers))
+		trafficFinished = true
 		return nil
 	})
 	group.Go(func() error {
@@ -152,6 +178,9 @@ func load(t *testing.T, scenario scenarios.TestScenario, cluster *e2e.EtcdProces
 	})
 	if err := group.Wait(); err != nil {
 		t.Error(err)
+	}
+	if !trafficFinished {
+		t.Fatal("the traffic was aborted, so its history is not checked")
 	}
 	if err := client.CheckEndOfTestHashKV(t.Context(), cluster); err != nil {
 		t.Error(err)
