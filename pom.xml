@@ -59,7 +59,7 @@
     <platform>${platform.system}-${platform.architecture}</platform>
     <platform.system>linux</platform.system>
     <platform.architecture>amd64</platform.architecture>
-    <!-- JUnit tags that are excluded unless the profile of the same name is active: CONTRIBUTING.md. -->
+    <!-- JUnit tags that are excluded unless the profile of the same name is active: docs/testing.md. -->
     <exclude.peers>peers</exclude.peers>
     <exclude.long>long</exclude.long>
     <exclude.faults>faults</exclude.faults>
