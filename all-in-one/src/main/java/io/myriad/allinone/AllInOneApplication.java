@@ -3,6 +3,7 @@ package io.myriad.allinone;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,13 +39,22 @@ public final class AllInOneApplication {
 
     /** Runs until the process is asked to terminate; then each service stops before its dependencies. */
     public static void main(String... arguments) {
+        run(List::of, arguments);
+    }
+
+    /**
+     * Runs like {@link #main}.
+     *
+     * @param beans creates further beans that each service can inject; called when the logging has been set up
+     */
+    public static void run(Supplier<List<Object>> beans, String... arguments) {
         HeapShare.shareAmongServices();
         SpringApplication application = new SpringApplication(AllInOneApplication.class);
         // ProcessActuator opens the web servers.
         application.setApplicationContextFactory(type -> type == WebApplicationType.REACTIVE
                 ? new AnnotationConfigReactiveWebApplicationContext()
                 : new AnnotationConfigApplicationContext());
-        application.addInitializers(AllInOneApplication::startServices);
+        application.addInitializers(context -> startServices(context, beans.get()));
         if (InProcessApiServers.RECORDING) {
             application.addListeners((ApplicationListener<ApplicationReadyEvent>) event -> Thread.ofPlatform().daemon()
                     .name("recording").start(StandaloneRecording::run));
@@ -52,12 +62,12 @@ public final class AllInOneApplication {
         ServiceApplication.run(application, arguments);
     }
 
-    private static void startServices(ConfigurableApplicationContext context) {
+    private static void startServices(ConfigurableApplicationContext context, List<Object> beans) {
         String file = context.getEnvironment().getProperty("myriad.all-in-one.arguments", "");
         FlagValues.require(!file.isEmpty(), "--arguments", "must be specified");
         boolean exitOnFailure = context.getEnvironment().getProperty("myriad.all-in-one.exit-on-failure", Boolean.class,
                 false);
-        ServiceHost host = new ServiceHost(context.getEnvironment(), List.of());
+        ServiceHost host = new ServiceHost(context.getEnvironment(), beans);
         context.getBeanFactory().registerSingleton("serviceHost", host);
         if (!(context instanceof ReactiveWebApplicationContext)) {
             host.withoutActuator();

@@ -19,6 +19,7 @@ import io.myriad.apiserver.custom.CustomResources;
 import io.myriad.apiserver.flowcontrol.FlowConfiguration;
 import io.myriad.apiserver.flowcontrol.FlowControl;
 import io.myriad.apiserver.http.ApiServer;
+import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.apiserver.http.endpoint.HealthChecks;
 import io.myriad.apiserver.openapi.ApiDocuments;
 import io.myriad.apiserver.proxy.BackendClient;
@@ -87,13 +88,13 @@ final class ServingConfiguration {
     /** {@link ApiserverService} closes it, after it has withdrawn the server's address. */
     @Bean(destroyMethod = "")
     ApiServer apiServer(ApiServer.Access access, ApiServer.Content content, ServerCertificates certificates,
-            FlowControl flows) throws IOException {
+            FlowControl flows, @Nullable RequestInterceptor interceptor) throws IOException {
         FeatureGates.show(metrics);
         ApiserverOptions.Serving serving = options.serving();
         ApiServer.Settings settings = new ApiServer.Settings(
                 new InetSocketAddress(serving.bindAddress(), serving.securePort()), certificates.serving(),
                 serving.maxStreams(), flows, serving.minRequestTimeout(), serving.goAwayChance(), options.verbosity(),
                 serving.advertisedHostPort(), serving.shutdownDelay(), serving.requestTimeout(), options.flags());
-        return new ApiServer(settings, access, content, health::stopping, clock, random);
+        return new ApiServer(settings, access, content, interceptor == null ? RequestInterceptor.NONE : interceptor, health::stopping, clock, random);
     }
 }

@@ -7,12 +7,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.apiserver.http.call.QueryParameters;
-import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.cli.cluster.ClusterDirectory;
 import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.error.UserError;
@@ -32,10 +33,17 @@ final class Operations {
     private final Map<String, Undo> handles = new ConcurrentHashMap<>();
     private final AtomicLong lastHandle = new AtomicLong();
     private final NodeFailures nodes = new NodeFailures();
+    /** Created lazily, because loading it logs, which must not happen while Spring Boot sets up the logging. */
+    private final Supplier<TestInterceptor> interceptor = SingletonSupplier.of(TestInterceptor::new);
     private volatile @Nullable ControlPlane controlPlane;
 
     Operations(ClusterDirectory directory) {
         this.directory = directory;
+    }
+
+    /** Returns the beans through which the operations reach into the services. */
+    List<Object> beans() {
+        return List.of(interceptor.get());
     }
 
     ControlPlane controlPlane() {
@@ -54,16 +62,16 @@ final class Operations {
             }
             case "service-account" -> serviceAccount(in.text("name"), manifests(in), namespace);
             case "webhooks" -> webhooks(Integer.parseInt(in.text("port")), manifests(in), namespace);
-            case "fail-pods" -> List.of(hold(interceptor().pods.fail(clientWithNodes(), namespace,
+            case "fail-pods" -> List.of(hold(interceptor.get().pods.fail(clientWithNodes(), namespace,
                     LabelSelector.parse(in.text("selector")), in.text("failure"))));
             case "fail-nodes" -> List.of(
                     hold(nodes.fail(clientWithNodes(), in.all("selector"), NodeOutage.valueOf(in.text("failure")))));
-            case "conflict" -> List.of(hold(interceptor().conflicts.add(matcher(in, namespace))));
-            case "expire-watches" -> List.of(Integer.toString(interceptor().watches.expire(matcher(in, namespace))));
-            case "outage" -> List.of(hold(interceptor().outages.begin(Duration.parse(in.text("duration")))));
-            case "requests" -> interceptor().requests.in(namespace).stream().flatMap(RequestLog.Entry::values).toList();
+            case "conflict" -> List.of(hold(interceptor.get().conflicts.add(matcher(in, namespace))));
+            case "expire-watches" -> List.of(Integer.toString(interceptor.get().watches.expire(matcher(in, namespace))));
+            case "outage" -> List.of(hold(interceptor.get().outages.begin(Duration.parse(in.text("duration")))));
+            case "requests" -> interceptor.get().requests.in(namespace).stream().flatMap(RequestLog.Entry::values).toList();
             case "describe" ->
-                List.of(new NamespaceReport(controlPlane().client(), interceptor().requests).of(namespace));
+                List.of(new NamespaceReport(controlPlane().client(), interceptor.get().requests).of(namespace));
             case "other-namespaces" -> controlPlane().namespaces().createdByClientsAfter(namespace);
             case "release" -> release(in.text("handle"));
             default -> throw new UserError("unknown operation " + operation
@@ -117,11 +125,6 @@ final class Operations {
     private ResourceMatcher matcher(QueryParameters in, String namespace) {
         return ResourceMatcher.of(in.text("resource"), namespace,
                 new Discovery(controlPlane().client(), System::nanoTime).known().preferred());
-    }
-
-    /** Not a field: loading it logs, which must not happen while Spring Boot sets up the logging. */
-    private static TestInterceptor interceptor() {
-        return (TestInterceptor) RequestInterceptor.INSTALLED;
     }
 
     private Installer installer() {

@@ -9,7 +9,7 @@ import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.apiserver.storage.WatchCursor;
 
 /** Records and disturbs the requests of tests. Controllers, scheduler and nodes call in process, and are exempt. */
-public final class TestInterceptor implements RequestInterceptor {
+final class TestInterceptor implements RequestInterceptor {
     final RequestLog requests = new RequestLog();
     final Conflicts conflicts = new Conflicts();
     final OpenWatches watches = new OpenWatches();

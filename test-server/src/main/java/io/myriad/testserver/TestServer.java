@@ -37,18 +37,18 @@ public final class TestServer {
         PrintStream replies = System.out;
         System.setOut(System.err);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(directory), "delete-directory"));
-        Thread.ofPlatform().name("requests").start(() -> serve(directory, replies));
-        runServices(directory);
+        Operations operations = new Operations(directory);
+        Thread.ofPlatform().name("requests").start(() -> serve(directory, operations, replies));
+        runServices(directory, operations);
     }
 
     /** Runs the services as soon as their arguments are written. Does not return. */
-    static void runServices(ClusterDirectory directory) {
-        AllInOneApplication.main("--arguments=" + directory.arguments(), "--spring.main.web-application-type=none");
+    static void runServices(ClusterDirectory directory, Operations operations) {
+        AllInOneApplication.run(operations::beans, "--arguments=" + directory.arguments(), "--spring.main.web-application-type=none");
     }
 
-    private static void serve(ClusterDirectory directory, PrintStream replies) {
+    private static void serve(ClusterDirectory directory, Operations operations, PrintStream replies) {
         try {
-            Operations operations = new Operations(directory);
             new BufferedReader(new InputStreamReader(System.in, UTF_8)).lines()
                     .forEach(line -> Thread.ofPlatform().start(() -> replies.println(reply(operations, line))));
         } finally {

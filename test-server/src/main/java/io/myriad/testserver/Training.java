@@ -22,14 +22,15 @@ public final class Training {
 
     public static void main(String... arguments) {
         ClusterDirectory directory = new ClusterDirectory(Path.of(arguments[0]));
+        Operations operations = new Operations(directory);
         Thread.ofPlatform().uncaughtExceptionHandler((thread, failure) -> {
             failure.printStackTrace(System.err);
             System.exit(1);
         }).start(() -> {
-            train(new Operations(directory), Path.of(arguments[1]));
+            train(operations, Path.of(arguments[1]));
             System.exit(0);
         });
-        TestServer.runServices(directory);
+        TestServer.runServices(directory, operations);
     }
 
     private static void train(Operations operations, Path manifests) {

@@ -67,6 +67,7 @@ import io.myriad.apiserver.http.filter.RequestHeaderConfig;
 import io.myriad.apiserver.http.metrics.MeterRequestMetrics;
 import io.myriad.apiserver.http.metrics.TopClients;
 import io.myriad.apiserver.http.metrics.WatchMetrics;
+import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.apiserver.http.overload.BodyBudget;
 import io.myriad.apiserver.http.overload.HeapAfterCollection;
 import io.myriad.apiserver.http.overload.LargeRequests;
@@ -194,9 +195,10 @@ public final class ApiServer implements AutoCloseable {
     /**
      * Assembles the server without starting to listen.
      *
+     * @param interceptor observes requests and injects faults for the test library
      * @param markNotReady called at the start of shutdown, to make the readiness check fail
      */
-    public ApiServer(Settings settings, Access access, Content content, Runnable markNotReady,
+    public ApiServer(Settings settings, Access access, Content content, RequestInterceptor interceptor, Runnable markNotReady,
             InstantSource clock, RandomGenerator random) {
         this.settings = settings;
         this.clock = clock;
@@ -204,7 +206,7 @@ public final class ApiServer implements AutoCloseable {
         this.markNotReady = markNotReady;
         ResultWriter results = new ResultWriter(content.schema(), content.tables());
         ResourceEndpoint resources = new ResourceEndpoint(content.registry(), results, content.schema(), watches,
-                new WatchMetrics(content.metrics(), content.catalog()), settings.minWatch().toMillis(), random);
+                new WatchMetrics(content.metrics(), content.catalog()), interceptor, settings.minWatch().toMillis(), random);
         List<NonResourcePaths.PathHandler> others = new ArrayList<>();
         others.add(new OpenApiPaths(content.openApi(), content.extensions(),
                 new CombinedDocument(new ExtensionReader(content.extensionServers())), clock));
@@ -249,7 +251,7 @@ public final class ApiServer implements AutoCloseable {
                 timeout.compareTo(MAX_QUEUE_WAIT) < 0 ? timeout : MAX_QUEUE_WAIT, overload);
         MeterRequestMetrics metrics = new MeterRequestMetrics(content.metrics(), content.catalog(), clients, clock);
         this.deadlines = new RequestDeadlines(settings.requestTimeout());
-        this.handler = new ApiFrontend(guards, new WriteGate(WriteGate.MAX_WAIT, content.metrics()), limits,
+        this.handler = new ApiFrontend(guards, interceptor, new WriteGate(WriteGate.MAX_WAIT, content.metrics()), limits,
                 new LargeRequests(HeapShare.API_REQUESTS.bytes() - waitingBytes, LARGE_REQUEST_WAIT), router, results,
                 metrics,
                 settings.goAwayChance(), verbosity, deadlines,

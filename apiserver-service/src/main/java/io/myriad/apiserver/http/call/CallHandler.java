@@ -1,7 +1,14 @@
 package io.myriad.apiserver.http.call;
 
+import io.netty.channel.Channel;
+
 /** Handles requests, each on its own virtual thread. May block. */
 public interface CallHandler {
+    /** Whether to serve a new connection. Called on its event loop. */
+    default boolean accepts(Channel connection) {
+        return true;
+    }
+
     /** Handles the request, responding now or later. An exception results in a 500 response. */
     void handle(HttpCall call);
 

@@ -1,20 +1,17 @@
 package io.myriad.apiserver.http.call;
 
-import java.util.ServiceLoader;
-
 import io.netty.channel.Channel;
 
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.storage.WatchCursor;
 
 /**
- * The points at which the server of the test library records requests and injects faults. No other installation has an
- * implementation on its class path, so no flag or request can enable this there.
+ * The points at which the server of the test library records requests and injects faults. Only that server registers a
+ * bean of this type, so no flag or request can enable this elsewhere.
  */
 public interface RequestInterceptor {
-    /** The implementation on the class path, or else one that does nothing. */
-    RequestInterceptor INSTALLED = ServiceLoader.load(RequestInterceptor.class).findFirst()
-            .orElseGet(() -> new RequestInterceptor() {});
+    /** Does nothing. */
+    RequestInterceptor NONE = new RequestInterceptor() {};
 
     /** Whether to serve a new connection. Called on its event loop. */
     default boolean accepts(Channel connection) {

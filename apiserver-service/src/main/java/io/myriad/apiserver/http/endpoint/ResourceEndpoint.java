@@ -51,11 +51,12 @@ public final class ResourceEndpoint {
     private final WatchRegistry watches;
     private final WatchMetrics metrics;
     private final ObjectType deleteOptionsType;
+    private final RequestInterceptor interceptor;
     private final long minWatchMillis;
     private final RandomGenerator random;
 
     public ResourceEndpoint(Registry registry, ResultWriter results, Schema schema, WatchRegistry watches,
-            WatchMetrics metrics, long minWatchMillis, RandomGenerator random) {
+            WatchMetrics metrics, RequestInterceptor interceptor, long minWatchMillis, RandomGenerator random) {
         this.registry = registry;
         this.results = results;
         this.watches = watches;
@@ -65,6 +66,7 @@ public final class ResourceEndpoint {
             throw new IllegalStateException("missing from the schema tables: DeleteOptions");
         }
         this.deleteOptionsType = type;
+        this.interceptor = interceptor;
         this.minWatchMillis = minWatchMillis;
         this.random = random;
     }
@@ -134,7 +136,7 @@ public final class ResourceEndpoint {
                 ? parameters.timeoutSeconds() * 1000
                 : minWatchMillis + random.nextLong(minWatchMillis);
         WatchSlot slot = new WatchSlot(loops);
-        WatchCursor cursor = RequestInterceptor.INSTALLED.watching(call, info,
+        WatchCursor cursor = interceptor.watching(call, info,
                 resource.storage().watch(parameters.watch(), slot::ready), slot::ready);
         boolean started = false;
         try {

@@ -7,6 +7,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
+import io.netty.channel.Channel;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +63,7 @@ public final class ApiFrontend implements CallHandler {
             Impersonation impersonation, CredentialHeaders credentials, Authorizer authorizer) {}
 
     private final Guards guards;
+    private final RequestInterceptor interceptor;
     private final WriteGate gate;
     private final RequestLimits limits;
     private final LargeRequests bodies;
@@ -74,11 +76,12 @@ public final class ApiFrontend implements CallHandler {
     private final @Nullable RequestAuditor auditor;
     private final RandomGenerator random;
 
-    public ApiFrontend(Guards guards, WriteGate gate, RequestLimits limits, LargeRequests bodies, Router router,
+    public ApiFrontend(Guards guards, RequestInterceptor interceptor, WriteGate gate, RequestLimits limits, LargeRequests bodies, Router router,
             ResultWriter results,
             RequestMetrics metrics, double goAwayChance, Verbosity verbosity,
             RequestDeadlines deadlines, @Nullable RequestAuditor auditor, RandomGenerator random) {
         this.guards = guards;
+        this.interceptor = interceptor;
         this.gate = gate;
         this.limits = limits;
         this.bodies = bodies;
@@ -90,6 +93,11 @@ public final class ApiFrontend implements CallHandler {
         this.deadlines = deadlines;
         this.auditor = auditor;
         this.random = random;
+    }
+
+    @Override
+    public boolean accepts(Channel connection) {
+        return interceptor.accepts(connection);
     }
 
     @Override
@@ -176,7 +184,7 @@ public final class ApiFrontend implements CallHandler {
         User user = effectiveUser(call, info, audited(call, info));
         metrics.authenticated(call, user.name());
         guards.credentials().remove(call.headers());
-        RequestInterceptor.INSTALLED.authenticated(call, info, user);
+        interceptor.authenticated(call, info, user);
         // Before flow control, so that a waiting write holds no seat that one of a higher priority needs.
         boolean counted = gate.enter(info, user, call.body().length);
         try {
@@ -201,7 +209,7 @@ public final class ApiFrontend implements CallHandler {
                 throw ResourceEndpoint.methodNotAllowed();
             }
             authorize(call, attributes);
-            RequestInterceptor.INSTALLED.authorized(call, info);
+            interceptor.authorized(call, info);
             int memory = bodies.reserve(call.body().length);
             if (memory < 0) {
                 throw tooMany(call, info);

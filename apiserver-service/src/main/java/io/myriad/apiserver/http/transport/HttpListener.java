@@ -54,7 +54,6 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.apiserver.http.call.CallHandler;
 import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.apiserver.http.overload.BodyBudget;
 import io.myriad.apiserver.http.overload.QueueDelayProbe;
 import io.myriad.process.HeapShare;
@@ -207,7 +206,7 @@ public final class HttpListener implements AutoCloseable {
     }
 
     private void accept(SocketChannel channel) {
-        if (!RequestInterceptor.INSTALLED.accepts(channel)) {
+        if (!handler.accepts(channel)) {
             channel.close();
             return;
         }
