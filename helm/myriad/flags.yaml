@@ -254,6 +254,8 @@ apiserver:
   - bootstrap-objects
   - management-port
   - simulated-metrics
+  - write-order-controller-levels
+  - write-order-node-levels
 controller:
   - controllers
   - concurrent-deployment-syncs

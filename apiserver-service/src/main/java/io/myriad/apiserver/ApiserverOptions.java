@@ -70,6 +70,8 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
      * @param goAwayChance the probability that an HTTP/2 request triggers a GOAWAY
      * @param maxStreams the maximum number of concurrent streams per HTTP/2 connection
      * @param shutdownDelay how long requests are still served after readiness starts failing
+     * @param nodeLevels the priority levels whose writes are ordered as those of nodes
+     * @param controllerLevels the priority levels whose writes are ordered as those of controllers and schedulers
      */
     public record Serving(InetAddress bindAddress, int securePort, InetAddress advertiseAddress, int advertisePort,
             String advertiseHost,
@@ -77,7 +79,7 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
             Path certDirectory, int maxRequestsInFlight,
             int maxMutatingRequestsInFlight, boolean priorityAndFairness, Duration requestTimeout,
             Duration minRequestTimeout, double goAwayChance,
-            int maxStreams, Duration shutdownDelay) {
+            int maxStreams, Duration shutdownDelay, List<String> nodeLevels, List<String> controllerLevels) {
         String advertisedHostPort() {
             return (advertiseHost.isEmpty() ? advertiseAddress.getHostAddress() : advertiseHost) + ":" + advertisePort;
         }

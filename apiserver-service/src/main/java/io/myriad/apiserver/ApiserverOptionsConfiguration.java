@@ -121,7 +121,8 @@ final class ApiserverOptionsConfiguration {
                 serving.maxRequestsInflight(), serving.maxMutatingRequestsInflight(),
                 serving.enablePriorityAndFairness(),
                 serving.requestTimeout(), Duration.ofSeconds(serving.minRequestTimeout()), serving.goawayChance(),
-                serving.http2MaxStreamsPerConnection(), serving.shutdownDelayDuration());
+                serving.http2MaxStreamsPerConnection(), serving.shutdownDelayDuration(), serving.writeOrderNodeLevels(),
+                serving.writeOrderControllerLevels());
     }
 
     private static List<ApiserverOptions.NamedCertificate> namedCertificates(List<String> values) {

@@ -21,6 +21,7 @@ import io.myriad.apiserver.flowcontrol.FlowControl;
 import io.myriad.apiserver.http.ApiServer;
 import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.apiserver.http.endpoint.HealthChecks;
+import io.myriad.apiserver.http.overload.WriteOrder;
 import io.myriad.apiserver.openapi.ApiDocuments;
 import io.myriad.apiserver.proxy.BackendClient;
 import io.myriad.apiserver.registry.Registry;
@@ -93,8 +94,10 @@ final class ServingConfiguration {
         ApiserverOptions.Serving serving = options.serving();
         ApiServer.Settings settings = new ApiServer.Settings(
                 new InetSocketAddress(serving.bindAddress(), serving.securePort()), certificates.serving(),
-                serving.maxStreams(), flows, serving.minRequestTimeout(), serving.goAwayChance(), options.verbosity(),
+                serving.maxStreams(), flows, new WriteOrder(serving.nodeLevels(), serving.controllerLevels()),
+                serving.minRequestTimeout(), serving.goAwayChance(), options.verbosity(),
                 serving.advertisedHostPort(), serving.shutdownDelay(), serving.requestTimeout(), options.flags());
-        return new ApiServer(settings, access, content, interceptor == null ? RequestInterceptor.NONE : interceptor, health::stopping, clock, random);
+        return new ApiServer(settings, access, content, interceptor == null ? RequestInterceptor.NONE : interceptor,
+                health::stopping, clock, random);
     }
 }

@@ -67,9 +67,11 @@ final class Operations {
             case "fail-nodes" -> List.of(
                     hold(nodes.fail(clientWithNodes(), in.all("selector"), NodeOutage.valueOf(in.text("failure")))));
             case "conflict" -> List.of(hold(interceptor.get().conflicts.add(matcher(in, namespace))));
-            case "expire-watches" -> List.of(Integer.toString(interceptor.get().watches.expire(matcher(in, namespace))));
+            case "expire-watches" ->
+                List.of(Integer.toString(interceptor.get().watches.expire(matcher(in, namespace))));
             case "outage" -> List.of(hold(interceptor.get().outages.begin(Duration.parse(in.text("duration")))));
-            case "requests" -> interceptor.get().requests.in(namespace).stream().flatMap(RequestLog.Entry::values).toList();
+            case "requests" ->
+                interceptor.get().requests.in(namespace).stream().flatMap(RequestLog.Entry::values).toList();
             case "describe" ->
                 List.of(new NamespaceReport(controlPlane().client(), interceptor.get().requests).of(namespace));
             case "other-namespaces" -> controlPlane().namespaces().createdByClientsAfter(namespace);

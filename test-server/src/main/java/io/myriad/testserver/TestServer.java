@@ -44,7 +44,8 @@ public final class TestServer {
 
     /** Runs the services as soon as their arguments are written. Does not return. */
     static void runServices(ClusterDirectory directory, Operations operations) {
-        AllInOneApplication.run(operations::beans, "--arguments=" + directory.arguments(), "--spring.main.web-application-type=none");
+        AllInOneApplication.run(operations::beans, "--arguments=" + directory.arguments(),
+                "--spring.main.web-application-type=none");
     }
 
     private static void serve(ClusterDirectory directory, Operations operations, PrintStream replies) {

@@ -90,6 +90,11 @@ public final class Flow {
         return schema;
     }
 
+    /** Returns the name of the priority level. */
+    public String levelName() {
+        return level.configuration.name();
+    }
+
     Level level() {
         return level;
     }

@@ -43,6 +43,7 @@ import io.myriad.apiserver.http.call.CallHandler;
 import io.myriad.apiserver.http.call.RequestAuditor;
 import io.myriad.apiserver.http.call.RequestDeadlines;
 import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.apiserver.http.encoding.ParallelEncoder;
 import io.myriad.apiserver.http.encoding.ResultWriter;
 import io.myriad.apiserver.http.endpoint.ComponentStatuses;
@@ -67,13 +68,13 @@ import io.myriad.apiserver.http.filter.RequestHeaderConfig;
 import io.myriad.apiserver.http.metrics.MeterRequestMetrics;
 import io.myriad.apiserver.http.metrics.TopClients;
 import io.myriad.apiserver.http.metrics.WatchMetrics;
-import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.apiserver.http.overload.BodyBudget;
 import io.myriad.apiserver.http.overload.HeapAfterCollection;
 import io.myriad.apiserver.http.overload.LargeRequests;
 import io.myriad.apiserver.http.overload.OverloadGuard;
 import io.myriad.apiserver.http.overload.RequestLimits;
 import io.myriad.apiserver.http.overload.WriteGate;
+import io.myriad.apiserver.http.overload.WriteOrder;
 import io.myriad.apiserver.http.proxy.PodStreams;
 import io.myriad.apiserver.http.proxy.ProxyEndpoint;
 import io.myriad.apiserver.http.proxy.ReverseProxy;
@@ -117,6 +118,7 @@ public final class ApiServer implements AutoCloseable {
      * @param tls supplies the TLS context for each new connection
      * @param maxStreams the maximum number of concurrent streams per HTTP/2 connection
      * @param flows API Priority and Fairness
+     * @param writeOrder the writes that are ordered under load
      * @param minWatch the minimum timeout of a watch that specifies none
      * @param goAwayChance the probability that a request triggers a GOAWAY
      * @param verbosity the log verbosity
@@ -126,6 +128,7 @@ public final class ApiServer implements AutoCloseable {
      * @param flags the flags to show at {@code /flagz}
      */
     public record Settings(InetSocketAddress address, Supplier<SslContext> tls, int maxStreams, FlowControl flows,
+            WriteOrder writeOrder,
             Duration minWatch, double goAwayChance, int verbosity, String serverAddress, Duration shutdownDelay,
             Duration requestTimeout, Supplier<Map<String, String>> flags) {}
 
@@ -198,7 +201,8 @@ public final class ApiServer implements AutoCloseable {
      * @param interceptor observes requests and injects faults for the test library
      * @param markNotReady called at the start of shutdown, to make the readiness check fail
      */
-    public ApiServer(Settings settings, Access access, Content content, RequestInterceptor interceptor, Runnable markNotReady,
+    public ApiServer(Settings settings, Access access, Content content, RequestInterceptor interceptor,
+            Runnable markNotReady,
             InstantSource clock, RandomGenerator random) {
         this.settings = settings;
         this.clock = clock;
@@ -206,7 +210,8 @@ public final class ApiServer implements AutoCloseable {
         this.markNotReady = markNotReady;
         ResultWriter results = new ResultWriter(content.schema(), content.tables());
         ResourceEndpoint resources = new ResourceEndpoint(content.registry(), results, content.schema(), watches,
-                new WatchMetrics(content.metrics(), content.catalog()), interceptor, settings.minWatch().toMillis(), random);
+                new WatchMetrics(content.metrics(), content.catalog()), interceptor, settings.minWatch().toMillis(),
+                random);
         List<NonResourcePaths.PathHandler> others = new ArrayList<>();
         others.add(new OpenApiPaths(content.openApi(), content.extensions(),
                 new CombinedDocument(new ExtensionReader(content.extensionServers())), clock));
@@ -251,7 +256,9 @@ public final class ApiServer implements AutoCloseable {
                 timeout.compareTo(MAX_QUEUE_WAIT) < 0 ? timeout : MAX_QUEUE_WAIT, overload);
         MeterRequestMetrics metrics = new MeterRequestMetrics(content.metrics(), content.catalog(), clients, clock);
         this.deadlines = new RequestDeadlines(settings.requestTimeout());
-        this.handler = new ApiFrontend(guards, interceptor, new WriteGate(WriteGate.MAX_WAIT, content.metrics()), limits,
+        WriteGate gate = new WriteGate(settings.writeOrder(), Runtime.getRuntime().availableProcessors(),
+                WriteGate.MAX_WAIT, content.metrics());
+        this.handler = new ApiFrontend(guards, interceptor, gate, limits,
                 new LargeRequests(HeapShare.API_REQUESTS.bytes() - waitingBytes, LARGE_REQUEST_WAIT), router, results,
                 metrics,
                 settings.goAwayChance(), verbosity, deadlines,

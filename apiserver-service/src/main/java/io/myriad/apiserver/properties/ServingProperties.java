@@ -31,7 +31,9 @@ public record ServingProperties(
         @Nullable Path tlsPrivateKeyFile,
         List<String> tlsSniCertKey,
         int advertisePort,
-        String advertiseHost) {
+        String advertiseHost,
+        List<String> writeOrderControllerLevels,
+        List<String> writeOrderNodeLevels) {
     public ServingProperties {
         requireBoth("--tls-cert-file", tlsCertFile, "--tls-private-key-file", tlsPrivateKeyFile);
         requirePort("--secure-port", securePort);

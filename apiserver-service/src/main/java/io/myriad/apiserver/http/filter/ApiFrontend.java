@@ -19,6 +19,7 @@ import io.myriad.apiserver.authentication.Authenticator;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.authorization.Impersonation;
+import io.myriad.apiserver.flowcontrol.Flow;
 import io.myriad.apiserver.http.call.AuditedResponse;
 import io.myriad.apiserver.http.call.CallHandler;
 import io.myriad.apiserver.http.call.HttpCall;
@@ -76,7 +77,8 @@ public final class ApiFrontend implements CallHandler {
     private final @Nullable RequestAuditor auditor;
     private final RandomGenerator random;
 
-    public ApiFrontend(Guards guards, RequestInterceptor interceptor, WriteGate gate, RequestLimits limits, LargeRequests bodies, Router router,
+    public ApiFrontend(Guards guards, RequestInterceptor interceptor, WriteGate gate, RequestLimits limits,
+            LargeRequests bodies, Router router,
             ResultWriter results,
             RequestMetrics metrics, double goAwayChance, Verbosity verbosity,
             RequestDeadlines deadlines, @Nullable RequestAuditor auditor, RandomGenerator random) {
@@ -185,10 +187,12 @@ public final class ApiFrontend implements CallHandler {
         metrics.authenticated(call, user.name());
         guards.credentials().remove(call.headers());
         interceptor.authenticated(call, info, user);
-        // Before flow control, so that a waiting write holds no seat that one of a higher priority needs.
-        boolean counted = gate.enter(info, user, call.body().length);
+        Authorizer.Attributes attributes = info.attributes(user);
+        Flow flow = limits.classify(attributes);
+        // Before seats are acquired, so that a waiting write holds no seat that one of a higher priority needs.
+        boolean counted = gate.enter(info, flow.levelName(), call.body().length);
         try {
-            serveAs(call, info, user);
+            serveAs(call, info, attributes, flow);
         } finally {
             if (counted) {
                 gate.leave();
@@ -196,9 +200,8 @@ public final class ApiFrontend implements CallHandler {
         }
     }
 
-    private void serveAs(HttpCall call, RequestInfo info, User user) {
-        Authorizer.Attributes attributes = info.attributes(user);
-        if (!limits.admit(call, info, attributes)) {
+    private void serveAs(HttpCall call, RequestInfo info, Authorizer.Attributes attributes, Flow flow) {
+        if (!limits.admit(call, info, attributes, flow)) {
             metrics.terminated(call, info, 429);
             return;
         }
@@ -215,7 +218,7 @@ public final class ApiFrontend implements CallHandler {
                 throw tooMany(call, info);
             }
             try {
-                router.route(call, info, user);
+                router.route(call, info, attributes.user());
             } finally {
                 bodies.release(memory);
             }

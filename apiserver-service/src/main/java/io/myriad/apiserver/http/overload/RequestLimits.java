@@ -45,12 +45,16 @@ public final class RequestLimits {
         this.overload = overload;
     }
 
+    /** Returns the flow schema and priority level of a request. */
+    public Flow classify(Authorizer.Attributes request) {
+        return control.classify(request);
+    }
+
     /** Acquires the request's seats, waiting if necessary. If it gets none, responds with 429 and returns false. */
-    public boolean admit(HttpCall call, RequestInfo info, Authorizer.Attributes request) {
+    public boolean admit(HttpCall call, RequestInfo info, Authorizer.Attributes request, Flow flow) {
         if (info.isLongRunning() && !info.verb().equals("watch")) {
             return true;
         }
-        Flow flow = control.classify(request);
         HttpHeaders headers = call.responseHeaders();
         if (!flow.schemaUid().isEmpty()) {
             headers.set("X-Kubernetes-Pf-Flowschema-Uid", flow.schemaUid());

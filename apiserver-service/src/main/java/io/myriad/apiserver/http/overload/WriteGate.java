@@ -13,7 +13,6 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.http.call.RequestInfo;
 
 /**
@@ -26,11 +25,16 @@ public final class WriteGate {
     private static final int MAX_QUEUE_LENGTH = 1_024;
     private static final WritePriority[] PRIORITIES = WritePriority.values();
 
+    private final WriteOrder order;
+    private final int cores;
     private final long maxWaitNanos;
     private final Map<WritePriority, ArrayDeque<CountDownLatch>> queues = new EnumMap<>(WritePriority.class);
     private int inFlight;
 
-    public WriteGate(Duration maxWait, MeterRegistry registry) {
+    /** @param cores the number of processors, to which the limits on in-flight writes are proportional */
+    public WriteGate(WriteOrder order, int cores, Duration maxWait, MeterRegistry registry) {
+        this.order = order;
+        this.cores = cores;
         this.maxWaitNanos = maxWait.toNanos();
         for (WritePriority priority : EnumSet.complementOf(EnumSet.of(WritePriority.HEARTBEAT))) {
             Gauge.builder("myriad_waiting_writes", () -> waiting(priority))
@@ -41,10 +45,11 @@ public final class WriteGate {
     /**
      * Waits until a request may start. Large bodies never wait here, because no memory budget would cover them.
      *
+     * @param level the name of the request's priority level
      * @return whether the request is counted, so that {@link #leave} must follow
      */
-    public boolean enter(RequestInfo info, User user, int bodyBytes) {
-        WritePriority priority = bodyBytes > LargeRequests.SMALL_BYTES ? null : WritePriority.of(info, user);
+    public boolean enter(RequestInfo info, String level, int bodyBytes) {
+        WritePriority priority = bodyBytes > LargeRequests.SMALL_BYTES ? null : order.priorityOf(info, level);
         if (priority != null) {
             enter(priority);
         }
@@ -69,7 +74,7 @@ public final class WriteGate {
 
     private synchronized @Nullable CountDownLatch enqueue(WritePriority priority) {
         ArrayDeque<CountDownLatch> queue = queue(priority);
-        if (inFlight < priority.inFlightLimit() || queue.size() == MAX_QUEUE_LENGTH) {
+        if (inFlight < priority.inFlightLimit(cores) || queue.size() == MAX_QUEUE_LENGTH) {
             inFlight++;
             return null;
         }
@@ -90,7 +95,7 @@ public final class WriteGate {
         inFlight--;
         for (WritePriority priority : PRIORITIES) {
             ArrayDeque<CountDownLatch> queue = queue(priority);
-            if (inFlight < priority.inFlightLimit() && !queue.isEmpty()) {
+            if (inFlight < priority.inFlightLimit(cores) && !queue.isEmpty()) {
                 inFlight++;
                 return queue.remove();
             }

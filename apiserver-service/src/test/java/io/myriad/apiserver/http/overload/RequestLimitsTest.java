@@ -73,7 +73,7 @@ class RequestLimitsTest {
     private void handle(HttpCall call) {
         RequestInfo info = RequestInfo.of(call.method(), call.path(), call.query());
         User user = new User(call.header("User"), "", List.of(call.header("Group"), "system:authenticated"), Map.of());
-        if (!limits.admit(call, info, info.attributes(user))) {
+        if (!limits.admit(call, info, info.attributes(user), limits.classify(info.attributes(user)))) {
             return;
         }
         try (Flow.Seats seats = call.takeSeats()) {

@@ -3,6 +3,7 @@ package io.myriad.apiserver.http.overload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
@@ -13,6 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.flowcontrol.FlowConfiguration;
+import io.myriad.apiserver.flowcontrol.FlowControl;
 import io.myriad.apiserver.http.call.QueryParameters;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.testing.Await;
@@ -21,17 +24,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 @Timeout(30)
 class WriteGateTest {
-    private static WriteGate saturated(Duration maxWait) {
-        WriteGate gate = new WriteGate(maxWait, new SimpleMeterRegistry());
+    private static final WriteOrder ORDER = new WriteOrder(List.of("node-high", "system"), List.of("workload-high"));
+
+    private static WriteGate saturated(int cores, Duration maxWait) {
+        WriteGate gate = new WriteGate(ORDER, cores, maxWait, new SimpleMeterRegistry());
         for (int i = 0; i < 200; i++) {
             gate.enter(WritePriority.HEARTBEAT);
         }
         return gate;
     }
 
-    @Test
-    void writesStartByPriorityAsHeartbeatsComplete() throws Exception {
-        WriteGate gate = saturated(Duration.ofHours(1));
+    @ParameterizedTest
+    @CsvSource({"1,64,48,24", "2,128,96,48"})
+    void writesStartByPriorityAsHeartbeatsComplete(int cores, int completions, int creations, int events)
+            throws Exception {
+        List<Integer> limits = List.of(completions, creations, events);
+        WriteGate gate = saturated(cores, Duration.ofHours(1));
         List<WritePriority> order = List.of(WritePriority.COMPLETION, WritePriority.CREATION, WritePriority.EVENT);
         BlockingQueue<WritePriority> started = new LinkedBlockingQueue<>();
         for (WritePriority priority : order.reversed()) {
@@ -43,7 +51,7 @@ class WriteGateTest {
         }
         int inFlight = 200;
         for (WritePriority priority : order) {
-            for (; inFlight > priority.inFlightLimit(); inFlight--) {
+            for (; inFlight > limits.get(order.indexOf(priority)); inFlight--) {
                 gate.leave();
             }
             assertThat(gate.waiting(priority)).isOne();
@@ -54,7 +62,7 @@ class WriteGateTest {
 
     @Test
     void blockedWritesDelayOthersOnlyForALimitedTime() {
-        WriteGate gate = saturated(Duration.ofMillis(1));
+        WriteGate gate = saturated(2, Duration.ofMillis(1));
         gate.enter(WritePriority.EVENT);
         assertThat(gate.waiting(WritePriority.EVENT)).isZero();
     }
@@ -62,13 +70,18 @@ class WriteGateTest {
     @ParameterizedTest
     @CsvSource({"system:nodes,PUT,leases/n,HEARTBEAT", "system:kube-scheduler,PUT,leases/n,",
             "system:kube-scheduler,POST,pods/p/binding,COMPLETION",
-            "myriad:hollow-nodes,PATCH,pods/p/status,COMPLETION",
+            "system:nodes,PATCH,pods/p/status,COMPLETION",
             "system:nodes,DELETE,pods/p,COMPLETION", "system:kube-controller-manager,DELETE,pods/p,CREATION",
             "system:kube-controller-manager,POST,pods,CREATION", "system:nodes,POST,events,EVENT",
             "system:nodes,GET,pods,", "system:masters,POST,pods,", "somebody,PUT,leases/n,"})
     void onlyFrequentWritesOfComponentsHaveAPriority(String subject, String method, String path,
             WritePriority priority) {
-        RequestInfo info = RequestInfo.of(method, "/api/v1/namespaces/a/" + path, QueryParameters.NONE);
-        assertThat(WritePriority.of(info, new User(subject, "", List.of(subject), Map.of()))).isEqualTo(priority);
+        RequestInfo info = RequestInfo.of(method,
+                (path.startsWith("leases") ? "/apis/coordination.k8s.io/v1" : "/api/v1") + "/namespaces/a/" + path,
+                QueryParameters.NONE);
+        User user = new User(subject, "", List.of(subject, "system:authenticated"), Map.of());
+        FlowControl flows = new FlowControl(600, FlowConfiguration.ofNewCluster(), () -> 0, new Random(1),
+                new SimpleMeterRegistry());
+        assertThat(ORDER.priorityOf(info, flows.classify(info.attributes(user)).levelName())).isEqualTo(priority);
     }
 }
