@@ -38,12 +38,12 @@
     <module>all-in-one</module>
     <module>libs/analysis</module>
     <module>dashboard-service</module>
-    <module>cli</module>
-    <module>importer</module>
-    <module>what-if</module>
+    <module>command/cli</module>
+    <module>command/importer</module>
+    <module>command/what-if</module>
     <module>dist</module>
-    <module>test-server</module>
-    <module>test-library</module>
+    <module>test-kit/server</module>
+    <module>test-kit/library</module>
     <module>tests/system-tests</module>
     <module>tests/benchmarks</module>
   </modules>
@@ -598,6 +598,8 @@
               <include>*/src/main/java/**/*.java</include>
               <include>*/src/test/java/**/*.java</include>
               <include>libs/*/src/*/java/**/*.java</include>
+              <include>command/*/src/*/java/**/*.java</include>
+              <include>test-kit/*/src/*/java/**/*.java</include>
               <include>examples/*/src/*/java/**/*.java</include>
               <include>tests/*/src/*/java/**/*.java</include>
             </includes>

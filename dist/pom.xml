@@ -66,10 +66,10 @@
                 <argument>io.myriad.dist.Assemble</argument>
                 <argument>${project.build.directory}/build</argument>
                 <argument>services=../all-in-one/${target.directory}/all-in-one-${project.version}.jar</argument>
-                <argument>cli=../cli/${target.directory}/cli-${project.version}.jar</argument>
+                <argument>cli=../command/cli/${target.directory}/cli-${project.version}.jar</argument>
                 <argument>dashboard=../dashboard-service/${target.directory}/dashboard-service-${project.version}.jar</argument>
-                <argument>importer=../importer/${target.directory}/importer-${project.version}.jar</argument>
-                <argument>what-if=../what-if/${target.directory}/what-if-${project.version}.jar</argument>
+                <argument>importer=../command/importer/${target.directory}/importer-${project.version}.jar</argument>
+                <argument>what-if=../command/what-if/${target.directory}/what-if-${project.version}.jar</argument>
               </arguments>
             </configuration>
           </execution>

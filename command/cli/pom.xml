@@ -5,6 +5,7 @@
     <groupId>io.myriad</groupId>
     <artifactId>myriad</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>cli</artifactId>
   <description>The myriad command</description>

@@ -5,6 +5,7 @@
     <groupId>io.myriad</groupId>
     <artifactId>myriad</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>myriad-test-server</artifactId>
   <description>The server that myriad-test starts, with a Java runtime for the platform of its classifier</description>

@@ -5,6 +5,7 @@
     <groupId>io.myriad</groupId>
     <artifactId>myriad</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>myriad-test</artifactId>
   <description>Kubernetes clusters for tests in Java, with JUnit and Spring integration</description>

@@ -5,26 +5,27 @@
     <groupId>io.myriad</groupId>
     <artifactId>myriad</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>importer</artifactId>
-  <description>Converts another cluster's objects into the initial data of a store</description>
+  <artifactId>what-if</artifactId>
+  <description>Rehearses a change on a copy of a cluster, and judges the result</description>
 
   <dependencies>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>store-service</artifactId>
+      <artifactId>all-in-one</artifactId>
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>apiserver-service</artifactId>
+      <artifactId>analysis</artifactId>
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>cli</artifactId>
+      <artifactId>importer</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit-junit5</artifactId>
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>

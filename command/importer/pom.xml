@@ -5,26 +5,27 @@
     <groupId>io.myriad</groupId>
     <artifactId>myriad</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>what-if</artifactId>
-  <description>Rehearses a change on a copy of a cluster, and judges the result</description>
+  <artifactId>importer</artifactId>
+  <description>Converts another cluster's objects into the initial data of a store</description>
 
   <dependencies>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>all-in-one</artifactId>
+      <artifactId>store-service</artifactId>
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>analysis</artifactId>
+      <artifactId>apiserver-service</artifactId>
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>importer</artifactId>
+      <artifactId>cli</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>

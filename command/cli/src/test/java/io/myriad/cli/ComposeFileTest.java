@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** What docker-compose.yml must be like for `docker compose up` to work in a fresh clone. */
 final class ComposeFileTest {
-    private static final Path ROOT = Path.of(System.getProperty("basedir", ".")).resolve("..").normalize();
+    private static final Path ROOT = Path.of(System.getProperty("basedir", ".")).resolve("../..").normalize();
 
     @Test
     void buildsEachImageOnceFromItsTargetAndPullsNone() throws IOException {

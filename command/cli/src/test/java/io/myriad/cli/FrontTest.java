@@ -66,18 +66,18 @@ final class FrontTest {
     void makeCheckout() throws IOException {
         checkout = Files.createDirectories(directory.resolve("a checkout"));
         home = Files.createDirectories(directory.resolve("a home"));
-        Files.copy(Path.of(System.getProperty("basedir", ".")).resolve("../myriad"), checkout.resolve("myriad"),
+        Files.copy(Path.of(System.getProperty("basedir", ".")).resolve("../../myriad"), checkout.resolve("myriad"),
                 StandardCopyOption.COPY_ATTRIBUTES);
-        Files.copy(Path.of(System.getProperty("basedir", ".")).resolve("../.mvn/find-jdk"),
+        Files.copy(Path.of(System.getProperty("basedir", ".")).resolve("../../.mvn/find-jdk"),
                 Files.createDirectories(checkout.resolve(".mvn")).resolve("find-jdk"));
         for (String script : List.of("build.sh", "checkout.sh")) {
-            Files.copy(Path.of(System.getProperty("basedir", ".")).resolve("../dist").resolve(script),
+            Files.copy(Path.of(System.getProperty("basedir", ".")).resolve("../../dist").resolve(script),
                     Files.createDirectories(checkout.resolve("dist")).resolve(script));
         }
-        Files.createDirectories(checkout.resolve("cli/src/main/java"));
+        Files.createDirectories(checkout.resolve("command/cli/src/main/java"));
         Files.writeString(checkout.resolve("pom.xml"), "<project/>");
-        Files.writeString(checkout.resolve("cli/pom.xml"), "<project/>");
-        Files.writeString(checkout.resolve("cli/src/main/java/A.java"), "class A {}");
+        Files.writeString(checkout.resolve("command/cli/pom.xml"), "<project/>");
+        Files.writeString(checkout.resolve("command/cli/src/main/java/A.java"), "class A {}");
         program(checkout.resolve("mvnw"), MAVEN);
         try (Stream<Path> files = Files.walk(checkout)) {
             for (Path file : files.toList()) {
@@ -113,7 +113,7 @@ final class FrontTest {
     void leavesTheJarsOfARunningClusterAlone() throws Exception {
         myriad("status");
         Path first = build();
-        change(checkout.resolve("cli/src/main/java/A.java"));
+        change(checkout.resolve("command/cli/src/main/java/A.java"));
 
         myriad("start");
 
@@ -124,11 +124,11 @@ final class FrontTest {
     @Test
     void buildsAgainWhenASourceIsChangedAddedOrRemoved() throws Exception {
         myriad("start");
-        change(checkout.resolve("cli/src/main/java/A.java"));
+        change(checkout.resolve("command/cli/src/main/java/A.java"));
         myriad("start");
-        Files.writeString(checkout.resolve("cli/src/main/java/B.java"), "class B {}");
+        Files.writeString(checkout.resolve("command/cli/src/main/java/B.java"), "class B {}");
         myriad("start");
-        Files.delete(checkout.resolve("cli/src/main/java/B.java"));
+        Files.delete(checkout.resolve("command/cli/src/main/java/B.java"));
         myriad("start");
         myriad("start");
 
@@ -138,7 +138,7 @@ final class FrontTest {
     @Test
     void buildsWhatHasChangedAndStartsNothing() throws Exception {
         myriad("status");
-        change(checkout.resolve("cli/src/main/java/A.java"));
+        change(checkout.resolve("command/cli/src/main/java/A.java"));
 
         Result changed = myriad("build");
         Result unchanged = myriad("build");
@@ -153,7 +153,7 @@ final class FrontTest {
     @Test
     void looksAtAClusterAndEndsItWithTheBuildThatThereIs() throws Exception {
         myriad("build");
-        change(checkout.resolve("cli/src/main/java/A.java"));
+        change(checkout.resolve("command/cli/src/main/java/A.java"));
 
         for (String command : List.of("status", "logs", "stop", "delete", "get")) {
             assertThat(myriad(command, "x").err()).isEmpty();

@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** The Helm chart, linted and rendered by Helm itself. */
 final class ChartTest {
-    private static final Path CHART = Path.of(System.getProperty("basedir", ".")).resolve("../helm/myriad").normalize();
+    private static final Path CHART = Path.of(System.getProperty("basedir", ".")).resolve("../../helm/myriad").normalize();
     /** A copy without the images that docker/images may have recorded in this checkout. */
     private static Path rendered;
 
@@ -278,7 +278,7 @@ final class ChartTest {
     void takesTheValuesOfTheChartBefore(@TempDir Path copy) throws IOException {
         // 'helm upgrade --reuse-values' has the defaults of the chart that was installed in place of this one's.
         copyChart(copy);
-        Files.copy(CHART.resolveSibling("../cli/src/test/resources/chart-0.1.0-values.yaml").normalize(),
+        Files.copy(CHART.resolveSibling("../command/cli/src/test/resources/chart-0.1.0-values.yaml").normalize(),
                 copy.resolve("values.yaml"), StandardCopyOption.REPLACE_EXISTING);
 
         List<Map<String, Object>> objects = render(copy);
