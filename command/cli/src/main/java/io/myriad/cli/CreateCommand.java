@@ -1,21 +1,16 @@
 package io.myriad.cli;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.ClusterDirectory;
 import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Clusters;
 import io.myriad.cli.cluster.LocalAddress;
-import io.myriad.cli.cluster.ServiceKind;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.imports.ImportProcess;
 import io.myriad.cli.imports.ImportSource;
@@ -77,7 +72,7 @@ final class CreateCommand implements Action {
                 if (clone.isPresent()) {
                     clone.get().extract(state.cluster().directory(), settings.size().stores(), progress);
                 }
-                checkServices(settings, state.cluster(), session);
+                ServiceCheck.runForNew(session, state.cluster(), settings);
                 progress.line("Creating cluster \"" + settings.name() + "\" ...");
                 NodePools pools = settings.size().pools();
                 if (!pools.others().isEmpty() && !PoolOptions.read(arguments).isEmpty()) {
@@ -137,38 +132,6 @@ final class CreateCommand implements Action {
             throw new UserError("cannot update the kubeconfig: "
                     + (reason.startsWith("/") ? reason : kubeconfig + ": " + reason)
                     + ". Use another file with --kubeconfig FILE", e);
-        }
-    }
-
-    /**
-     * Validates the services' configuration. They read the cluster's copies of the files, since the originals may be
-     * pipes; error messages name the originals.
-     */
-    static void checkServices(ClusterSettings settings, Cluster cluster, Session session)
-            throws IOException, InterruptedException {
-        try {
-            // Rules that can never match are rejected only on creation: an existing cluster that has them must still
-            // start.
-            Cluster strict = Files.exists(cluster.directory().behavior())
-                    ? cluster.withDefault(ServiceKind.HOLLOW_NODES, new ExtraFlags.Flag("strict-behavior", "true"))
-                    : cluster;
-            ServiceCheck.run(session, strict, Stream.of(ServiceKind.values()));
-        } catch (UserError e) {
-            String message = String.valueOf(e.getMessage());
-            for (String service : ExtraFlags.SERVICES) {
-                List<ExtraFlags.Flag> copied = cluster.extraFlags().of(service);
-                for (int i = 0; i < copied.size(); i++) {
-                    if (copied.get(i).namesInput()) {
-                        message = message.replace(cluster.directory().root().resolve(copied.get(i).value()).toString(),
-                                settings.extraFlags().of(service).get(i).value());
-                    }
-                }
-            }
-            throw new UserError(message
-                    .replace(cluster.directory().behavior().toString(), settings.behavior())
-                    .replace("--config: " + cluster.directory().scheduling(),
-                            Setting.SCHEDULING.flag() + ": " + settings.scheduling()),
-                    e);
         }
     }
 

@@ -3,21 +3,13 @@ package io.myriad.cli;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Clusters;
-import io.myriad.cli.cluster.Component;
-import io.myriad.cli.cluster.JavaCommand;
-import io.myriad.cli.cluster.ServiceKind;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.settings.PoolSettings;
 import io.myriad.cli.settings.Setting;
 import io.myriad.model.pool.NodePool;
-import io.myriad.model.pool.NodePools;
 
 /** {@code scale nodes N}. */
 final class ScaleNodesCommand implements Action {
@@ -34,46 +26,9 @@ final class ScaleNodesCommand implements Action {
             List<NodePool> others = state.cluster().size().pools().others();
             if (!arguments.hasMatchedOption(POOL) && !others.isEmpty()) {
                 session.progress().line("This scales only the pool " + NodePool.DEFAULT + ". Choose another with "
-                        + POOL + ": " + names(others));
+                        + POOL + ": " + PoolScaling.names(others));
             }
-            scale(session, state, pool(state.cluster(), arguments.matchedOptionValue(POOL, NodePool.DEFAULT)), nodes,
-                    wait);
-        }
-    }
-
-    private static NodePool pool(Cluster cluster, String name) {
-        NodePools pools = cluster.size().pools();
-        return pools.named(name).orElseThrow(() -> new UserError("cluster '" + cluster.name() + "' has no pool '" + name
-                + "'; it has: " + names(pools.all())));
-    }
-
-    private static String names(List<NodePool> pools) {
-        return pools.stream().map(NodePool::name).collect(Collectors.joining(", "));
-    }
-
-    /** Changes the size of a pool of a running cluster. The caller holds the cluster's lock. */
-    static void scale(Session session, ClusterState state, NodePool pool, int nodes, Duration wait)
-            throws IOException, InterruptedException {
-        Cluster cluster = state.cluster();
-        NodePools pools = PoolSettings.checked(() -> cluster.size().pools().withCount(pool.name(), nodes,
-                "cannot scale to " + Lifecycle.nodes(nodes)));
-        Cluster resized = session.clusters().resized(cluster, cluster.size().with(pools), session.random());
-        ServiceCheck.run(session, resized, resized.components().map(Component::kind)
-                .filter(kind -> kind == ServiceKind.HOLLOW_NODES || resized.size().inOneProcess()));
-        // Restart even if the number is unchanged, which registers deleted nodes again.
-        List<Component> simulators = resized.components(ServiceKind.HOLLOW_NODES).toList();
-        ClusterState changed = state.withRestart(simulators.getFirst()).with(resized);
-        changed.write();
-        Lifecycle lifecycle = new Lifecycle(session, changed);
-        lifecycle.restartSimulators("Scaling " + (pools.others().isEmpty() ? "" : "pool " + pool.name() + " ") + "from "
-                + Lifecycle.nodes(pool.count()) + " to " + Lifecycle.nodes(nodes), wait);
-        if (pools.nodes() > JavaCommand.SMALL_CLUSTER_NODES
-                && cluster.size().nodes() <= JavaCommand.SMALL_CLUSTER_NODES) {
-            session.progress().line("The services keep the settings of a small cluster. To adapt them to the new size, "
-                    + cluster.restartAdvice() + ".");
-        }
-        if (nodes < pool.count()) {
-            SurplusNodes.delete(resized, pool, nodes, session.progress());
+            PoolScaling.scale(session, state, arguments.matchedOptionValue(POOL, NodePool.DEFAULT), nodes, wait);
         }
     }
 }

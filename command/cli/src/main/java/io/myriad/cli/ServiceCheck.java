@@ -2,6 +2,7 @@ package io.myriad.cli;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,9 @@ import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.JavaCommand;
 import io.myriad.cli.cluster.ServiceKind;
 import io.myriad.cli.error.UserError;
+import io.myriad.cli.settings.ClusterSettings;
 import io.myriad.cli.settings.ExtraFlags;
+import io.myriad.cli.settings.Setting;
 import io.myriad.files.TextFile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -25,6 +28,38 @@ final class ServiceCheck {
     private static final String MAIN_CLASS = "io.myriad.allinone.ConfigurationCheck";
 
     private ServiceCheck() {}
+
+    /**
+     * Validates all services of a new cluster. They read the cluster's copies of the files, since the originals may be
+     * pipes; error messages name the originals.
+     */
+    static void runForNew(Session session, Cluster cluster, ClusterSettings settings)
+            throws IOException, InterruptedException {
+        try {
+            // Rules that can never match are rejected only on creation: an existing cluster that has them must still
+            // start.
+            Cluster strict = Files.exists(cluster.directory().behavior())
+                    ? cluster.withDefault(ServiceKind.HOLLOW_NODES, new ExtraFlags.Flag("strict-behavior", "true"))
+                    : cluster;
+            run(session, strict, Stream.of(ServiceKind.values()));
+        } catch (UserError e) {
+            String message = String.valueOf(e.getMessage());
+            for (String service : ExtraFlags.SERVICES) {
+                List<ExtraFlags.Flag> copied = cluster.extraFlags().of(service);
+                for (int i = 0; i < copied.size(); i++) {
+                    if (copied.get(i).namesInput()) {
+                        message = message.replace(cluster.directory().root().resolve(copied.get(i).value()).toString(),
+                                settings.extraFlags().of(service).get(i).value());
+                    }
+                }
+            }
+            throw new UserError(message
+                    .replace(cluster.directory().behavior().toString(), settings.behavior())
+                    .replace("--config: " + cluster.directory().scheduling(),
+                            Setting.SCHEDULING.flag() + ": " + settings.scheduling()),
+                    e);
+        }
+    }
 
     /**
      * Validates these services, even if the cluster has no instance of them. Services without user-supplied files or

@@ -216,7 +216,7 @@ final class WhatIfCommand implements Action {
                     session.random()).cluster();
             undo.add(() -> clusters.delete(settings.name()));
             if (!settings.scheduling().isEmpty()) {
-                CreateCommand.checkServices(settings, copy, session);
+                ServiceCheck.runForNew(session, copy, settings);
             }
             request.write(copy.directory());
             List<String> command = new ArrayList<>(session.java().get().ofWhatIf(session.terminal().interactive()));
