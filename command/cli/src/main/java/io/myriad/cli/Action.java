@@ -4,6 +4,8 @@ import java.io.IOException;
 
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.cli.error.UserError;
+
 /** The implementation of a command. */
 interface Action {
     /**

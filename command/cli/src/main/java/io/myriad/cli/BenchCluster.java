@@ -16,16 +16,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /** The Myriad cluster of a comparison, with a home directory and a kubeconfig of its own. */
 final class BenchCluster {
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private final CommandRunner myriad;
     private final Session session;
 
-    BenchCluster(Path directory, Session parent) {
+    BenchCluster(CommandRunner myriad, Path directory, Session parent) {
+        this.myriad = myriad;
         PrintStream silent = new PrintStream(output, true, UTF_8);
         session = parent.isolatedIn(directory, new Terminal(silent, silent, false, false));
     }
 
     /** Creates the cluster with these flags of {@code create cluster}, and returns its kubeconfig. */
     Path create(List<String> flags, Undo undo) {
-        undo.add(() -> Myriad.run(session, "delete", "cluster", "--all"));
+        undo.add(() -> myriad.run(session, "delete", "cluster", "--all"));
         run("start", Stream.concat(Stream.of("create", "cluster"), flags.stream()).toArray(String[]::new));
         return session.kubeconfig(Optional.empty());
     }
@@ -41,7 +43,7 @@ final class BenchCluster {
 
     private void run(String purpose, String... arguments) {
         output.reset();
-        if (Myriad.run(session, arguments) != 0) {
+        if (myriad.run(session, arguments) != 0) {
             throw new UserError("Myriad did not " + purpose + ":\n" + output.toString(UTF_8));
         }
     }

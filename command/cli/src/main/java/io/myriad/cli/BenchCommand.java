@@ -33,7 +33,7 @@ final class BenchCommand implements Action {
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        List<Path> kubeconfig = Commands.kubeconfigs(arguments, session);
+        List<Path> kubeconfig = Arguments.kubeconfigs(arguments, session);
         if (!Files.exists(kubeconfig.getFirst())) {
             throw new UserError(
                     kubeconfig.getFirst() + " does not exist. Choose a cluster with --kubeconfig FILE, or create one: "
@@ -42,7 +42,7 @@ final class BenchCommand implements Action {
         Map<String, String> settings = settings(load, arguments);
         settings.put(Settings.KUBECONFIG, kubeconfig.stream().map(Path::toString).collect(Collectors.joining("\n")));
         if (load == Load.KUBECTL) {
-            settings.put(Settings.KUBECTL, program(arguments, Commands.KUBECTL, session).toString());
+            settings.put(Settings.KUBECTL, program(arguments, BenchCommands.KUBECTL, session).toString());
         }
         if (load == Load.ROLLOUT) {
             settings.put(Settings.PROCESSES, processes(session.clusters()));
@@ -62,10 +62,10 @@ final class BenchCommand implements Action {
                 settings.put(option.key(), value);
             }
         }
-        settings.put(Settings.YES, Boolean.toString(Commands.isSet(arguments, Commands.YES)));
-        settings.put(Settings.KEEP, Boolean.toString(Commands.isSet(arguments, Commands.KEEP)));
-        settings.put(Settings.SKIP_UPDATE, Boolean.toString(Commands.isSet(arguments, Commands.SKIP_UPDATE)));
-        settings.put(Settings.JSON, Boolean.toString(Commands.output(arguments) == Commands.OutputFormat.json));
+        settings.put(Settings.YES, Boolean.toString(Arguments.isSet(arguments, BenchCommands.YES)));
+        settings.put(Settings.KEEP, Boolean.toString(Arguments.isSet(arguments, BenchCommands.KEEP)));
+        settings.put(Settings.SKIP_UPDATE, Boolean.toString(Arguments.isSet(arguments, BenchCommands.SKIP_UPDATE)));
+        settings.put(Settings.JSON, Boolean.toString(Arguments.output(arguments) == Arguments.OutputFormat.json));
         return settings;
     }
 
@@ -97,7 +97,7 @@ final class BenchCommand implements Action {
         String name = flag.substring("--".length());
         Path built = Path.of(session.environment().getOrDefault("MYRIAD_PEERS",
                 System.getProperty("user.home") + "/.cache/myriad-peers"), "bin", name);
-        return Commands.file(arguments, flag).or(() -> session.findOnPath(name)).or(() -> Optional.of(built))
+        return Arguments.file(arguments, flag).or(() -> session.findOnPath(name)).or(() -> Optional.of(built))
                 .filter(Files::isExecutable).orElseThrow(() -> new UserError("no program " + name
                         + " was found. Name it with " + flag + " FILE, or build it: tests/upstream/build.sh"));
     }

@@ -27,17 +27,23 @@ final class BenchCompareCommand implements Action {
     /** With fewer nodes, the services' JVMs are tuned for startup time rather than throughput. */
     private static final String NODES = Integer.toString(JavaCommand.SMALL_CLUSTER_NODES + 1);
 
+    private final CommandRunner myriad;
+
+    BenchCompareCommand(CommandRunner myriad) {
+        this.myriad = myriad;
+    }
+
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
         List<String> names = arguments.matchedPositionalValue(0, List.of());
         if (names.equals(List.of(Load.ROLLOUT.key()))) {
-            new BenchCompareRollout(arguments, session).run();
+            new BenchCompareRollout(myriad, arguments, session).run();
         } else {
             compareApiServers(loads(names), arguments, session);
         }
     }
 
-    private static void compareApiServers(List<Load> loads, ParseResult arguments, Session session)
+    private void compareApiServers(List<Load> loads, ParseResult arguments, Session session)
             throws IOException, InterruptedException {
         for (String flag : BenchCompareRollout.OWN_FLAGS) {
             if (arguments.hasMatchedOption(flag)) {
@@ -47,11 +53,11 @@ final class BenchCompareCommand implements Action {
         Map<String, String> settings = BenchCommand.settings(Load.COMPARE, arguments);
         settings.put(Settings.LOADS, loads.stream().map(Load::name).collect(Collectors.joining(",")));
         if (loads.contains(Load.KUBECTL)) {
-            settings.put(Settings.KUBECTL, BenchCommand.program(arguments, Commands.KUBECTL, session).toString());
+            settings.put(Settings.KUBECTL, BenchCommand.program(arguments, BenchCommands.KUBECTL, session).toString());
         }
-        Path etcd = BenchCommand.program(arguments, Commands.ETCD, session);
-        Path apiserver = BenchCommand.program(arguments, Commands.KUBE_APISERVER, session);
-        Optional<Path> cluster = Commands.file(arguments, Commands.KUBECONFIG);
+        Path etcd = BenchCommand.program(arguments, BenchCommands.ETCD, session);
+        Path apiserver = BenchCommand.program(arguments, BenchCommands.KUBE_APISERVER, session);
+        Optional<Path> cluster = Arguments.file(arguments, Arguments.KUBECONFIG);
         Progress progress = session.progress();
         // A temporary cluster is deleted with its data; deleting the objects one by one would take minutes.
         settings.put(Settings.KEEP, Boolean.toString(cluster.isEmpty()));
@@ -88,8 +94,8 @@ final class BenchCompareCommand implements Action {
     /**
      * Creates a cluster with only a store, an API server and enough nodes to count as large. Returns its kubeconfig.
      */
-    private static Path create(Path directory, Session session, Undo undo) {
-        return new BenchCluster(directory, session)
+    private Path create(Path directory, Session session, Undo undo) {
+        return new BenchCluster(myriad, directory, session)
                 .create(List.of("--nodes", NODES, "--controllers", "0", "--schedulers", "0", "--wait", "5m"), undo);
     }
 }

@@ -31,19 +31,21 @@ final class BenchCompareRollout {
     static final String DEFAULT_ROUNDS = "3";
     /** The flags of {@code bench compare} that other loads do not have. */
     static final List<String> OWN_FLAGS = Stream.concat(Load.ROLLOUT.defaults().keySet().stream().map(LoadOption::flag),
-            Stream.of(Commands.SKIP_UPDATE, Commands.SEPARATE, Commands.CHART)).toList();
+            Stream.of(BenchCommands.SKIP_UPDATE, BenchCommands.SEPARATE, BenchCommands.CHART)).toList();
 
     private static final int PODS_PER_NODE = 110;
     private static final Map<String, String> NODE_RESOURCES = Map.of("cpu", "32", "memory", "256Gi", "pods",
             Integer.toString(PODS_PER_NODE));
 
+    private final CommandRunner myriad;
     private final ParseResult arguments;
     private final Session session;
     private final Map<String, String> settings;
     private final int nodes;
     private final long pods;
 
-    BenchCompareRollout(ParseResult arguments, Session session) {
+    BenchCompareRollout(CommandRunner myriad, ParseResult arguments, Session session) {
+        this.myriad = myriad;
         this.arguments = arguments;
         this.session = session;
         this.settings = BenchCommand.settings(Load.ROLLOUT, arguments);
@@ -57,10 +59,10 @@ final class BenchCompareRollout {
 
     void run() throws IOException, InterruptedException {
         validate();
-        Optional<Path> chart = Commands.file(arguments, Commands.CHART);
+        Optional<Path> chart = Arguments.file(arguments, BenchCommands.CHART);
         chart.ifPresent(BenchCompareRollout::requireWritable);
         RolloutComparison comparison = compare();
-        session.terminal().out().print(comparison.text(Commands.output(arguments) == Commands.OutputFormat.json));
+        session.terminal().out().print(comparison.text(Arguments.output(arguments) == Arguments.OutputFormat.json));
         if (chart.isPresent()) {
             Files.writeString(chart.get(), comparison.chart());
         }
@@ -77,7 +79,7 @@ final class BenchCompareRollout {
                         + " does not apply to 'rollout', whose size is set by --deployments, --replicas and --nodes");
             }
         }
-        if (arguments.hasMatchedOption(Commands.KUBECONFIG)) {
+        if (arguments.hasMatchedOption(Arguments.KUBECONFIG)) {
             throw new UserError("'rollout' is compared on new clusters. For an existing one: "
                     + "myriad bench rollout --kubeconfig FILE");
         }
@@ -89,7 +91,7 @@ final class BenchCompareRollout {
     private static void requireWritable(Path file) {
         Path directory = file.toAbsolutePath().resolveSibling(".");
         if (Files.isDirectory(file) || !Files.isWritable(Files.exists(file) ? file : directory)) {
-            throw new UserError(Commands.CHART + ": cannot write " + file);
+            throw new UserError(BenchCommands.CHART + ": cannot write " + file);
         }
     }
 
@@ -123,10 +125,10 @@ final class BenchCompareRollout {
     private void runOnMyriad(Path directory, Undo undo) throws IOException, InterruptedException {
         List<String> flags = new ArrayList<>(List.of("--nodes=" + nodes, "--wait=30m"));
         NODE_RESOURCES.forEach((name, quantity) -> flags.add("--node-" + name + "=" + quantity));
-        if (Commands.isSet(arguments, Commands.SEPARATE)) {
-            flags.add(Commands.SEPARATE);
+        if (Arguments.isSet(arguments, BenchCommands.SEPARATE)) {
+            flags.add(BenchCommands.SEPARATE);
         }
-        BenchCluster cluster = new BenchCluster(directory, session);
+        BenchCluster cluster = new BenchCluster(myriad, directory, session);
         Path kubeconfig = session.progress().step("Starting Myriad", step -> cluster.create(flags, undo));
         runLoad(kubeconfig, BenchCommand.processes(cluster.clusters()), undo);
         cluster.delete();

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.api.HostCluster;
@@ -22,37 +24,64 @@ import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.Setting;
 import io.myriad.files.ControlCharacters;
 
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.named;
+import static io.myriad.cli.CommandSpecs.positional;
+import static io.myriad.cli.CommandSpecs.text;
+
 /**
  * {@code certificates DIR}: generates the certificates for a cluster whose services are started externally. Existing
  * files in the directory or, in a pod, in the Secret are preserved.
  */
 final class CertificatesCommand implements Action {
+    static final String SERVER = "--server";
+    static final String SECRET = "--secret";
+    private static final String HOST = "--host";
+    private static final String ENDPOINT = "--endpoint";
+    private static final String SERVICE_CIDR = "--service-cidr";
     private static final int PORT_MAX = 65_535;
-    private static final Pattern ENDPOINT = Pattern.compile("(.+):(\\d{1,5})");
+    private static final Pattern ENDPOINT_SYNTAX = Pattern.compile("(.+):(\\d{1,5})");
     private static final Pattern DNS_NAME = Pattern.compile("[-a-z0-9.]*[a-z][a-z0-9]*");
     private static final Pattern CIDRS = Pattern.compile("[0-9a-fA-F.:/,]+");
-    private static final Pattern HOST = Pattern.compile("[-\\w.:*]+");
+    private static final Pattern HOST_SYNTAX = Pattern.compile("[-\\w.:*]+");
+
+    static CommandSpec spec() {
+        return named(command(new CertificatesCommand(),
+                "Generate certificates and kubeconfig files for services that run elsewhere, such as in containers."))
+                .addPositional(positional("DIR", "the output directory"))
+                .addOption(OptionSpec.builder(HOST).type(List.class).auxiliaryTypes(String.class).arity("1")
+                        .paramLabel("HOST")
+                        .description("a DNS name or IP address of the services; can be repeated")
+                        .build())
+                .addOption(text(SECRET, "NAME", "store the files in this Secret; only in a pod"))
+                .addOption(OptionSpec.builder(SERVER).type(String.class).paramLabel("URL").required(true)
+                        .description("URL of the API server for the kubeconfig files").build())
+                .addOption(text(ENDPOINT, "HOST:PORT",
+                        "API server endpoint for nodes that join with kubeadm (taken from --server)"))
+                .addOption(text(SERVICE_CIDR, "CIDR", "the API server's --service-cluster-ip-range ("
+                        + ServiceRange.DEFAULT.text() + ")"));
+    }
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
-        String endpoint = arguments.matchedOptionValue(Commands.ENDPOINT, "");
-        List<String> hosts = arguments.matchedOptionValue(Commands.HOST, List.of());
+        String endpoint = arguments.matchedOptionValue(ENDPOINT, "");
+        List<String> hosts = arguments.matchedOptionValue(HOST, List.of());
         hosts.forEach(CertificatesCommand::checkHost);
         List<String> apiServerHosts = new ArrayList<>(hosts);
         if (!endpoint.isEmpty()) {
             apiServerHosts.add(address(endpoint));
         }
-        ServiceRange services = serviceRange(arguments.matchedOptionValue(Commands.SERVICE_CIDR,
+        ServiceRange services = serviceRange(arguments.matchedOptionValue(SERVICE_CIDR,
                 ServiceRange.DEFAULT.text()));
         services.apiServerAddress().filter(ip -> !services.equals(ServiceRange.DEFAULT)).ifPresent(apiServerHosts::add);
-        String secretName = arguments.matchedOptionValue(Commands.SECRET, "");
-        Path directory = Path.of(Commands.argument(arguments)).toAbsolutePath().normalize();
+        String secretName = arguments.matchedOptionValue(SECRET, "");
+        Path directory = Path.of(Arguments.argument(arguments)).toAbsolutePath().normalize();
         Pki.Request request = new Pki.Request(hosts, apiServerHosts,
-                server(arguments.matchedOptionValue(Commands.SERVER, "")),
-                "myriad-" + Commands.clusterNameQuietly(arguments, session));
+                server(arguments.matchedOptionValue(SERVER, "")),
+                "myriad-" + Arguments.clusterNameQuietly(arguments, session));
         try (HostCluster host = secretName.isEmpty()
                 ? null
-                : HostCluster.ofPod(session.environment(), Commands.SECRET)) {
+                : HostCluster.ofPod(session.environment(), SECRET)) {
             Optional<SecretFiles> secret = Optional.ofNullable(host)
                     .map(cluster -> new SecretFiles(cluster, secretName));
             Files.createDirectories(directory);
@@ -76,7 +105,7 @@ final class CertificatesCommand implements Action {
     private static ServiceRange serviceRange(String text) {
         ServiceRange range = new ServiceRange(text);
         if (!CIDRS.matcher(text).matches() || range.apiServerAddress().isEmpty()) {
-            throw new UserError(Commands.SERVICE_CIDR + ": '" + ControlCharacters.escape(text)
+            throw new UserError(SERVICE_CIDR + ": '" + ControlCharacters.escape(text)
                     + "' is not valid: must be a CIDR, such as " + ServiceRange.DEFAULT.text());
         }
         return range;
@@ -93,23 +122,23 @@ final class CertificatesCommand implements Action {
         } catch (URISyntaxException e) {
             // Reported below, like an unsupported scheme.
         }
-        throw new UserError(Commands.SERVER + ": '" + ControlCharacters.escape(url)
+        throw new UserError(SERVER + ": '" + ControlCharacters.escape(url)
                 + "' is not valid: must be a URL, such as https://apiserver:6443");
     }
 
     private static void checkHost(String host) {
-        if (!HOST.matcher(host).matches()) {
-            throw new UserError(Commands.HOST + ": '" + ControlCharacters.escape(host)
+        if (!HOST_SYNTAX.matcher(host).matches()) {
+            throw new UserError(HOST + ": '" + ControlCharacters.escape(host)
                     + "' is not valid: must be a DNS name or an IP address");
         }
     }
 
     /** Returns the host of an endpoint. */
     private static String address(String endpoint) {
-        Matcher parts = ENDPOINT.matcher(endpoint);
+        Matcher parts = ENDPOINT_SYNTAX.matcher(endpoint);
         if (!parts.matches() || !(Setting.LISTEN.accepts(parts.group(1)) || DNS_NAME.matcher(parts.group(1)).matches())
                 || Integer.parseInt(parts.group(2)) > PORT_MAX) {
-            throw new UserError(Commands.ENDPOINT + ": '" + endpoint
+            throw new UserError(ENDPOINT + ": '" + endpoint
                     + "' is not valid: must be an IPv4 address or a DNS name, and a port, such as 192.0.2.10:6443");
         }
         return parts.group(1);

@@ -39,7 +39,7 @@ final class ChartCommands {
                 .addSubcommand("reconcile", command(ChartCommands::reconcile,
                         "Change the objects of a release that Helm does not manage.")
                         .addOption(text(OWNER, "NAME", "the release's ServiceAccount"))
-                        .addOption(text(Commands.SECRET, "NAME", "the Secret with the keys"))
+                        .addOption(text(CertificatesCommand.SECRET, "NAME", "the Secret with the keys"))
                         .addOption(flag(KEEP_SECRET, "let the Secret outlive the release"))
                         .addOption(text(CONFIG_MAP, "NAME", "a ConfigMap to delete with the release"))
                         .addOption(OptionSpec.builder(CLAIM).type(List.class).auxiliaryTypes(String.class).arity("1")
@@ -49,7 +49,7 @@ final class ChartCommands {
                         .addOption(text(OWNER, "NAME", "the release's ServiceAccount"))
                         .addOption(text(POD, "NAME", "this pod, to be deleted with the release"))
                         .addOption(text(PKI, "DIR", "the directory with the administrator's certificate"))
-                        .addOption(text(Commands.SERVER, "URL", "the API server"))
+                        .addOption(text(CertificatesCommand.SERVER, "URL", "the API server"))
                         .addOption(text(Setting.NODES.flag(), "N", "the number of simulated nodes"))
                         .addOption(flag(WORKLOAD, "run a Deployment, which needs controllers, a scheduler and nodes"))
                         .addOption(text(Setting.WAIT.flag(), Setting.WAIT.placeholder(), "the limit for each check")));
@@ -58,8 +58,8 @@ final class ChartCommands {
     private static void reconcile(ParseResult arguments, Session session) throws IOException {
         try (HostCluster host = HostCluster.ofPod(session.environment(), "chart reconcile")) {
             ReleaseObjects objects = new ReleaseObjects(host, arguments.matchedOptionValue(OWNER, ""));
-            objects.setSecretOwned(arguments.matchedOptionValue(Commands.SECRET, ""),
-                    !Commands.isSet(arguments, KEEP_SECRET));
+            objects.setSecretOwned(arguments.matchedOptionValue(CertificatesCommand.SECRET, ""),
+                    !Arguments.isSet(arguments, KEEP_SECRET));
             if (arguments.hasMatchedOption(CONFIG_MAP)) {
                 objects.ownConfigMap(arguments.matchedOptionValue(CONFIG_MAP, ""));
             }
@@ -76,10 +76,10 @@ final class ChartCommands {
         }
         String nodes = Setting.NODES.flag();
         try (ApiClient client = AdminClients.of(new Pki(Path.of(arguments.matchedOptionValue(PKI, ""))),
-                List.of(arguments.matchedOptionValue(Commands.SERVER, "")))) {
-            new SmokeTest(client, session.progress(), Commands.waitLimit(arguments)).run(
+                List.of(arguments.matchedOptionValue(CertificatesCommand.SERVER, "")))) {
+            new SmokeTest(client, session.progress(), Arguments.waitLimit(arguments)).run(
                     Integer.parseInt(Setting.NODES.check(arguments.matchedOptionValue(nodes, "0"), nodes)),
-                    Commands.isSet(arguments, WORKLOAD));
+                    Arguments.isSet(arguments, WORKLOAD));
         }
     }
 }

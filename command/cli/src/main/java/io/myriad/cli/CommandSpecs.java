@@ -1,12 +1,18 @@
 package io.myriad.cli;
 
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.Setting;
 
-/** The building blocks of commands and their flags. */
+/** The building blocks of commands and their flags, and the lookup of a command by its words. */
 final class CommandSpecs {
     private CommandSpecs() {}
 
@@ -23,12 +29,12 @@ final class CommandSpecs {
     }
 
     static CommandSpec named(CommandSpec spec) {
-        return spec.addOption(text(Commands.NAME, Setting.NAME.placeholder(),
+        return spec.addOption(text(Arguments.NAME, Setting.NAME.placeholder(),
                 "name of the cluster (" + Setting.NAME.defaultValue() + "; " + Setting.NAME.variable() + ")"));
     }
 
     static OptionSpec outputOption() {
-        return OptionSpec.builder("-o", Commands.OUTPUT).type(Commands.OutputFormat.class).paramLabel("text|json")
+        return OptionSpec.builder("-o", Arguments.OUTPUT).type(Arguments.OutputFormat.class).paramLabel("text|json")
                 .description("output format (text)").build();
     }
 
@@ -43,6 +49,54 @@ final class CommandSpecs {
     static PositionalParamSpec positional(String label, String description) {
         return PositionalParamSpec.builder().paramLabel(label).type(String.class).index("0").arity("1").required(true)
                 .description(description).build();
+    }
+
+    /**
+     * Resolves the subcommand named by the leading words, up to the first flag or argument.
+     *
+     * @throws UserError if there is no such command
+     */
+    static CommandLine find(CommandLine root, List<String> words) {
+        CommandLine command = root;
+        for (String word : words) {
+            if (command.getSubcommands().isEmpty() || word.startsWith("-")) {
+                break;
+            }
+            CommandLine next = command.getSubcommands().get(word);
+            if (next == null) {
+                List<String> known = command.getSubcommands().entrySet().stream()
+                        .filter(entry -> !entry.getValue().getCommandSpec().usageMessage().hidden())
+                        .map(Map.Entry::getKey).toList();
+                throw new UserError("unknown command '" + word + "'" + Spelling.question(word, known) + " (see '"
+                        + command.getCommandSpec().qualifiedName() + " --help')");
+            }
+            command = next;
+        }
+        return command;
+    }
+
+    /** Returns {@code --wait} with its usual description. */
+    static OptionSpec waiting() {
+        return waiting(Setting.WAIT.description());
+    }
+
+    static OptionSpec waiting(String description) {
+        return text(Setting.WAIT.flag(), Setting.WAIT.placeholder(),
+                description + " (" + Setting.WAIT.defaultValue() + ")");
+    }
+
+    static OptionSpec updatedKubeconfig() {
+        return OptionSpec.builder(Arguments.KUBECONFIG).type(Path.class).paramLabel("FILE")
+                .description(
+                        "the kubeconfig file to update (the first file of $KUBECONFIG that exists, or ~/.kube/config)")
+                .build();
+    }
+
+    static OptionSpec sourceKubeconfig() {
+        return OptionSpec.builder(Arguments.KUBECONFIG).type(Path.class).paramLabel("FILE")
+                .description(
+                        "the kubeconfig file with the context (the files of $KUBECONFIG, merged, or ~/.kube/config)")
+                .build();
     }
 
     private static OptionSpec help() {

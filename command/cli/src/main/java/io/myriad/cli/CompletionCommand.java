@@ -10,13 +10,20 @@ import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.error.UserError;
 
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.positional;
+
 /** {@code completion bash|zsh|fish}. */
 final class CompletionCommand implements Action {
+    static CommandSpec spec() {
+        return command(new CompletionCommand(), "Print a shell completion script.")
+                .addPositional(positional("SHELL", "bash, zsh or fish"));
+    }
 
     @Override
     public void run(ParseResult arguments, Session session) {
-        String shell = Commands.argument(arguments);
-        CommandLine commandLine = Commands.commandLine();
+        String shell = Arguments.argument(arguments);
+        CommandLine commandLine = arguments.commandSpec().root().commandLine();
         String script = switch (shell) {
             case "bash" -> AutoComplete.bash("myriad", commandLine);
             case "zsh" -> "#compdef myriad\nautoload -U +X bashcompinit && bashcompinit\n"

@@ -2,9 +2,12 @@ package io.myriad.cli;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.cluster.ClusterDirectory;
@@ -26,38 +29,71 @@ import io.myriad.control.kubeconfig.KubeConfigEditor;
 import io.myriad.files.FileErrors;
 import io.myriad.model.pool.NodePools;
 
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.text;
+import static io.myriad.cli.CommandSpecs.updatedKubeconfig;
+
 /** {@code create cluster}. If it fails or is interrupted, everything it has created is removed. */
 final class CreateCommand implements Action {
+    private static final String CONFIG = "--config";
+    private static final String FROM_SNAPSHOT = "--from-snapshot";
 
     /** A copy has the Nodes of its source, and those of pools only on request. */
     private static final ConfigFile IMPORT_DEFAULTS = new ConfigFile(Map.of(Setting.NODES, "0", Setting.WAIT, "10m"),
             ExtraFlags.NONE);
 
+    static CommandSpec spec() {
+        CommandSpec spec = command(new CreateCommand(), "Create a cluster and start it.");
+        for (Setting setting : Setting.values()) {
+            OptionSpec.Builder option = OptionSpec.builder(setting.flag()).type(String.class)
+                    .paramLabel(setting.placeholder())
+                    .description(
+                            setting.description() + " ("
+                                    + (setting.defaultValue().isEmpty() ? "" : setting.defaultValue() + "; ")
+                                    + setting.variable() + ")");
+            spec.addOption(setting.isSwitch()
+                    ? option.arity("0..1").fallbackValue("true").build()
+                    : option.build());
+        }
+        PoolOptions.addTo(spec);
+        ServiceFlagOptions.addTo(spec);
+        spec.addOption(OptionSpec.builder(CONFIG).type(Path.class).paramLabel("FILE")
+                .description(
+                        "a YAML file with these settings: 'apiVersion: config.myriad.io/v1alpha1', 'kind: Cluster', the names of the options that have a variable as keys, 'pools' as a list, and 'extraFlags' by service. Flags override variables, and variables override the file")
+                .build());
+        spec.addOption(OptionSpec.builder(FROM_SNAPSHOT).type(Path.class).paramLabel("FILE")
+                .description("start with the data, keys and settings of a snapshot; other settings override its own")
+                .build());
+        spec.addOption(text(Arguments.FROM, "SOURCE",
+                "start as a copy of another cluster, without its secrets: a kubeconfig context, a YAML or JSON dump, or an etcd snapshot"));
+        return spec.addOption(updatedKubeconfig());
+    }
+
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        Commands.refuseBoth(Commands.FROM, Commands.FROM_SNAPSHOT, arguments);
-        Optional<Path> file = Commands.file(arguments, Commands.FROM_SNAPSHOT);
+        Arguments.refuseBoth(Arguments.FROM, FROM_SNAPSHOT, arguments);
+        Optional<Path> file = Arguments.file(arguments, FROM_SNAPSHOT);
         if (file.isEmpty()) {
             create(arguments, session, Optional.empty());
             return;
         }
-        try (SnapshotFile snapshot = SnapshotFile.open(file.get(), VersionCommand.version())) {
+        try (SnapshotFile snapshot = SnapshotFile.open(file.get(), Version.number())) {
             create(arguments, session, Optional.of(new Clone(snapshot)));
         }
     }
 
     private static void create(ParseResult arguments, Session session, Optional<Clone> clone)
             throws IOException, InterruptedException {
-        Optional<ImportSource> source = arguments.hasMatchedOption(Commands.FROM)
-                ? Optional.of(Commands.importSource(arguments, session))
+        Optional<ImportSource> source = arguments.hasMatchedOption(Arguments.FROM)
+                ? Optional.of(Arguments.importSource(arguments, session))
                 : Optional.empty();
-        ClusterSettings settings = ClusterSettings.resolve(Commands.settings(arguments), session.environment(),
-                Commands.file(arguments, Commands.CONFIG),
+        ClusterSettings settings = ClusterSettings.resolve(settingFlags(arguments), session.environment(),
+                Arguments.file(arguments, CONFIG),
                 clone.map(present -> present.settings(session.clusters()))
                         .orElse(source.isPresent() ? IMPORT_DEFAULTS : ConfigFile.NONE),
                 PoolOptions.read(arguments))
                 .with(ServiceFlagOptions.read(arguments));
-        Path kubeconfig = session.kubeconfig(Commands.file(arguments, Commands.KUBECONFIG));
+        Path kubeconfig = session.kubeconfig(Arguments.file(arguments, Arguments.KUBECONFIG));
         Clusters clusters = session.clusters();
         try (Clusters.Lock lock = clusters.lock(settings.name())) {
             clusters.requireFree(settings.name());
@@ -111,7 +147,7 @@ final class CreateCommand implements Action {
             }
             if (!settings.name().equals(Setting.NAME.defaultValue())
                     && !settings.name().equals(session.environment().get(Setting.NAME.variable()))) {
-                progress.line("\nOther myriad commands need " + Commands.NAME + " " + settings.name() + ", or "
+                progress.line("\nOther myriad commands need " + Arguments.NAME + " " + settings.name() + ", or "
                         + Setting.NAME.variable() + "=" + settings.name() + ", to act on this cluster.");
             }
             if (!session.isOnPath("kubectl")) {
@@ -143,5 +179,16 @@ final class CreateCommand implements Action {
             throw new UserError("cannot clean up the unfinished cluster: " + FileErrors.describe(e)
                     + "; try: myriad delete cluster --name " + lifecycle.clusterName(), e);
         }
+    }
+
+    /** Returns the cluster settings that were given as flags. */
+    private static Map<Setting, String> settingFlags(ParseResult arguments) {
+        Map<Setting, String> flags = new EnumMap<>(Setting.class);
+        for (Setting setting : Setting.values()) {
+            if (arguments.hasMatchedOption(setting.flag())) {
+                flags.put(setting, arguments.matchedOptionValue(setting.flag(), setting.defaultValue()));
+            }
+        }
+        return flags;
     }
 }

@@ -35,7 +35,7 @@ final class DashboardCommand implements Action {
     static CommandSpec spec() {
         return named(command(new DashboardCommand(),
                 "Show a cluster live in the browser. If its dashboard is running, print a new link to it."))
-                .addOption(OptionSpec.builder(Commands.KUBECONFIG).type(Path.class).paramLabel("FILE")
+                .addOption(OptionSpec.builder(Arguments.KUBECONFIG).type(Path.class).paramLabel("FILE")
                         .description("show any Kubernetes cluster: the current context of this file").build())
                 .addOption(text(CONTEXT, "NAME", "show any Kubernetes cluster: this kubeconfig context"))
                 .addOption(OptionSpec.builder(PORT).type(int.class).paramLabel("PORT")
@@ -59,7 +59,7 @@ final class DashboardCommand implements Action {
                 return;
             }
             JavaCommand java = session.java().get();
-            dashboard.start(java, target.flags(java, Commands.isSet(arguments, ACTIONS)),
+            dashboard.start(java, target.flags(java, Arguments.isSet(arguments, ACTIONS)),
                     arguments.matchedOptionValue(PORT, DashboardProcess.defaultPort()), target.mayPrompt());
             Progress progress = target.mayPrompt() ? session.progress().withoutAnimation() : session.progress();
             show(progress.step("Starting the dashboard", _ -> dashboard.awaitLink()), arguments, session);
@@ -74,22 +74,22 @@ final class DashboardCommand implements Action {
     }
 
     private static DashboardTarget target(ParseResult arguments, Session session) throws IOException {
-        Commands.refuseBoth(Commands.KUBECONFIG, Commands.NAME, arguments);
-        Optional<Cluster> local = arguments.hasMatchedOption(Commands.KUBECONFIG)
+        Arguments.refuseBoth(Arguments.KUBECONFIG, Arguments.NAME, arguments);
+        Optional<Cluster> local = arguments.hasMatchedOption(Arguments.KUBECONFIG)
                 ? Optional.empty()
-                : Commands.localUnless(CONTEXT, arguments, session);
+                : Arguments.localUnless(CONTEXT, arguments, session);
         return local.isPresent()
                 ? new DashboardTarget.Local(local.get())
-                : DashboardTarget.Context.find(Commands.kubeconfigs(arguments, session),
+                : DashboardTarget.Context.find(Arguments.kubeconfigs(arguments, session),
                         arguments.matchedOptionValue(CONTEXT, ""), session.clusters().dashboards());
     }
 
     private static void show(String link, ParseResult arguments, Session session) throws IOException {
-        session.terminal().out().println(switch (Commands.output(arguments)) {
+        session.terminal().out().println(switch (Arguments.output(arguments)) {
             case json -> Json.of(Map.of("url", link));
             case text -> link;
         });
-        Optional<Path> browser = Commands.isSet(arguments, NO_BROWSER) ? Optional.empty() : browser(session);
+        Optional<Path> browser = Arguments.isSet(arguments, NO_BROWSER) ? Optional.empty() : browser(session);
         if (browser.isPresent()) {
             new ProcessBuilder(browser.get().toString(), link).redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();

@@ -38,7 +38,7 @@ final class DebugCollectCommand implements Action {
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
         Path file = Path.of(
                 arguments.matchedPositionalValue(0, "myriad-debug-" + TIME.format(session.clock().instant()) + ".zip"));
-        String versions = String.join("\n", VersionCommand.text(), "Java " + Runtime.version(),
+        String versions = String.join("\n", Version.text(), "Java " + Runtime.version(),
                 String.join(" ", System.getProperty("os.name"), System.getProperty("os.version"),
                         System.getProperty("os.arch")),
                 Runtime.getRuntime().availableProcessors() + " processors", "");
@@ -49,7 +49,7 @@ final class DebugCollectCommand implements Action {
                 session.progress()
                         .line(errors.size() + " items could not be read; errors.txt in the archive lists them.");
             }
-            session.terminal().out().println(Commands.output(arguments) == Commands.OutputFormat.json
+            session.terminal().out().println(Arguments.output(arguments) == Arguments.OutputFormat.json
                     ? Json.of(new TreeMap<>(Map.of("file", file, "errors", errors)))
                     : file.toString());
         }

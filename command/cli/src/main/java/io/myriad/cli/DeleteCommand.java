@@ -5,6 +5,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.cluster.Cluster;
@@ -13,26 +16,47 @@ import io.myriad.cli.cluster.Clusters;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.Setting;
 
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.flag;
+import static io.myriad.cli.CommandSpecs.named;
+import static io.myriad.cli.CommandSpecs.updatedKubeconfig;
+
 /** {@code delete cluster}: removes a cluster's processes, data and kubeconfig entries. */
 final class DeleteCommand implements Action {
+    static CommandSpec clusterSpec() {
+        return named(
+                command(new DeleteCommand(), "Delete a cluster with its processes, data and kubeconfig entries."))
+                .addOption(flag(Arguments.ALL, "delete all clusters"))
+                .addOption(updatedKubeconfig());
+    }
+
+    static CommandSpec clustersSpec() {
+        return command(new DeleteCommand(), "Delete several clusters.")
+                .addPositional(PositionalParamSpec.builder().paramLabel("NAME").type(List.class)
+                        .auxiliaryTypes(String.class).index("0..*").arity("0..*").description("names of the clusters")
+                        .build())
+                .addOption(OptionSpec.builder("-A", Arguments.ALL).type(boolean.class).arity("0")
+                        .description("delete all clusters").build())
+                .addOption(updatedKubeconfig());
+    }
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
         Clusters clusters = session.clusters();
-        Optional<Path> kubeconfig = Commands.file(arguments, Commands.KUBECONFIG);
+        Optional<Path> kubeconfig = Arguments.file(arguments, Arguments.KUBECONFIG);
         List<String> named = arguments.matchedPositionalValue(0, List.<String>of());
-        if (Commands.isSet(arguments, Commands.ALL)
-                && (!named.isEmpty() || arguments.hasMatchedOption(Commands.NAME))) {
+        if (Arguments.isSet(arguments, Arguments.ALL)
+                && (!named.isEmpty() || arguments.hasMatchedOption(Arguments.NAME))) {
             throw new UserError(
-                    Commands.ALL + " would also delete the clusters that you did not name; give either names or "
-                            + Commands.ALL);
+                    Arguments.ALL + " would also delete the clusters that you did not name; give either names or "
+                            + Arguments.ALL);
         }
-        List<String> names = Commands.isSet(arguments, Commands.ALL)
+        List<String> names = Arguments.isSet(arguments, Arguments.ALL)
                 ? clusters.namesWithRemnants()
-                : named.isEmpty() ? List.of(Commands.clusterName(arguments, session)) : named;
+                : named.isEmpty() ? List.of(Arguments.clusterName(arguments, session)) : named;
         if (named.isEmpty() && arguments.commandSpec().name().equals("clusters")
-                && !Commands.isSet(arguments, Commands.ALL)) {
-            throw new UserError("specify the names of the clusters, or " + Commands.ALL);
+                && !Arguments.isSet(arguments, Arguments.ALL)) {
+            throw new UserError("specify the names of the clusters, or " + Arguments.ALL);
         }
         for (String name : names) {
             Setting.NAME.check(name, "NAME");

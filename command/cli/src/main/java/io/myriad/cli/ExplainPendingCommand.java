@@ -44,14 +44,14 @@ final class ExplainPendingCommand implements Action {
                 named(command(new ExplainPendingCommand(), "Group the pending pods by workload and cause."))
                         .addOption(text(CONTEXT, "NAME",
                                 "a kubeconfig context of any Kubernetes cluster (the cluster of --name)"))
-                        .addOption(Commands.sourceKubeconfig()).addOption(outputOption()));
+                        .addOption(CommandSpecs.sourceKubeconfig()).addOption(outputOption()));
     }
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
         try (ApiClient client = client(arguments, session)) {
             List<PendingGroup> groups = PendingGroup.of(FailureEvent.explain(read(client), failures(client)));
-            session.terminal().out().print(switch (Commands.output(arguments)) {
+            session.terminal().out().print(switch (Arguments.output(arguments)) {
                 case json -> Json.of(Map.of("pending", groups)) + "\n";
                 case text -> groups.isEmpty() ? "No pod is pending.\n" : table(groups);
             });
@@ -80,10 +80,10 @@ final class ExplainPendingCommand implements Action {
     }
 
     private static ApiClient client(ParseResult arguments, Session session) throws IOException {
-        Optional<Cluster> local = Commands.localUnless(CONTEXT, arguments, session);
+        Optional<Cluster> local = Arguments.localUnless(CONTEXT, arguments, session);
         return local.isPresent()
                 ? AdminClients.of(local.get())
-                : ApiClient.create(UserKubeconfig.read(Commands.kubeconfigs(arguments, session),
+                : ApiClient.create(UserKubeconfig.read(Arguments.kubeconfigs(arguments, session),
                         arguments.matchedOptionValue(CONTEXT, ""), "myriad"), new CompositeMeterRegistry());
     }
 

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.cluster.BuildCopy;
@@ -21,6 +22,8 @@ import io.myriad.cli.cluster.ServiceKind;
 import io.myriad.cli.process.Supervisor;
 import io.myriad.files.TextFile;
 
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.positional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
@@ -39,9 +42,15 @@ final class ExportAssetsCommand implements Action {
     private static final Map<String, ServiceKind> PROGRAMS = Map.of("etcd", ServiceKind.STORE, "kube-apiserver",
             ServiceKind.APISERVER);
 
+    static CommandSpec spec() {
+        return command(new ExportAssetsCommand(),
+                "Write executables named 'etcd' and 'kube-apiserver', and a link to kubectl, as envtest expects them in KUBEBUILDER_ASSETS.")
+                .addPositional(positional("DIR", "the output directory"));
+    }
+
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
-        Path directory = Files.createDirectories(Path.of(Commands.argument(arguments)).toAbsolutePath());
+        Path directory = Files.createDirectories(Path.of(Arguments.argument(arguments)).toAbsolutePath());
         JavaCommand java = BuildCopy.copy(session.java().get(), directory.resolve(LIBRARIES));
         for (Map.Entry<String, ServiceKind> program : PROGRAMS.entrySet()) {
             session.progress().replacing(directory.resolve(program.getKey()));

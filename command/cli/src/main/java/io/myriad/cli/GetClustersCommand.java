@@ -24,7 +24,7 @@ final class GetClustersCommand implements Action {
 
     static CommandSpec spec() {
         return CommandSpecs.command(new GetClustersCommand(), "List the clusters on this machine.")
-                .addOption(OptionSpec.builder("-o", Commands.OUTPUT).type(Format.class).paramLabel("text|wide|json")
+                .addOption(OptionSpec.builder("-o", Arguments.OUTPUT).type(Format.class).paramLabel("text|wide|json")
                         .description("output format; text has only the names (wide on a terminal, otherwise text)")
                         .build());
     }
@@ -33,7 +33,7 @@ final class GetClustersCommand implements Action {
     public void run(ParseResult arguments, Session session) throws IOException {
         Clusters clusters = session.clusters();
         PrintStream out = session.terminal().out();
-        switch (arguments.matchedOptionValue(Commands.OUTPUT, Format.text)) {
+        switch (arguments.matchedOptionValue(Arguments.OUTPUT, Format.text)) {
             case text -> clusters.names().forEach(out::println);
             case json -> out.println(Json.of(json(clusters)));
             case wide -> {

@@ -3,6 +3,7 @@ package io.myriad.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.cluster.Cluster;
@@ -10,12 +11,18 @@ import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.error.UserError;
 
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.named;
+
 /** {@code get kubeconfig}: prints the administrator's self-contained kubeconfig. */
 final class GetKubeconfigCommand implements Action {
+    static CommandSpec spec() {
+        return named(command(new GetKubeconfigCommand(), "Print a cluster's kubeconfig."));
+    }
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
-        ClusterState state = session.clusters().load(Commands.clusterName(arguments, session));
+        ClusterState state = session.clusters().load(Arguments.clusterName(arguments, session));
         Cluster cluster = state.cluster();
         if (state.isCopy()) {
             throw new UserError("cluster '" + cluster.name() + "' is a copy of '" + state.origin()

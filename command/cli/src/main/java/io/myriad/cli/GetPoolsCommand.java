@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.cluster.Cluster;
@@ -17,13 +18,20 @@ import io.myriad.model.pool.NodePools;
 import io.myriad.model.pool.NodeSizes;
 import io.myriad.model.pool.NodeTemplate;
 
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.named;
+import static io.myriad.cli.CommandSpecs.outputOption;
+
 /** {@code get pools}. */
 final class GetPoolsCommand implements Action {
+    static CommandSpec spec() {
+        return named(command(new GetPoolsCommand(), "List the node pools of a cluster.")).addOption(outputOption());
+    }
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
-        Cluster cluster = session.clusters().load(Commands.clusterName(arguments, session)).cluster();
-        switch (Commands.output(arguments)) {
+        Cluster cluster = session.clusters().load(Arguments.clusterName(arguments, session)).cluster();
+        switch (Arguments.output(arguments)) {
             case json -> session.terminal().out().println(Json.of(json(cluster.size().pools())));
             case text -> session.terminal().out().print(table(cluster));
         }

@@ -4,14 +4,24 @@ import java.io.PrintWriter;
 import java.util.List;
 
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
+
+import static io.myriad.cli.CommandSpecs.command;
 
 /** {@code help [COMMAND ...]}: the same as {@code COMMAND ... --help}. */
 final class HelpCommand implements Action {
+    static CommandSpec spec() {
+        return command(new HelpCommand(), "Show the help of a command.")
+                .addPositional(PositionalParamSpec.builder().paramLabel("COMMAND").type(List.class)
+                        .auxiliaryTypes(String.class).index("0..*").arity("0..*")
+                        .description("the command, such as 'create cluster'").build());
+    }
 
     @Override
     public void run(ParseResult arguments, Session session) {
-        CommandLine command = Commands.find(Commands.commandLine(),
+        CommandLine command = CommandSpecs.find(arguments.commandSpec().root().commandLine(),
                 arguments.matchedPositionalValue(0, List.<String>of()));
         command.usage(new PrintWriter(session.terminal().out(), true));
     }

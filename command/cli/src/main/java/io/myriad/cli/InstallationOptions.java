@@ -32,7 +32,7 @@ final class InstallationOptions {
     private static final String CONTEXT = "--context";
     /** The flag that each of these flags needs. */
     private static final Map<String, String> NEEDS = Map.of(PROJECT, COMPOSE, NAMESPACE, RELEASE, CONTEXT, RELEASE,
-            Commands.KUBECONFIG, RELEASE);
+            Arguments.KUBECONFIG, RELEASE);
 
     private InstallationOptions() {}
 
@@ -44,7 +44,7 @@ final class InstallationOptions {
                 .addOption(OptionSpec.builder("-n", NAMESPACE).type(String.class).paramLabel("NAME")
                         .description("namespace of the release (that of the context)").build())
                 .addOption(text(CONTEXT, "NAME", "context of the release's host cluster (the current one)"))
-                .addOption(OptionSpec.builder(Commands.KUBECONFIG).type(Path.class).paramLabel("FILE")
+                .addOption(OptionSpec.builder(Arguments.KUBECONFIG).type(Path.class).paramLabel("FILE")
                         .description("kubeconfig file with that context ($KUBECONFIG, or ~/.kube/config)").build());
     }
 
@@ -55,7 +55,7 @@ final class InstallationOptions {
 
     /** Opens the installation that the flags choose. */
     static Installation open(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        List<String> chosen = Stream.of(Commands.NAME, COMPOSE, RELEASE).filter(arguments::hasMatchedOption).toList();
+        List<String> chosen = Stream.of(Arguments.NAME, COMPOSE, RELEASE).filter(arguments::hasMatchedOption).toList();
         if (chosen.size() > 1) {
             throw new UserError(String.join(" and ", chosen) + " are mutually exclusive");
         }
@@ -73,11 +73,11 @@ final class InstallationOptions {
         }
         if (chosen.contains(RELEASE)) {
             return HelmRelease.find(HostCluster.ofKubeconfig(
-                    KubeconfigFile.sources(Commands.file(arguments, Commands.KUBECONFIG), session.environment()),
+                    KubeconfigFile.sources(Arguments.file(arguments, Arguments.KUBECONFIG), session.environment()),
                     arguments.matchedOptionValue(CONTEXT, ""), arguments.matchedOptionValue(NAMESPACE, "")),
                     arguments.matchedOptionValue(RELEASE, ""));
         }
-        ClusterState state = session.clusters().load(Commands.clusterName(arguments, session));
+        ClusterState state = session.clusters().load(Arguments.clusterName(arguments, session));
         return new LocalInstallation(state.cluster(), (change, limit) -> {
             Lifecycle lifecycle = new Lifecycle(session, state);
             lifecycle.stop(Lifecycle.STOP_GRACE);

@@ -9,25 +9,39 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Predicate;
 
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.Cluster.ProcessSpec;
 import io.myriad.cli.cluster.Component;
 
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.named;
+import static io.myriad.cli.CommandSpecs.positional;
+
 /**
  * {@code logs COMPONENT}: prints the log lines of a service and its supervisor, even if it shares a process with other
  * services.
  */
 final class LogsCommand implements Action {
+    private static final String FOLLOW = "--follow";
     private static final String SUPERVISOR = "supervisor";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final int BUFFER_BYTES = 64 << 10;
 
+    static CommandSpec spec() {
+        return named(command(new LogsCommand(), "Print the log of a service."))
+                .addPositional(positional("COMPONENT", "a name from 'myriad status', or 'supervisor'"))
+                .addOption(OptionSpec.builder("-f", FOLLOW).type(boolean.class).arity("0")
+                        .description("follow the log").build());
+    }
+
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        Cluster cluster = session.clusters().load(Commands.clusterName(arguments, session)).cluster();
-        String name = Commands.argument(arguments);
+        Cluster cluster = session.clusters().load(Arguments.clusterName(arguments, session)).cluster();
+        String name = Arguments.argument(arguments);
         boolean wholeProcess = name.equals(SUPERVISOR)
                 || cluster.processes().stream().anyMatch(process -> process.name().equals(name));
         Path log;
@@ -36,7 +50,7 @@ final class LogsCommand implements Action {
             log = cluster.directory().log(name);
             filter = line -> true;
         } else {
-            Component component = RestartCommand.component(cluster, name);
+            Component component = cluster.requireComponent(name);
             ProcessSpec process = cluster.process(component);
             log = cluster.directory().log(process.name());
             filter = new ServiceFilter(component.kind().key());
@@ -47,7 +61,7 @@ final class LogsCommand implements Action {
             print(older, 0, filter, out);
         }
         long position = Files.exists(log) ? print(log, 0, filter, out) : 0;
-        while (arguments.matchedOptionValue(Commands.FOLLOW, false) && !out.checkError()) {
+        while (arguments.matchedOptionValue(FOLLOW, false) && !out.checkError()) {
             Thread.sleep(POLL_INTERVAL);
             long size = Files.exists(log) ? Files.size(log) : 0;
             // The file has shrunk: the supervisor truncated it.

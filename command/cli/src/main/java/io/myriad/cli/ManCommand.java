@@ -8,6 +8,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
+import static io.myriad.cli.CommandSpecs.command;
+
 /** {@code man}, used for the packages: prints the help of all commands as one manual page in roff. */
 final class ManCommand implements Action {
     private static final String FOOTER = """
@@ -28,10 +30,14 @@ final class ManCommand implements Action {
             and the manual in share/doc/myriad.
             """;
 
+    static CommandSpec spec() {
+        return command(new ManCommand(), "Print the manual page.");
+    }
+
     @Override
     public void run(ParseResult arguments, Session session) {
-        CommandSpec root = Commands.commandLine().getCommandSpec();
-        StringBuilder page = new StringBuilder(".TH MYRIAD 1 \"\" \"myriad " + VersionCommand.version()
+        CommandSpec root = arguments.commandSpec().root();
+        StringBuilder page = new StringBuilder(".TH MYRIAD 1 \"\" \"myriad " + Version.number()
                 + "\" \"User Commands\"\n.nh\n.ad l\n.SH NAME\nmyriad \\- " + line(root.usageMessage().description())
                 + ".SH SYNOPSIS\n.B myriad\n.I COMMAND\n.RI [ OPTION ]...\n.SH COMMANDS\n");
         append(page, root);

@@ -76,13 +76,13 @@ public final class Myriad {
         CommandLine commandLine = Commands.commandLine();
         PrintWriter out = new PrintWriter(session.terminal().out(), true);
         try {
-            Commands.find(commandLine, List.of(arguments));
+            CommandSpecs.find(commandLine, List.of(arguments));
             ParseResult result = commandLine.parseArgs(arguments);
             while (result.hasSubcommand() && !result.isUsageHelpRequested() && !result.isVersionHelpRequested()) {
                 result = result.subcommand();
             }
             if (result.isVersionHelpRequested()) {
-                new VersionCommand().run(result, session);
+                session.terminal().out().println(Version.text());
                 return 0;
             }
             CommandLine command = result.commandSpec().commandLine();
@@ -129,6 +129,6 @@ public final class Myriad {
             return "unknown flag '" + flag + "'" + Spelling.question(flag, flags);
         }
         return "unexpected argument '" + word + "'"
-                + (flags.contains(Commands.NAME) ? "; did you mean '" + Commands.NAME + " " + word + "'?" : "");
+                + (flags.contains(Arguments.NAME) ? "; did you mean '" + Arguments.NAME + " " + word + "'?" : "");
     }
 }

@@ -52,7 +52,7 @@ final class NodeCommands {
                 .addOption(text(DURATION, "DURATION",
                         "how long a reboot takes, such as 90s or 2m (" + NodeOutage.REBOOT_SECONDS_DEFAULT + "s)"));
         CommandSpec recover = selecting(command(NodeCommands::recover, "End the outage of simulated nodes."))
-                .addOption(CommandSpecs.flag(Commands.ALL, "end the outages of all simulated nodes"));
+                .addOption(CommandSpecs.flag(Arguments.ALL, "end the outages of all simulated nodes"));
         return group("nodes", "Make simulated nodes fail and recover.").addSubcommand("fail", fail)
                 .addSubcommand("recover", recover);
     }
@@ -76,7 +76,7 @@ final class NodeCommands {
             List<String> nodes = new NodeOutages(client).fail(withPlainNames(selectors, client), outage, duration);
             print(arguments, session, nodes, outage.text(), "Started the outage '" + outage.text() + "' of ");
         }
-        if (outage == NodeOutage.UNREACHABLE && Commands.output(arguments) == Commands.OutputFormat.text) {
+        if (outage == NodeOutage.UNREACHABLE && Arguments.output(arguments) == Arguments.OutputFormat.text) {
             session.progress().line("An unreachable node stays Ready until its heartbeats are missed, by default for"
                     + " about 50 seconds. " + KIND + " not-ready takes effect at once.");
         }
@@ -119,10 +119,10 @@ final class NodeCommands {
     private static List<String> selectors(ParseResult arguments) {
         List<String> selectors = new ArrayList<>(arguments.matchedPositionalValue(0, List.<String>of()));
         selectors.addAll(arguments.matchedOptionValue(SELECTOR, List.<String>of()));
-        if (selectors.isEmpty() != Commands.isSet(arguments, Commands.ALL)) {
-            throw new UserError(arguments.commandSpec().findOption(Commands.ALL) == null
+        if (selectors.isEmpty() != Arguments.isSet(arguments, Arguments.ALL)) {
+            throw new UserError(arguments.commandSpec().findOption(Arguments.ALL) == null
                     ? "specify the names of nodes, or -l SELECTOR"
-                    : "specify either nodes, by name or with -l SELECTOR, or " + Commands.ALL);
+                    : "specify either nodes, by name or with -l SELECTOR, or " + Arguments.ALL);
         }
         return selectors;
     }
@@ -151,12 +151,12 @@ final class NodeCommands {
     }
 
     private static ApiClient client(ParseResult arguments, Session session) throws IOException {
-        return AdminClients.of(session.clusters().loadRunning(Commands.clusterName(arguments, session)).cluster());
+        return AdminClients.of(session.clusters().loadRunning(Arguments.clusterName(arguments, session)).cluster());
     }
 
     private static void print(ParseResult arguments, Session session, List<String> nodes, @Nullable String kind,
             String summary) {
-        switch (Commands.output(arguments)) {
+        switch (Arguments.output(arguments)) {
             case json -> {
                 Map<String, Object> json = new LinkedHashMap<>();
                 if (kind != null) {

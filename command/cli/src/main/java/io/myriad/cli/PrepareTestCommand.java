@@ -4,11 +4,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.cluster.BootstrapObjects;
 import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.cluster.Ports;
+
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.positional;
 
 /**
  * {@code prepare-test DIR}, used only by the exported {@code kube-apiserver}: writes the files that controllers and
@@ -16,10 +20,14 @@ import io.myriad.cli.cluster.Ports;
  * and prints a free port for the kubelet API.
  */
 final class PrepareTestCommand implements Action {
+    static CommandSpec spec() {
+        return command(new PrepareTestCommand(), "Write the files for the controllers and nodes of a test.")
+                .addPositional(positional("DIR", "the output directory"));
+    }
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
-        Path directory = Path.of(Commands.argument(arguments));
+        Path directory = Path.of(Arguments.argument(arguments));
         // The generated kubeconfig files are unused, since the test's API server has another CA.
         new Pki(directory.resolve("pki"))
                 .ensureServices(new Pki.Request(List.of(), List.of(), "https://localhost", "test"), session.clock());

@@ -2,39 +2,48 @@ package io.myriad.cli;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.stream.Collectors;
 
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.Cluster;
 import io.myriad.cli.cluster.ClusterState;
 import io.myriad.cli.cluster.Clusters;
 import io.myriad.cli.cluster.Component;
 import io.myriad.cli.error.UserError;
 
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.flag;
+import static io.myriad.cli.CommandSpecs.named;
+import static io.myriad.cli.CommandSpecs.positional;
+import static io.myriad.cli.CommandSpecs.waiting;
+
 /** {@code restart COMPONENT}. */
 final class RestartCommand implements Action {
+    private static final String GRACEFUL = "--graceful";
+    private static final String KILL = "--kill";
+
+    static CommandSpec spec() {
+        return named(command(new RestartCommand(), "Restart one service of a cluster."))
+                .addPositional(positional("COMPONENT", "a name from 'myriad status'"))
+                .addOption(flag(GRACEFUL, "shut the service down gracefully, as in an upgrade (default)"))
+                .addOption(flag(KILL, "kill the service to simulate a crash"))
+                .addOption(
+                        waiting("how long to wait for the service to be ready, such as 90s or 2m; 0s does not wait"));
+    }
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        boolean kill = Commands.isSet(arguments, Commands.KILL);
-        if (kill && Commands.isSet(arguments, Commands.GRACEFUL)) {
-            throw new UserError(Commands.GRACEFUL + " and " + Commands.KILL + " are mutually exclusive");
+        boolean kill = Arguments.isSet(arguments, KILL);
+        if (kill && Arguments.isSet(arguments, GRACEFUL)) {
+            throw new UserError(GRACEFUL + " and " + KILL + " are mutually exclusive");
         }
-        Duration wait = Commands.waitLimit(arguments);
-        String name = Commands.clusterName(arguments, session);
+        Duration wait = Arguments.waitLimit(arguments);
+        String name = Arguments.clusterName(arguments, session);
         Clusters clusters = session.clusters();
         try (Clusters.Lock lock = clusters.lock(name)) {
             ClusterState state = clusters.loadRunning(name);
-            Component component = component(state.cluster(), Commands.argument(arguments));
+            Component component = state.cluster().requireComponent(Arguments.argument(arguments));
             new Lifecycle(session, state).restart(component, !kill, wait);
         }
-    }
-
-    /** Returns the named component, or fails with the list of valid names. */
-    static Component component(Cluster cluster, String componentName) {
-        return cluster.component(componentName).orElseThrow(
-                () -> new UserError("cluster '" + cluster.name() + "' has no service '" + componentName + "'; it has: "
-                        + cluster.components().map(Component::name).collect(Collectors.joining(", "))));
     }
 }

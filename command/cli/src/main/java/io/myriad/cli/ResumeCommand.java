@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,8 +21,17 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.model.simulation.Imported;
 
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.named;
+import static io.myriad.cli.CommandSpecs.outputOption;
+
 /** {@code resume}: resumes the CronJobs and autoscalers that an import has paused. */
 final class ResumeCommand implements Action {
+    static CommandSpec spec() {
+        return named(command(new ResumeCommand(), "Resume the CronJobs and autoscalers of an imported cluster."))
+                .addOption(outputOption());
+    }
+
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
         ObjectNode unlabel = JsonNodes.FACTORY.objectNode();
@@ -29,10 +39,10 @@ final class ResumeCommand implements Action {
         ObjectNode unsuspend = unlabel.deepCopy();
         unsuspend.putObject("spec").put("suspend", false);
         try (ApiClient client = AdminClients
-                .of(session.clusters().loadRunning(Commands.clusterName(arguments, session)).cluster())) {
+                .of(session.clusters().loadRunning(Arguments.clusterName(arguments, session)).cluster())) {
             int cronJobs = resume(client, ApiPath.of(Resources.CRON_JOBS), unsuspend);
             int autoscalers = resume(client, ApiPath.of(Resources.HORIZONTAL_POD_AUTOSCALERS), unlabel);
-            session.terminal().out().println(switch (Commands.output(arguments)) {
+            session.terminal().out().println(switch (Arguments.output(arguments)) {
                 case json -> Json.of(new TreeMap<>(Map.of("cronJobs", cronJobs, "autoscalers", autoscalers)));
                 case text -> "Resumed CronJobs: " + cronJobs + ", autoscalers: " + autoscalers + ".";
             });

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.cluster.ClusterState;
@@ -11,15 +12,28 @@ import io.myriad.cli.cluster.Clusters;
 import io.myriad.cli.settings.Setting;
 import io.myriad.model.pool.NodePool;
 
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.named;
+import static io.myriad.cli.CommandSpecs.positional;
+import static io.myriad.cli.CommandSpecs.text;
+import static io.myriad.cli.CommandSpecs.waiting;
+
 /** {@code scale nodes N}. */
 final class ScaleNodesCommand implements Action {
-    static final String POOL = "--pool";
+    private static final String POOL = "--pool";
+
+    static CommandSpec spec() {
+        return named(command(new ScaleNodesCommand(), "Change the number of nodes of a pool."))
+                .addPositional(positional("N", "the new number of nodes"))
+                .addOption(text(POOL, "NAME", "a name from 'myriad get pools' (default)"))
+                .addOption(waiting());
+    }
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        int nodes = Integer.parseInt(Setting.NODES.check(Commands.argument(arguments), "nodes"));
-        Duration wait = Commands.waitLimit(arguments);
-        String name = Commands.clusterName(arguments, session);
+        int nodes = Integer.parseInt(Setting.NODES.check(Arguments.argument(arguments), "nodes"));
+        Duration wait = Arguments.waitLimit(arguments);
+        String name = Arguments.clusterName(arguments, session);
         Clusters clusters = session.clusters();
         try (Clusters.Lock lock = clusters.lock(name)) {
             ClusterState state = clusters.loadRunning(name);

@@ -52,18 +52,18 @@ final class SnapshotCommands {
     }
 
     private static void save(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        Path file = Path.of(Commands.argument(arguments));
+        Path file = Path.of(Arguments.argument(arguments));
         try (Installation installation = InstallationOptions.open(arguments, session)) {
-            print(new Backup(installation, session.progress(), VersionCommand.version(), session.clock()).save(file),
+            print(new Backup(installation, session.progress(), Version.number(), session.clock()).save(file),
                     file, arguments, session);
         }
     }
 
     private static void restore(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        Duration limit = Commands.waitLimit(arguments, DEFAULT_WAIT);
-        try (SnapshotFile snapshot = SnapshotFile.open(Path.of(Commands.argument(arguments)), VersionCommand.version());
+        Duration limit = Arguments.waitLimit(arguments, DEFAULT_WAIT);
+        try (SnapshotFile snapshot = SnapshotFile.open(Path.of(Arguments.argument(arguments)), Version.number());
                 Clusters.Lock _ = InstallationOptions.isLocal(arguments)
-                        ? session.clusters().lock(Commands.clusterNameQuietly(arguments, session))
+                        ? session.clusters().lock(Arguments.clusterNameQuietly(arguments, session))
                         : null;
                 Installation installation = InstallationOptions.open(arguments, session)) {
             boolean newKeys = new Restore(installation, snapshot, session.progress(), session.random().nextLong() | 1,
@@ -72,15 +72,15 @@ final class SnapshotCommands {
                     + "."
                     + (newKeys ? " It now has the snapshot's keys, so copies of its kubeconfig need renewing." : ""));
             if (InstallationOptions.isLocal(arguments)) {
-                RestoredNodes.report(session.clusters().load(Commands.clusterNameQuietly(arguments, session)).cluster(),
+                RestoredNodes.report(session.clusters().load(Arguments.clusterNameQuietly(arguments, session)).cluster(),
                         session.progress());
             }
         }
     }
 
     private static void status(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        Path file = Path.of(Commands.argument(arguments));
-        try (SnapshotFile snapshot = SnapshotFile.open(file, VersionCommand.version())) {
+        Path file = Path.of(Arguments.argument(arguments));
+        try (SnapshotFile snapshot = SnapshotFile.open(file, Version.number())) {
             session.progress().step("Verifying " + file, step -> {
                 snapshot.readData(step, (offset, chunk) -> {});
                 return "";
@@ -92,7 +92,7 @@ final class SnapshotCommands {
     private static void print(SnapshotManifest manifest, Path file, ParseResult arguments, Session session)
             throws IOException {
         long bytes = Files.size(file);
-        if (Commands.output(arguments) == Commands.OutputFormat.json) {
+        if (Arguments.output(arguments) == Arguments.OutputFormat.json) {
             Map<String, Object> fields = manifest.fields();
             fields.put("bytes", bytes);
             session.terminal().out().println(Json.of(fields));

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
 
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.cluster.ClusterState;
@@ -14,13 +15,20 @@ import io.myriad.cli.cluster.LocalAddress;
 import io.myriad.cli.error.UserError;
 import io.myriad.cli.process.Supervisor;
 
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.named;
+import static io.myriad.cli.CommandSpecs.waiting;
+
 /** {@code start}: starts a stopped cluster with its data. */
 final class StartCommand implements Action {
+    static CommandSpec spec() {
+        return named(command(new StartCommand(), "Start a stopped cluster.")).addOption(waiting());
+    }
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        String name = Commands.clusterName(arguments, session);
-        Duration wait = Commands.waitLimit(arguments);
+        String name = Arguments.clusterName(arguments, session);
+        Duration wait = Arguments.waitLimit(arguments);
         Clusters clusters = session.clusters();
         try (Clusters.Lock lock = clusters.lock(name)) {
             ClusterState state = clusters.load(name);

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.api.Management;
@@ -28,6 +29,10 @@ import io.myriad.cli.settings.Durations;
 import io.myriad.cli.terminal.Json;
 import io.myriad.cli.terminal.TextTable;
 
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.named;
+import static io.myriad.cli.CommandSpecs.outputOption;
+
 /** {@code status}: services, their health and recent process exits. */
 final class StatusCommand implements Action {
     private static final int EXITS_SHOWN = 5;
@@ -44,9 +49,14 @@ final class StatusCommand implements Action {
         }
     }
 
+    static CommandSpec spec() {
+        return named(command(new StatusCommand(), "Show processes, health, leaders, ports and memory."))
+                .addOption(outputOption());
+    }
+
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
-        ClusterState state = session.clusters().load(Commands.clusterName(arguments, session));
+        ClusterState state = session.clusters().load(Arguments.clusterName(arguments, session));
         Cluster cluster = state.cluster();
         if (state.isCopy()) {
             session.terminal().err().println("Cluster \"" + cluster.name() + "\" is a copy of \"" + state.origin()
@@ -67,7 +77,7 @@ final class StatusCommand implements Action {
             }
         }
         Optional<ProcessIdentity> guard = supervisor.supervisor();
-        switch (Commands.output(arguments)) {
+        switch (Arguments.output(arguments)) {
             case json -> session.terminal().out().println(Json.of(json(cluster, services, guard, supervisor.exits())));
             case text -> {
                 session.terminal().out()

@@ -2,16 +2,23 @@ package io.myriad.cli;
 
 import java.io.IOException;
 
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.cluster.Clusters;
 
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.named;
+
 /** {@code stop}: stops all processes and keeps the data. */
 final class StopCommand implements Action {
+    static CommandSpec spec() {
+        return named(command(new StopCommand(), "Stop a cluster and keep its data."));
+    }
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        String name = Commands.clusterName(arguments, session);
+        String name = Arguments.clusterName(arguments, session);
         Clusters clusters = session.clusters();
         try (Clusters.Lock lock = clusters.lock(name)) {
             Lifecycle lifecycle = new Lifecycle(session, clusters.load(name));

@@ -24,10 +24,10 @@ final class TokenCreateCommand implements Action {
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
-        String ttl = arguments.matchedOptionValue(Commands.TTL, Commands.DEFAULT_TTL);
+        String ttl = arguments.matchedOptionValue(TokenCommands.TTL, TokenCommands.DEFAULT_TTL);
         Duration valid = Durations.parse(ttl).orElseThrow(() -> new UserError(
-                Commands.TTL + ": '" + ttl + "' is not valid: must be a duration such as 30m or 24h; 0 for no end"));
-        Cluster cluster = session.clusters().loadRunning(Commands.clusterName(arguments, session)).cluster();
+                TokenCommands.TTL + ": '" + ttl + "' is not valid: must be a duration such as 30m or 24h; 0 for no end"));
+        Cluster cluster = session.clusters().loadRunning(Arguments.clusterName(arguments, session)).cluster();
         BootstrapToken token;
         try (ApiClient client = AdminClients.of(cluster)) {
             token = new BootstrapTokens(client).create(
@@ -39,14 +39,14 @@ final class TokenCreateCommand implements Action {
             session.progress().line("The API server listens on " + cluster.listen()
                     + ": other machines cannot join. For a cluster that they can join: myriad create cluster --listen ADDRESS");
         }
-        switch (Commands.output(arguments)) {
+        switch (Arguments.output(arguments)) {
             case json -> {
                 Map<String, Object> json = new LinkedHashMap<>(TokenListCommand.json(token));
                 json.put("joinCommand", join);
                 session.terminal().out().println(Json.of(json));
             }
             case text -> session.terminal().out()
-                    .println(Commands.isSet(arguments, Commands.PRINT_JOIN_COMMAND) ? join : token.token());
+                    .println(Arguments.isSet(arguments, TokenCommands.PRINT_JOIN_COMMAND) ? join : token.token());
         }
     }
 

@@ -16,10 +16,10 @@ final class TokenDeleteCommand implements Action {
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
-        String argument = Commands.argument(arguments);
+        String argument = Arguments.argument(arguments);
         String id = BootstrapToken.id(argument).orElseThrow(() -> new UserError("'" + argument
                 + "' is not a token: must be an id of 6 lower-case letters and digits, such as abcdef, or a whole token, such as abcdef.0123456789abcdef"));
-        Cluster cluster = session.clusters().loadRunning(Commands.clusterName(arguments, session)).cluster();
+        Cluster cluster = session.clusters().loadRunning(Arguments.clusterName(arguments, session)).cluster();
         try (ApiClient client = AdminClients.of(cluster)) {
             new BootstrapTokens(client).delete(id);
         }

@@ -24,12 +24,12 @@ final class TokenListCommand implements Action {
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
-        Cluster cluster = session.clusters().loadRunning(Commands.clusterName(arguments, session)).cluster();
+        Cluster cluster = session.clusters().loadRunning(Arguments.clusterName(arguments, session)).cluster();
         List<BootstrapToken> tokens;
         try (ApiClient client = AdminClients.of(cluster)) {
             tokens = new BootstrapTokens(client).list();
         }
-        switch (Commands.output(arguments)) {
+        switch (Arguments.output(arguments)) {
             case json ->
                 session.terminal().out().println(Json.of(tokens.stream().map(TokenListCommand::json).toList()));
             case text -> {

@@ -59,7 +59,7 @@ final class TopClientsCommand implements Action {
         try (Installation installation = InstallationOptions.open(arguments, session)) {
             List<ClientCost> clients = ClientCost.sum(reports(installation, session)).stream()
                     .sorted(Comparator.comparingDouble(column::of).reversed()).toList();
-            session.terminal().out().print(switch (Commands.output(arguments)) {
+            session.terminal().out().print(switch (Arguments.output(arguments)) {
                 case json -> Json.of(Map.of("clients", clients)) + "\n";
                 case text -> table(clients);
             });

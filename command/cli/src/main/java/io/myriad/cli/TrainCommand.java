@@ -7,6 +7,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.cluster.AdminClients;
@@ -17,6 +18,8 @@ import io.myriad.cli.terminal.Terminal;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
 
+import static io.myriad.cli.CommandSpecs.command;
+import static io.myriad.cli.CommandSpecs.positional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
@@ -37,9 +40,14 @@ final class TrainCommand implements Action {
     private static final String PODS = "1000";
     private static final int NODES = JavaCommand.SMALL_CLUSTER_NODES + 1;
 
+    static CommandSpec spec() {
+        return command(new TrainCommand(), "Run a cluster through its lifecycle while the JVM records its AOT cache.")
+                .addPositional(positional("DIR", "the output directory"));
+    }
+
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        Path directory = Path.of(Commands.argument(arguments)).toAbsolutePath();
+        Path directory = Path.of(Arguments.argument(arguments)).toAbsolutePath();
         Terminal silent = new Terminal(new PrintStream(OutputStream.nullOutputStream()), session.terminal().err(),
                 false, false);
         Session training = session.isolatedIn(directory, silent);

@@ -65,7 +65,7 @@ final class WhatIfCommand implements Action {
     static CommandSpec spec() {
         return named(command(new WhatIfCommand(), "Simulate a change on a throwaway copy of a cluster."
                 + " The exit code is 0 if it is safe, 2 if there are problems, and 3 if the result is inconclusive."))
-                .addOption(text(Commands.FROM, "SOURCE",
+                .addOption(text(Arguments.FROM, "SOURCE",
                         "a kubeconfig context, a dump or an etcd snapshot (the cluster of --name)"))
                 .addOption(repeated(LOSE, "SELECTOR",
                         "nodes that become unreachable: a name, or labels such as zone=eu-1a or pool=old"))
@@ -96,7 +96,7 @@ final class WhatIfCommand implements Action {
                 .addOption(OptionSpec.builder(REPORT).type(Path.class).paramLabel("FILE")
                         .description("also write an HTML file with the findings, and the node map before and after")
                         .build())
-                .addOption(Commands.sourceKubeconfig()).addOption(outputOption());
+                .addOption(CommandSpecs.sourceKubeconfig()).addOption(outputOption());
     }
 
     private static OptionSpec repeated(String name, String label, String description) {
@@ -107,12 +107,12 @@ final class WhatIfCommand implements Action {
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
         requireCompatibleFlags(arguments);
-        Optional<Cluster> local = Commands.localUnless(Commands.FROM, arguments, session);
+        Optional<Cluster> local = Arguments.localUnless(Arguments.FROM, arguments, session);
         ImportSource source = local.isEmpty()
-                ? Commands.importSource(arguments, session)
+                ? Arguments.importSource(arguments, session)
                 : new ImportSource.Live(local.get().contextName(),
                         List.of(local.get().directory().pki().kubeconfig(Pki.Identity.ADMIN)));
-        Optional<Path> report = Commands.file(arguments, REPORT).map(Path::toAbsolutePath);
+        Optional<Path> report = Arguments.file(arguments, REPORT).map(Path::toAbsolutePath);
         if (report.isPresent()
                 && (Files.isDirectory(report.get()) || !Files.isWritable(report.get().resolveSibling(".")))) {
             throw new UserError(REPORT + ": " + report.get() + " must be a file in a writable directory");
@@ -175,7 +175,7 @@ final class WhatIfCommand implements Action {
                         .filter(pool -> pool.count() == 0).toList()
                 : PoolSettings.read(Path.of(file)).pools().others();
         NodeSizes.warnings(pools, Map.of()).forEach(warning -> session.progress().line("Warning: " + warning));
-        Duration wait = Commands.waitLimit(arguments, DEFAULT_WAIT);
+        Duration wait = Arguments.waitLimit(arguments, DEFAULT_WAIT);
         if (!wait.isPositive()) {
             throw new UserError(Setting.WAIT.flag() + " must be positive");
         }
@@ -190,7 +190,7 @@ final class WhatIfCommand implements Action {
                         : new NodePools(NodePool.ofDefault(0, ClusterSize.NODE_NAME_PREFIX), pools).fileText(),
                 arguments.matchedOptionValue(POOL_LABEL, ""), values.apply(FIT_POOL), values.apply(ASSUME),
                 choice(arguments, FAIL_ON, "any", "new").equals("new"), wait.toMillis(),
-                Commands.output(arguments) == Commands.OutputFormat.json,
+                Arguments.output(arguments) == Arguments.OutputFormat.json,
                 arguments.hasMatchedOption(REPORT) ? "myriad " + String.join(" ", arguments.originalArgs()) : "");
     }
 

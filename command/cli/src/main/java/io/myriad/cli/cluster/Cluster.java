@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.myriad.cli.error.UserError;
 import io.myriad.cli.settings.ClusterSize;
 import io.myriad.cli.settings.ExtraFlags;
 import io.myriad.cli.settings.Setting;
@@ -156,6 +157,13 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
     /** Returns the instance with the given name. */
     public Optional<Component> component(String componentName) {
         return components().filter(component -> component.name().equals(componentName)).findFirst();
+    }
+
+    /** Returns the named instance, or fails with the list of valid names. */
+    public Component requireComponent(String componentName) {
+        return component(componentName).orElseThrow(
+                () -> new UserError("cluster '" + name + "' has no service '" + componentName + "'; it has: "
+                        + components().map(Component::name).collect(Collectors.joining(", "))));
     }
 
     /** Returns an instance's flags. The user's flags replace generated ones of the same name. */

@@ -1,0 +1,7 @@
+package io.myriad.cli;
+
+/** Runs {@code myriad} commands in this process, for a command that is composed of others. */
+interface CommandRunner {
+    /** Runs one command and returns its exit code. */
+    int run(Session session, String... arguments);
+}
