@@ -37,6 +37,8 @@
     <module>libs/leader-starter</module>
     <module>all-in-one</module>
     <module>libs/analysis</module>
+    <module>libs/terminal</module>
+    <module>libs/local-cluster</module>
     <module>dashboard-service</module>
     <module>command/cli</module>
     <module>command/importer</module>
@@ -228,6 +230,16 @@
       <dependency>
         <groupId>io.myriad</groupId>
         <artifactId>analysis</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.myriad</groupId>
+        <artifactId>terminal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.myriad</groupId>
+        <artifactId>local-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -16,36 +16,13 @@
 
   <dependencies>
     <dependency>
-      <groupId>io.myriad</groupId>
-      <artifactId>certificates</artifactId>
-    </dependency>
-    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
+    <!-- Without Caffeine: the command uses the API client, which has no caches. -->
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>control-runtime</artifactId>
-      <!-- Only the API client is used, which has no caches. -->
-      <exclusions>
-        <exclusion>
-          <groupId>com.github.ben-manes.caffeine</groupId>
-          <artifactId>caffeine</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- For the format of node pools. -->
-    <dependency>
-      <groupId>io.myriad</groupId>
-      <artifactId>api-model</artifactId>
+      <artifactId>local-cluster</artifactId>
       <exclusions>
         <exclusion>
           <groupId>com.github.ben-manes.caffeine</groupId>

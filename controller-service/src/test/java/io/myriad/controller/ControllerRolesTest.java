@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The command binds the roles of the controllers when it creates a cluster. */
 class ControllerRolesTest {
     private static final Path BOOTSTRAP_OBJECTS = Path.of(System.getProperty("basedir", "."))
-            .resolve("../command/cli/src/main/resources/io/myriad/cli/cluster/bootstrap-objects.jsonl");
+            .resolve("../libs/local-cluster/src/main/resources/io/myriad/local/cluster/bootstrap-objects.jsonl");
     private static final String USER = "system:kube-controller-manager";
 
     @Test

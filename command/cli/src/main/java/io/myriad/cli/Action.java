@@ -4,7 +4,8 @@ import java.io.IOException;
 
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.error.UserError;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.terminal.UserError;
 
 /** The implementation of a command. */
 interface Action {

@@ -8,12 +8,13 @@ import java.util.Optional;
 
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.error.UserError;
 import io.myriad.cli.imports.ImportSource;
-import io.myriad.cli.kubeconfig.KubeconfigFile;
-import io.myriad.cli.settings.Durations;
-import io.myriad.cli.settings.Setting;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.kubeconfig.KubeconfigFile;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.local.settings.Durations;
+import io.myriad.local.settings.Setting;
+import io.myriad.terminal.UserError;
 
 /** Reads the flags and arguments that several commands have. */
 final class Arguments {

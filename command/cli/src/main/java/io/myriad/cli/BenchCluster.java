@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import io.myriad.cli.cluster.Clusters;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Terminal;
+import io.myriad.local.cluster.Clusters;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.terminal.Terminal;
+import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

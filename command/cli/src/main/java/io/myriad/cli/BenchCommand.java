@@ -15,10 +15,11 @@ import picocli.CommandLine.ParseResult;
 import io.myriad.cli.bench.Load;
 import io.myriad.cli.bench.LoadOption;
 import io.myriad.cli.bench.Settings;
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.cluster.Clusters;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.process.ProcessIdentity;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.Clusters;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.local.process.ProcessIdentity;
+import io.myriad.terminal.UserError;
 
 /**
  * {@code bench fill} and the other load tests against one server. The load generator runs in a separate process, which

@@ -13,11 +13,12 @@ import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.bench.Load;
 import io.myriad.cli.bench.Settings;
-import io.myriad.cli.cluster.ClusterDirectory;
-import io.myriad.cli.cluster.JavaCommand;
 import io.myriad.cli.cluster.UpstreamServer;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Progress;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.JavaCommand;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 
 /**
  * {@code bench compare}: starts upstream's etcd and kube-apiserver, and a Myriad cluster unless one is given, and

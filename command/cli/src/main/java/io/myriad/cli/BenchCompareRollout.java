@@ -18,9 +18,10 @@ import io.myriad.cli.bench.LoadOption;
 import io.myriad.cli.bench.RolloutComparison;
 import io.myriad.cli.bench.RolloutComparison.Side;
 import io.myriad.cli.bench.Settings;
-import io.myriad.cli.cluster.ClusterDirectory;
 import io.myriad.cli.cluster.KwokCluster;
-import io.myriad.cli.error.UserError;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.terminal.UserError;
 
 /**
  * {@code bench compare rollout}: runs the load on whole clusters of Myriad and of kwokctl. Each run has a new cluster, and

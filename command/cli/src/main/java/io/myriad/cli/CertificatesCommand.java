@@ -17,12 +17,13 @@ import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.api.HostCluster;
 import io.myriad.cli.api.SecretFiles;
-import io.myriad.cli.cluster.BootstrapObjects;
-import io.myriad.cli.cluster.Pki;
-import io.myriad.cli.cluster.ServiceRange;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.settings.Setting;
 import io.myriad.files.ControlCharacters;
+import io.myriad.local.cluster.BootstrapObjects;
+import io.myriad.local.cluster.Pki;
+import io.myriad.local.cluster.ServiceRange;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.local.settings.Setting;
+import io.myriad.terminal.UserError;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.named;

@@ -10,11 +10,12 @@ import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.api.HostCluster;
 import io.myriad.cli.api.SmokeTest;
-import io.myriad.cli.cluster.AdminClients;
-import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.installation.ReleaseObjects;
-import io.myriad.cli.settings.Setting;
 import io.myriad.control.client.ApiClient;
+import io.myriad.local.cluster.AdminClients;
+import io.myriad.local.cluster.Pki;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.local.settings.Setting;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.flag;

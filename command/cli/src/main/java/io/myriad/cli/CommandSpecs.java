@@ -9,8 +9,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.settings.Setting;
+import io.myriad.local.settings.Setting;
+import io.myriad.terminal.UserError;
 
 /** The building blocks of commands and their flags, and the lookup of a command by its words. */
 final class CommandSpecs {

@@ -11,13 +11,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.cluster.JavaCommand;
 import io.myriad.cli.dashboard.DashboardProcess;
 import io.myriad.cli.dashboard.DashboardTarget;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Json;
-import io.myriad.cli.terminal.Progress;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.JavaCommand;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.terminal.Json;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.flag;

@@ -14,7 +14,8 @@ import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.debug.DebugArchive;
 import io.myriad.cli.installation.Installation;
-import io.myriad.cli.terminal.Json;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.terminal.Json;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.group;

@@ -10,11 +10,13 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.cluster.ClusterState;
-import io.myriad.cli.cluster.Clusters;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.settings.Setting;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.ClusterState;
+import io.myriad.local.cluster.Clusters;
+import io.myriad.local.lifecycle.Lifecycle;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.local.settings.Setting;
+import io.myriad.terminal.UserError;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.flag;

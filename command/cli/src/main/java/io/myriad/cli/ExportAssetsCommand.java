@@ -17,10 +17,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.cluster.BuildCopy;
-import io.myriad.cli.cluster.JavaCommand;
-import io.myriad.cli.cluster.ServiceKind;
-import io.myriad.cli.process.Supervisor;
 import io.myriad.files.TextFile;
+import io.myriad.local.cluster.JavaCommand;
+import io.myriad.local.cluster.ServiceKind;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.local.process.Supervisor;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.positional;

@@ -11,10 +11,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.cluster.Clusters;
-import io.myriad.cli.terminal.Json;
-import io.myriad.cli.terminal.TextTable;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.Clusters;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.terminal.Json;
+import io.myriad.terminal.TextTable;
 
 /** {@code get clusters}. The launcher prints the plain names itself, and asks for the table on a terminal. */
 final class GetClustersCommand implements Action {

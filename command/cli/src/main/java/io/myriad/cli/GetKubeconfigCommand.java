@@ -6,10 +6,11 @@ import java.nio.file.Files;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.cluster.ClusterState;
-import io.myriad.cli.cluster.Pki;
-import io.myriad.cli.error.UserError;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.ClusterState;
+import io.myriad.local.cluster.Pki;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.terminal.UserError;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.named;

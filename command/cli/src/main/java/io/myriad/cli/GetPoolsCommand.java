@@ -10,13 +10,14 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.terminal.Json;
-import io.myriad.cli.terminal.TextTable;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.lifecycle.Session;
 import io.myriad.model.pool.NodePool;
 import io.myriad.model.pool.NodePools;
 import io.myriad.model.pool.NodeSizes;
 import io.myriad.model.pool.NodeTemplate;
+import io.myriad.terminal.Json;
+import io.myriad.terminal.TextTable;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.named;

@@ -8,6 +8,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.local.lifecycle.Session;
+
 import static io.myriad.cli.CommandSpecs.command;
 
 /** {@code help [COMMAND ...]}: the same as {@code COMMAND ... --help}. */

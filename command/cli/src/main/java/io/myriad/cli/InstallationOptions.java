@@ -11,13 +11,15 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.api.HostCluster;
-import io.myriad.cli.cluster.ClusterState;
-import io.myriad.cli.error.UserError;
 import io.myriad.cli.installation.ComposeProject;
 import io.myriad.cli.installation.HelmRelease;
 import io.myriad.cli.installation.Installation;
 import io.myriad.cli.installation.LocalInstallation;
-import io.myriad.cli.kubeconfig.KubeconfigFile;
+import io.myriad.local.cluster.ClusterState;
+import io.myriad.local.kubeconfig.KubeconfigFile;
+import io.myriad.local.lifecycle.Lifecycle;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.terminal.UserError;
 
 import static io.myriad.cli.CommandSpecs.flag;
 import static io.myriad.cli.CommandSpecs.named;

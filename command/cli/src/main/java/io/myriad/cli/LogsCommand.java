@@ -13,9 +13,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.cluster.Cluster.ProcessSpec;
-import io.myriad.cli.cluster.Component;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.Cluster.ProcessSpec;
+import io.myriad.local.cluster.Component;
+import io.myriad.local.lifecycle.Session;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.named;

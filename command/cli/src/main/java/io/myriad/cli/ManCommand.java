@@ -8,6 +8,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.local.lifecycle.Session;
+
 import static io.myriad.cli.CommandSpecs.command;
 
 /** {@code man}, used for the packages: prints the help of all commands as one manual page in roff. */

@@ -13,10 +13,11 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 import io.myriad.api.StatusException;
-import io.myriad.cli.error.UserError;
 import io.myriad.control.client.TransportException;
 import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.terminal.UserError;
 
 /** The {@code myriad} command. Its exit code is 0 on success and 1 on failure; some commands have additional ones. */
 public final class Myriad {

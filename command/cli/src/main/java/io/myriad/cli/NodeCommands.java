@@ -15,19 +15,20 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.api.NodeCount;
-import io.myriad.cli.api.NodeOutages;
-import io.myriad.cli.cluster.AdminClients;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.settings.Durations;
-import io.myriad.cli.terminal.Json;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Lists;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
+import io.myriad.local.client.NodeCount;
+import io.myriad.local.client.NodeOutages;
+import io.myriad.local.cluster.AdminClients;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.local.settings.Durations;
 import io.myriad.model.simulation.NodeOutage;
 import io.myriad.model.simulation.SimulatedNodes;
+import io.myriad.terminal.Json;
+import io.myriad.terminal.UserError;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.group;

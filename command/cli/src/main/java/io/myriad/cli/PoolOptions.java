@@ -10,8 +10,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.settings.PoolSettings;
+import io.myriad.local.settings.PoolSettings;
+import io.myriad.terminal.UserError;
 
 /** The options of {@code create cluster} that define the default pool, such as {@code --node-cpu}. */
 final class PoolOptions {

@@ -7,9 +7,10 @@ import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.BootstrapObjects;
-import io.myriad.cli.cluster.Pki;
-import io.myriad.cli.cluster.Ports;
+import io.myriad.local.cluster.BootstrapObjects;
+import io.myriad.local.cluster.Pki;
+import io.myriad.local.cluster.Ports;
+import io.myriad.local.lifecycle.Session;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.positional;

@@ -6,10 +6,12 @@ import java.time.Duration;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.ClusterState;
-import io.myriad.cli.cluster.Clusters;
-import io.myriad.cli.cluster.Component;
-import io.myriad.cli.error.UserError;
+import io.myriad.local.cluster.ClusterState;
+import io.myriad.local.cluster.Clusters;
+import io.myriad.local.cluster.Component;
+import io.myriad.local.lifecycle.Lifecycle;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.terminal.UserError;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.flag;

@@ -10,16 +10,17 @@ import picocli.CommandLine.ParseResult;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.tree.JsonNodes;
-import io.myriad.cli.api.Concurrently;
-import io.myriad.cli.cluster.AdminClients;
-import io.myriad.cli.terminal.Json;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Lists;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
+import io.myriad.local.client.Concurrently;
+import io.myriad.local.cluster.AdminClients;
+import io.myriad.local.lifecycle.Session;
 import io.myriad.model.simulation.Imported;
+import io.myriad.terminal.Json;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.named;

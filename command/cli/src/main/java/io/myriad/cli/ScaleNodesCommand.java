@@ -7,9 +7,11 @@ import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.ClusterState;
-import io.myriad.cli.cluster.Clusters;
-import io.myriad.cli.settings.Setting;
+import io.myriad.local.cluster.ClusterState;
+import io.myriad.local.cluster.Clusters;
+import io.myriad.local.lifecycle.PoolScaling;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.local.settings.Setting;
 import io.myriad.model.pool.NodePool;
 
 import static io.myriad.cli.CommandSpecs.command;

@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.settings.ExtraFlags;
+import io.myriad.local.settings.ExtraFlags;
 
 /** The options of {@code create cluster} that pass flags to services: {@code --apiserver-flag NAME=VALUE} and so on. */
 final class ServiceFlagOptions {

@@ -10,17 +10,18 @@ import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.Clusters;
 import io.myriad.cli.installation.Installation;
-import io.myriad.cli.settings.Setting;
 import io.myriad.cli.snapshot.Backup;
 import io.myriad.cli.snapshot.Restore;
 import io.myriad.cli.snapshot.RestoredNodes;
 import io.myriad.cli.snapshot.SnapshotFile;
 import io.myriad.cli.snapshot.SnapshotManifest;
-import io.myriad.cli.terminal.Json;
-import io.myriad.cli.terminal.TextTable;
 import io.myriad.files.ControlCharacters;
+import io.myriad.local.cluster.Clusters;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.local.settings.Setting;
+import io.myriad.terminal.Json;
+import io.myriad.terminal.TextTable;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.group;

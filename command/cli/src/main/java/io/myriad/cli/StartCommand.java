@@ -8,12 +8,15 @@ import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.ClusterState;
-import io.myriad.cli.cluster.Clusters;
-import io.myriad.cli.cluster.Component;
-import io.myriad.cli.cluster.LocalAddress;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.process.Supervisor;
+import io.myriad.local.cluster.ClusterState;
+import io.myriad.local.cluster.Clusters;
+import io.myriad.local.cluster.Component;
+import io.myriad.local.cluster.LocalAddress;
+import io.myriad.local.lifecycle.Lifecycle;
+import io.myriad.local.lifecycle.ServiceCheck;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.local.process.Supervisor;
+import io.myriad.terminal.UserError;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.named;

@@ -5,7 +5,9 @@ import java.io.IOException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.Clusters;
+import io.myriad.local.cluster.Clusters;
+import io.myriad.local.lifecycle.Lifecycle;
+import io.myriad.local.lifecycle.Session;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.named;

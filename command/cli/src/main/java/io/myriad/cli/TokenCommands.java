@@ -2,7 +2,7 @@ package io.myriad.cli;
 
 import picocli.CommandLine.Model.CommandSpec;
 
-import io.myriad.cli.settings.Setting;
+import io.myriad.local.settings.Setting;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.flag;

@@ -6,10 +6,11 @@ import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.api.BootstrapToken;
 import io.myriad.cli.api.BootstrapTokens;
-import io.myriad.cli.cluster.AdminClients;
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.error.UserError;
 import io.myriad.control.client.ApiClient;
+import io.myriad.local.cluster.AdminClients;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.terminal.UserError;
 
 /** {@code token delete TOKEN}. */
 final class TokenDeleteCommand implements Action {

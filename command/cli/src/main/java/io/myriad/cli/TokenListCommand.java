@@ -12,12 +12,13 @@ import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.api.BootstrapToken;
 import io.myriad.cli.api.BootstrapTokens;
-import io.myriad.cli.cluster.AdminClients;
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.settings.Durations;
-import io.myriad.cli.terminal.Json;
-import io.myriad.cli.terminal.TextTable;
 import io.myriad.control.client.ApiClient;
+import io.myriad.local.cluster.AdminClients;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.local.settings.Durations;
+import io.myriad.terminal.Json;
+import io.myriad.terminal.TextTable;
 
 /** {@code token list}. */
 final class TokenListCommand implements Action {

@@ -14,11 +14,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.analysis.ClientCost;
-import io.myriad.cli.cluster.ServiceKind;
-import io.myriad.cli.error.UserError;
 import io.myriad.cli.installation.Installation;
-import io.myriad.cli.terminal.Json;
-import io.myriad.cli.terminal.TextTable;
+import io.myriad.local.cluster.ServiceKind;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.terminal.Json;
+import io.myriad.terminal.TextTable;
+import io.myriad.terminal.UserError;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.group;

@@ -10,13 +10,15 @@ import java.time.Duration;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.cluster.AdminClients;
-import io.myriad.cli.cluster.ClusterState;
-import io.myriad.cli.cluster.JavaCommand;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Terminal;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
+import io.myriad.local.cluster.AdminClients;
+import io.myriad.local.cluster.ClusterState;
+import io.myriad.local.cluster.JavaCommand;
+import io.myriad.local.lifecycle.Lifecycle;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.terminal.Terminal;
+import io.myriad.terminal.UserError;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.positional;

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-import io.myriad.cli.error.UserError;
 import io.myriad.files.FileErrors;
+import io.myriad.terminal.UserError;
 
 /** Cleanup steps that run however the command ends, including on interrupt: in reverse order, and each once. */
 final class Undo implements AutoCloseable {

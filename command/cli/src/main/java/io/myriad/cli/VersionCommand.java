@@ -3,6 +3,8 @@ package io.myriad.cli;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.local.lifecycle.Session;
+
 import static io.myriad.cli.CommandSpecs.command;
 
 /** {@code version}: prints the versions of Myriad and of the Kubernetes API. */

@@ -27,14 +27,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.Pem;
-import io.myriad.cli.cluster.BootstrapObjects;
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.cluster.JavaCommand;
-import io.myriad.cli.cluster.Port;
-import io.myriad.cli.process.ProcessIdentity;
-import io.myriad.cli.settings.ClusterSettings;
-import io.myriad.cli.settings.ExtraFlags;
-import io.myriad.cli.terminal.Terminal;
+import io.myriad.local.cluster.BootstrapObjects;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.JavaCommand;
+import io.myriad.local.cluster.Port;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.local.process.ProcessIdentity;
+import io.myriad.local.settings.ClusterSettings;
+import io.myriad.local.settings.ExtraFlags;
+import io.myriad.terminal.Terminal;
 import io.myriad.testing.Await;
 
 import static java.nio.charset.StandardCharsets.UTF_16LE;

@@ -9,13 +9,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.myriad.cli.cluster.ClusterDirectory;
-import io.myriad.cli.cluster.Clusters;
-import io.myriad.cli.error.UserError;
 import io.myriad.cli.imports.ImportSource;
-import io.myriad.cli.kubeconfig.UserKubeconfig;
-import io.myriad.cli.terminal.Progress;
-import io.myriad.cli.terminal.Terminal;
 import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;
 import io.myriad.importer.copy.ClusterCopy;
@@ -28,7 +22,13 @@ import io.myriad.importer.source.Dump;
 import io.myriad.importer.source.EtcdSnapshot;
 import io.myriad.importer.source.LiveCluster;
 import io.myriad.importer.source.ObjectSink;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.Clusters;
+import io.myriad.local.kubeconfig.UserKubeconfig;
 import io.myriad.store.state.EtcdKeyValues;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.Terminal;
+import io.myriad.terminal.UserError;
 
 /** Usage: {@code Importer CLUSTER_DIRECTORY SOURCE...}. After a failure, the last line of output is its cause. */
 public final class Importer {

@@ -7,17 +7,17 @@ import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 
 import io.myriad.api.StatusException;
-import io.myriad.cli.cluster.ClusterDirectory;
-import io.myriad.cli.cluster.ClusterState;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Progress;
-import io.myriad.cli.terminal.Terminal;
 import io.myriad.cli.whatif.WhatIfRequest;
 import io.myriad.control.client.TransportException;
 import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.ClusterState;
 import io.myriad.process.CarrierWatchdog;
 import io.myriad.process.HeapShare;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.Terminal;
+import io.myriad.terminal.UserError;
 
 /**
  * Usage: {@code WhatIf CLUSTER_DIRECTORY}. Answers the request in that directory. After a failure, the last line of

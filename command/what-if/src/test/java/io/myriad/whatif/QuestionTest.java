@@ -25,14 +25,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.analysis.NodeInfo;
 import io.myriad.api.patch.ClientSideApply;
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.cluster.Clusters;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.settings.ClusterSettings;
-import io.myriad.cli.settings.Setting;
-import io.myriad.cli.terminal.Progress;
-import io.myriad.cli.terminal.Terminal;
 import io.myriad.cli.whatif.WhatIfRequest;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.Clusters;
+import io.myriad.local.settings.ClusterSettings;
+import io.myriad.local.settings.Setting;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.Terminal;
+import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-import io.myriad.cli.error.UserError;
+import io.myriad.terminal.UserError;
 
 /** Waits for a condition within this process, where polling is cheap. */
 final class Await {

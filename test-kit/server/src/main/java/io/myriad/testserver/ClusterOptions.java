@@ -7,11 +7,11 @@ import java.util.Set;
 
 import io.myriad.api.schema.Schema;
 import io.myriad.apiserver.http.call.QueryParameters;
-import io.myriad.cli.cluster.ServiceKind;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.settings.ClusterSize;
-import io.myriad.cli.settings.ExtraFlags;
+import io.myriad.local.cluster.ServiceKind;
+import io.myriad.local.settings.ClusterSize;
+import io.myriad.local.settings.ExtraFlags;
 import io.myriad.model.pool.NodePools;
+import io.myriad.terminal.UserError;
 
 /**
  * The cluster that a test asks for.

@@ -16,21 +16,21 @@ import javax.net.ssl.SSLContext;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.certificates.KeyPairs;
-import io.myriad.cli.api.NodeCount;
-import io.myriad.cli.cluster.AdminClients;
-import io.myriad.cli.cluster.AllInOneArguments;
-import io.myriad.cli.cluster.BootstrapObjects;
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.cluster.ClusterDirectory;
-import io.myriad.cli.cluster.Pki;
-import io.myriad.cli.cluster.Ports;
-import io.myriad.cli.cluster.ServiceKind;
-import io.myriad.cli.error.UserError;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Credentials;
 import io.myriad.control.client.Resources;
 import io.myriad.files.TextFile;
+import io.myriad.local.client.NodeCount;
+import io.myriad.local.cluster.AdminClients;
+import io.myriad.local.cluster.AllInOneArguments;
+import io.myriad.local.cluster.BootstrapObjects;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.Pki;
+import io.myriad.local.cluster.Ports;
+import io.myriad.local.cluster.ServiceKind;
+import io.myriad.terminal.UserError;
 
 /** The running services, and the credentials for them. */
 final class ControlPlane {

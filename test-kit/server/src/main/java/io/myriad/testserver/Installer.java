@@ -11,7 +11,6 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.apiserver.informer.LocalInformer;
-import io.myriad.cli.error.UserError;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
@@ -19,6 +18,7 @@ import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.Discovery;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Selection;
+import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

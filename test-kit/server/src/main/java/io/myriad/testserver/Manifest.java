@@ -11,7 +11,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.YamlReader;
 import io.myriad.api.tree.JsonNodes;
-import io.myriad.cli.error.UserError;
+import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

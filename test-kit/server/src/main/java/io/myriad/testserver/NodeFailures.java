@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 
-import io.myriad.cli.api.NodeOutages;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
+import io.myriad.local.client.NodeOutages;
 import io.myriad.model.simulation.NodeOutage;
 
 /** Makes nodes fail. Of the faults that have selected a node, the latest applies. */

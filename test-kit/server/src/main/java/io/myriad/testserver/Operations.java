@@ -14,13 +14,13 @@ import org.springframework.util.function.SingletonSupplier;
 
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.apiserver.http.call.QueryParameters;
-import io.myriad.cli.cluster.ClusterDirectory;
-import io.myriad.cli.cluster.Pki;
-import io.myriad.cli.error.UserError;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.Discovery;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.Pki;
 import io.myriad.model.pool.NodeSizes;
 import io.myriad.model.simulation.NodeOutage;
+import io.myriad.terminal.UserError;
 
 /**
  * The operations of the test library. The parameter {@code namespace} limits one to a namespace. One that has to be

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.cli.error.UserError;
+import io.myriad.terminal.UserError;
 
 /** Adapts an operator's RBAC manifests to a test's namespace, so that tests share no roles or bindings. */
 final class RbacManifests {

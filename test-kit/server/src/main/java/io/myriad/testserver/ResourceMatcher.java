@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.apiserver.http.call.RequestInfo;
-import io.myriad.cli.error.UserError;
 import io.myriad.control.client.Discovery;
+import io.myriad.terminal.UserError;
 
 /**
  * Selects the requests to which a fault applies.

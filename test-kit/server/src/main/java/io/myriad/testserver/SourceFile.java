@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.myriad.cli.error.UserError;
 import io.myriad.files.TextFile;
+import io.myriad.terminal.UserError;
 
 /** A text file of a test, from the file system or from a jar. */
 record SourceFile(String name, String text) {

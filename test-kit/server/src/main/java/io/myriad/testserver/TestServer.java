@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import io.myriad.allinone.AllInOneApplication;
 import io.myriad.api.StatusException;
 import io.myriad.apiserver.http.call.QueryParameters;
-import io.myriad.cli.cluster.ClusterDirectory;
-import io.myriad.cli.error.UserError;
 import io.myriad.files.FileErrors;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -11,8 +11,8 @@ import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.error.UserError;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.terminal.UserError;
 
 /** Terminates TLS, which Kubernetes requires of webhooks, for a plain HTTP server on the loopback interface. */
 final class TlsRelay implements AutoCloseable {

@@ -11,8 +11,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 
-import io.myriad.cli.cluster.ClusterDirectory;
-import io.myriad.cli.cluster.Pki;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.Pki;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

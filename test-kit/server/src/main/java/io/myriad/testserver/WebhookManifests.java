@@ -7,7 +7,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.cli.error.UserError;
+import io.myriad.terminal.UserError;
 
 /** Points the webhooks in an operator's manifests at another server. */
 final class WebhookManifests {

@@ -9,10 +9,10 @@ import java.util.random.RandomGenerator;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.StatusException;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Json;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
+import io.myriad.terminal.Json;
+import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -17,10 +17,10 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.kubeconfig.UserKubeconfig;
 import io.myriad.control.client.ClientOptions;
 import io.myriad.control.http.Relay;
+import io.myriad.local.kubeconfig.UserKubeconfig;
+import io.myriad.terminal.UserError;
 
 /** A namespace of the cluster into which the chart is installed. */
 public final class HostCluster implements AutoCloseable {

@@ -9,10 +9,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.api.StatusException;
-import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.TransportException;
+import io.myriad.local.client.NodeCount;
+import io.myriad.local.client.Polling;
+import io.myriad.terminal.Progress;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -10,10 +10,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import io.myriad.api.StatusException;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Progress;
-import io.myriad.cli.terminal.Terminal;
 import io.myriad.control.client.TransportException;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.Terminal;
+import io.myriad.terminal.UserError;
 
 /** The main class of the load generator process. {@link Settings#parse} defines its arguments. */
 public final class Bench {

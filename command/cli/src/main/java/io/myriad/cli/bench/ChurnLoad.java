@@ -10,8 +10,6 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.DeleteOptions;
@@ -19,6 +17,8 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.control.client.WatchListener;
 import io.myriad.control.client.WatchOptions;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 
 /** Creates pods at a steady rate and deletes each as soon as it runs. */
 final class ChurnLoad implements LoadGenerator {

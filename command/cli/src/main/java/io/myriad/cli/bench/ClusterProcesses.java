@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-import io.myriad.cli.process.ProcessIdentity;
+import io.myriad.local.process.ProcessIdentity;
 
 /** The processes of a cluster on this machine. There are no figures if they are unknown, or if one has exited. */
 final class ClusterProcesses {

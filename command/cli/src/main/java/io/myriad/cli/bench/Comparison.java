@@ -6,7 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-import io.myriad.cli.terminal.Progress;
+import io.myriad.terminal.Progress;
 
 /** Runs the same load against two servers in alternating rounds, so that both see the same machine conditions. */
 final class Comparison {

@@ -6,7 +6,7 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.URI;
 
-import io.myriad.cli.error.UserError;
+import io.myriad.terminal.UserError;
 
 /**
  * Guards against loading a server by accident: one that is not on the loopback interface gets no request until the user

@@ -7,9 +7,9 @@ import java.util.function.IntFunction;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.Resources;
+import io.myriad.terminal.Progress;
 
 /** Creates objects as fast as the server accepts them. */
 final class FillLoad implements LoadGenerator {

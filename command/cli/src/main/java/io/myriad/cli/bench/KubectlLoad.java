@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Progress;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 
 /**
  * Runs {@code kubectl get pods --all-namespaces} repeatedly and sequentially. Most of the time is spent in kubectl

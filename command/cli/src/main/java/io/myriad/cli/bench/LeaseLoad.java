@@ -12,11 +12,11 @@ import java.util.concurrent.atomic.LongAdder;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Timestamps;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.Resources;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 
 /** Renews leases at a constant rate. Like a kubelet, it sends back the last response with a new renew time. */
 final class LeaseLoad implements LoadGenerator {

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
+import io.myriad.terminal.Progress;
 
 /** Lists all pods repeatedly and sequentially. */
 final class ListLoad implements LoadGenerator {

@@ -3,7 +3,7 @@ package io.myriad.cli.bench;
 import java.io.IOException;
 import java.util.List;
 
-import io.myriad.cli.terminal.Progress;
+import io.myriad.terminal.Progress;
 
 /** Puts one kind of load on a server and measures its performance. */
 interface LoadGenerator {

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.settings.Durations;
+import io.myriad.local.settings.Durations;
+import io.myriad.terminal.UserError;
 
 /** A numeric parameter of a load. */
 public enum LoadOption {

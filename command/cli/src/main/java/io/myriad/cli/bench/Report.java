@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-import io.myriad.cli.terminal.Json;
-import io.myriad.cli.terminal.TextTable;
+import io.myriad.terminal.Json;
+import io.myriad.terminal.TextTable;
 
 /**
  * The report of a load test.

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.cli.error.UserError;
+import io.myriad.terminal.UserError;
 
 /** Limits the number of in-flight requests and records their latencies. Closing waits for all responses. */
 final class Requests implements AutoCloseable {

@@ -14,8 +14,6 @@ import java.util.function.Supplier;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
 import io.myriad.api.StatusException;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
@@ -25,6 +23,8 @@ import io.myriad.control.client.Selection;
 import io.myriad.control.client.TransportException;
 import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.informer.InformerSpec;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 
 /**
  * Creates Deployments, waits until their pods are ready, and makes a rolling update. It reads no pods, because it may

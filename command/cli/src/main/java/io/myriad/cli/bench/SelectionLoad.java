@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 
 /** Lists pods with narrow selectors at a constant rate. */
 final class SelectionLoad implements LoadGenerator {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import io.myriad.cli.terminal.Progress;
+import io.myriad.terminal.Progress;
 
 /** Starts and deletes pods for hours, and detects growth in memory, open files, store size and latency. */
 final class SoakLoad implements LoadGenerator {

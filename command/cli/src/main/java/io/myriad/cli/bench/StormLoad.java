@@ -8,7 +8,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
@@ -16,6 +15,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.control.client.WatchListener;
 import io.myriad.control.client.WatchOptions;
+import io.myriad.terminal.Progress;
 
 /** Opens many watches at once, each for the pods of one node, and waits until each has received its initial events. */
 final class StormLoad implements LoadGenerator {

@@ -12,10 +12,10 @@ import java.util.random.RandomGenerator;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
 import io.myriad.api.StatusException;
-import io.myriad.cli.kubeconfig.UserKubeconfig;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ClientOptions;
+import io.myriad.local.kubeconfig.UserKubeconfig;
 
 /** The API server under test. */
 final class Target implements AutoCloseable {

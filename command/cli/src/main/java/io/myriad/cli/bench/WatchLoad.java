@@ -8,14 +8,14 @@ import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.control.client.WatchListener;
 import io.myriad.control.client.WatchOptions;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 
 /** Updates ConfigMaps at a constant rate while many watches receive each update. */
 final class WatchLoad implements LoadGenerator {

@@ -8,6 +8,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.JavaCommand;
+
 /** Copies a build, so that exported programs do not depend on a checkout, a cache or a package. */
 public final class BuildCopy {
     /** The files that only a checkout needs, to track its builds and to record their caches. */

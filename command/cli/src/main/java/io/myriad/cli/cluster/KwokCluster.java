@@ -13,9 +13,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.process.ProcessIdentity;
-import io.myriad.cli.terminal.Json;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.Ports;
+import io.myriad.local.process.ProcessIdentity;
+import io.myriad.terminal.Json;
+import io.myriad.terminal.UserError;
 
 /** A cluster of upstream's programs with KWOK's nodes, which kwokctl starts on the loopback interface. */
 public final class KwokCluster implements AutoCloseable {

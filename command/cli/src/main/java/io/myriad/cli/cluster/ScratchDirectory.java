@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+import io.myriad.local.cluster.ClusterDirectory;
+
 /** A temporary directory that only the user can read, for keys that are on their way elsewhere. */
 public record ScratchDirectory(Path path) implements AutoCloseable {
 

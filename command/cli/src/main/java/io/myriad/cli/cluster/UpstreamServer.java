@@ -11,11 +11,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 import io.myriad.api.StatusException;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.process.ProcessIdentity;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.TransportException;
+import io.myriad.local.cluster.AdminClients;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.Pki;
+import io.myriad.local.cluster.Ports;
+import io.myriad.local.cluster.ServiceRange;
+import io.myriad.local.process.ProcessIdentity;
+import io.myriad.terminal.UserError;
 
 /**
  * Runs upstream's etcd and kube-apiserver on free loopback ports. They are stopped when this process exits for any

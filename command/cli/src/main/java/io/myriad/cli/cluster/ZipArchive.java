@@ -12,8 +12,8 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-import io.myriad.cli.error.UserError;
 import io.myriad.files.FileErrors;
+import io.myriad.terminal.UserError;
 
 /** Writes a ZIP file that only its owner can read. An existing file is replaced only by a complete archive. */
 public final class ZipArchive implements AutoCloseable {

@@ -15,10 +15,10 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.cluster.JavaCommand;
-import io.myriad.cli.cluster.Ports;
-import io.myriad.cli.error.UserError;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.JavaCommand;
+import io.myriad.local.cluster.Ports;
+import io.myriad.terminal.UserError;
 
 /** The dashboard service of one cluster. The command that holds the directory's lock runs it. */
 public final class DashboardProcess implements AutoCloseable {

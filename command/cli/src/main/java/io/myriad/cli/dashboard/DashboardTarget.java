@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.cluster.JavaCommand;
-import io.myriad.cli.cluster.Pki;
-import io.myriad.cli.cluster.Port;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.kubeconfig.UserKubeconfig;
-import io.myriad.cli.process.Supervisor;
 import io.myriad.control.kubeconfig.KubeContext;
 import io.myriad.files.TextFile;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.JavaCommand;
+import io.myriad.local.cluster.Pki;
+import io.myriad.local.cluster.Port;
+import io.myriad.local.kubeconfig.UserKubeconfig;
+import io.myriad.local.process.Supervisor;
+import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

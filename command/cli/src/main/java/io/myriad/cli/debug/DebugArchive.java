@@ -13,8 +13,8 @@ import io.myriad.cli.cluster.ZipArchive;
 import io.myriad.cli.installation.Installation;
 import io.myriad.cli.installation.Installation.Instance;
 import io.myriad.cli.installation.Installation.Source;
-import io.myriad.cli.terminal.Progress;
 import io.myriad.files.FileErrors;
+import io.myriad.terminal.Progress;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.myriad.cli.cluster.ClusterDirectory;
-import io.myriad.cli.cluster.JavaCommand;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Terminal;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.JavaCommand;
+import io.myriad.terminal.Terminal;
+import io.myriad.terminal.UserError;
 
 /** The importer runs in a separate process, since it needs the services' code and much more memory than the command. */
 public final class ImportProcess {

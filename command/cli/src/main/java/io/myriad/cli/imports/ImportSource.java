@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.kubeconfig.UserKubeconfig;
+import io.myriad.local.kubeconfig.UserKubeconfig;
+import io.myriad.terminal.UserError;
 
 /** The cluster that is copied. */
 public sealed interface ImportSource {

@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.cluster.Pki;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Progress;
-import io.myriad.cli.terminal.TextTable;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.Pki;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.TextTable;
+import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

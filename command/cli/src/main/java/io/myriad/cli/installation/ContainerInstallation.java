@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import io.myriad.cli.cluster.ClusterDirectory;
-import io.myriad.cli.cluster.ServiceKind;
-import io.myriad.cli.cluster.ServiceRange;
-import io.myriad.cli.settings.ConfigFile;
-import io.myriad.cli.settings.ExtraFlags;
-import io.myriad.cli.settings.PoolSettings;
-import io.myriad.cli.settings.Setting;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.ServiceKind;
+import io.myriad.local.cluster.ServiceRange;
+import io.myriad.local.settings.ConfigFile;
+import io.myriad.local.settings.ExtraFlags;
+import io.myriad.local.settings.PoolSettings;
+import io.myriad.local.settings.Setting;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

@@ -27,13 +27,13 @@ import io.fabric8.kubernetes.client.dsl.ExecWatch;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.cli.api.HostCluster;
-import io.myriad.cli.api.Polling;
 import io.myriad.cli.api.SecretFiles;
-import io.myriad.cli.cluster.Pki;
-import io.myriad.cli.cluster.ServiceKind;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Progress;
-import io.myriad.cli.terminal.TextTable;
+import io.myriad.local.client.Polling;
+import io.myriad.local.cluster.Pki;
+import io.myriad.local.cluster.ServiceKind;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.TextTable;
+import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

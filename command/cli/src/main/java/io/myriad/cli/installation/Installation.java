@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import io.myriad.cli.cluster.ClusterDirectory;
-import io.myriad.cli.cluster.Pki;
-import io.myriad.cli.cluster.ServiceKind;
-import io.myriad.cli.settings.ConfigFile;
-import io.myriad.cli.terminal.Progress;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.Pki;
+import io.myriad.local.cluster.ServiceKind;
+import io.myriad.local.settings.ConfigFile;
+import io.myriad.terminal.Progress;
 
 /** A cluster whose services run as local processes, in Compose or in pods. Failures are messages for the user. */
 public interface Installation extends AutoCloseable {

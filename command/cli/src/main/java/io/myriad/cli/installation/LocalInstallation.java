@@ -14,19 +14,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-import io.myriad.cli.api.Management;
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.cluster.ClusterDirectory;
-import io.myriad.cli.cluster.FlagFiles;
-import io.myriad.cli.cluster.Pki;
-import io.myriad.cli.cluster.Port;
-import io.myriad.cli.cluster.ServiceKind;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.settings.ConfigFile;
-import io.myriad.cli.settings.ExtraFlags;
-import io.myriad.cli.settings.PoolSettings;
-import io.myriad.cli.settings.Setting;
-import io.myriad.cli.terminal.Progress;
+import io.myriad.local.client.Management;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.FlagFiles;
+import io.myriad.local.cluster.Pki;
+import io.myriad.local.cluster.Port;
+import io.myriad.local.cluster.ServiceKind;
+import io.myriad.local.settings.ConfigFile;
+import io.myriad.local.settings.ExtraFlags;
+import io.myriad.local.settings.PoolSettings;
+import io.myriad.local.settings.Setting;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 
 /** A cluster of {@code create cluster}. */
 public final class LocalInstallation implements Installation {

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-import io.myriad.cli.cluster.ClusterDirectory;
-import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.cluster.ScratchDirectory;
 import io.myriad.cli.cluster.ZipArchive;
-import io.myriad.cli.error.UserError;
 import io.myriad.cli.installation.Installation;
-import io.myriad.cli.terminal.Progress;
 import io.myriad.files.FileErrors;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.Pki;
 import io.myriad.store.api.RangeResponse;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 
 /**
  * Saves a snapshot of a running installation.

@@ -6,12 +6,12 @@ import java.nio.file.Files;
 import java.util.EnumMap;
 import java.util.Map;
 
-import io.myriad.cli.cluster.ClusterDirectory;
-import io.myriad.cli.cluster.Clusters;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.settings.ConfigFile;
-import io.myriad.cli.settings.Setting;
-import io.myriad.cli.terminal.Progress;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.Clusters;
+import io.myriad.local.settings.ConfigFile;
+import io.myriad.local.settings.Setting;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 
 /** Turns a snapshot into the settings and files of a new local cluster. */
 public record Clone(SnapshotFile snapshot) {

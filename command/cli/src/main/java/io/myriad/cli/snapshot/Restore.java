@@ -9,19 +9,19 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import io.myriad.cli.api.Polling;
-import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.cluster.ScratchDirectory;
-import io.myriad.cli.cluster.ServiceKind;
-import io.myriad.cli.error.UserError;
 import io.myriad.cli.installation.Installation;
 import io.myriad.cli.installation.Installation.Instance;
-import io.myriad.cli.settings.ExtraFlags;
-import io.myriad.cli.terminal.Progress;
 import io.myriad.files.FileErrors;
 import io.myriad.files.TextFile;
+import io.myriad.local.client.Polling;
+import io.myriad.local.cluster.Pki;
+import io.myriad.local.cluster.ServiceKind;
+import io.myriad.local.settings.ExtraFlags;
 import io.myriad.model.pool.PoolOwnership;
 import io.myriad.store.api.StatusResponse;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.Map;
 
 import io.myriad.api.StatusException;
-import io.myriad.cli.api.Polling;
-import io.myriad.cli.cluster.AdminClients;
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.terminal.Progress;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Lists;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.control.client.TransportException;
+import io.myriad.local.client.Polling;
+import io.myriad.local.cluster.AdminClients;
+import io.myriad.local.cluster.Cluster;
 import io.myriad.model.pool.NodePool;
 import io.myriad.model.pool.PoolNodes;
 import io.myriad.model.pool.PoolOwnership;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 
 /** Tells the user how the Nodes of a restored cluster differ from its pools, which a restore does not change. */
 public final class RestoredNodes {

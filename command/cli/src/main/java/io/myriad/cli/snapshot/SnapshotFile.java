@@ -17,13 +17,13 @@ import java.util.zip.ZipFile;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.cli.cluster.ClusterDirectory;
-import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.cluster.ScratchDirectory;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.settings.ConfigFile;
-import io.myriad.cli.settings.ExtraFlags;
-import io.myriad.cli.terminal.Progress;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.Pki;
+import io.myriad.local.settings.ConfigFile;
+import io.myriad.local.settings.ExtraFlags;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 
 /**
  * An open snapshot: a ZIP file with {@value #MANIFEST}, the store's data as the etcd snapshot {@value #DATA}, the keys

@@ -18,10 +18,9 @@ import io.netty.channel.ChannelOption;
 
 import io.myriad.certificates.CredentialChain;
 import io.myriad.certificates.SingleKeyManager;
-import io.myriad.cli.cluster.Pki;
-import io.myriad.cli.cluster.ServiceKind;
-import io.myriad.cli.error.UserError;
 import io.myriad.cli.installation.Installation;
+import io.myriad.local.cluster.Pki;
+import io.myriad.local.cluster.ServiceKind;
 import io.myriad.store.api.DeleteRangeRequest;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.MaintenanceGrpc;
@@ -35,6 +34,7 @@ import io.myriad.store.api.restore.PrepareRequest;
 import io.myriad.store.api.restore.RestoreGrpc;
 import io.myriad.store.api.restore.RestoreRequest;
 import io.myriad.store.api.restore.UploadRequest;
+import io.myriad.terminal.UserError;
 
 /** A connection to one store member, as the API server's user. Failures are reported as {@link IOException}. */
 final class StoreClient implements AutoCloseable {

@@ -8,8 +8,8 @@ import java.util.Map;
 
 import tools.jackson.databind.json.JsonMapper;
 
-import io.myriad.cli.cluster.ClusterDirectory;
 import io.myriad.files.TextFile;
+import io.myriad.local.cluster.ClusterDirectory;
 
 /**
  * The flags of {@code what-if}, as a file in the directory of the copy. A flag that was not given is empty.

@@ -8,8 +8,8 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.myriad.cli.cluster.ClusterDirectory;
 import io.myriad.files.TextFile;
+import io.myriad.local.cluster.ClusterDirectory;
 
 /**
  * The result of {@code what-if}, as a file in the directory of the copy. The program's own exit code cannot carry the

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.myriad.cli.terminal.Json;
+import io.myriad.terminal.Json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

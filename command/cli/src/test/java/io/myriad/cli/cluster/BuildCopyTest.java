@@ -8,6 +8,9 @@ import java.nio.file.attribute.FileTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.JavaCommand;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 final class BuildCopyTest {

@@ -24,13 +24,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.myriad.cli.cluster.Clusters;
-import io.myriad.cli.cluster.Pki;
 import io.myriad.cli.cluster.ZipArchive;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.settings.Setting;
-import io.myriad.cli.terminal.Progress;
-import io.myriad.cli.terminal.Terminal;
+import io.myriad.local.cluster.Clusters;
+import io.myriad.local.cluster.Pki;
+import io.myriad.local.settings.Setting;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.Terminal;
+import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

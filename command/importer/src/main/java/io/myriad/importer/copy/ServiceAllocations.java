@@ -8,7 +8,7 @@ import java.util.Set;
 import io.myriad.apiserver.allocation.AddressObjects;
 import io.myriad.apiserver.allocation.PortBitmap;
 import io.myriad.apiserver.allocation.ServiceAllocation;
-import io.myriad.cli.cluster.ServiceRange;
+import io.myriad.local.cluster.ServiceRange;
 
 /** Records the cluster IPs and node ports of the imported Services as allocated, so that new Services get others. */
 final class ServiceAllocations {

@@ -21,7 +21,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.cli.error.UserError;
+import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

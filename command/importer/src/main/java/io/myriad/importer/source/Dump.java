@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 
-import io.myriad.cli.error.UserError;
 import io.myriad.importer.copy.Notes;
+import io.myriad.terminal.UserError;
 
 /** Reads YAML and JSON documents from a file, an archive or a directory tree. */
 public final class Dump {

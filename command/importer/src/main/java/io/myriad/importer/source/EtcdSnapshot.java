@@ -16,13 +16,13 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.MalformedException;
-import io.myriad.cli.error.UserError;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.TransportException;
 import io.myriad.files.FileErrors;
 import io.myriad.importer.copy.Gaps;
 import io.myriad.importer.copy.Notes;
 import io.myriad.store.state.EtcdKeyValues;
+import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

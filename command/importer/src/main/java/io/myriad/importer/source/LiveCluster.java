@@ -17,9 +17,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.schema.Schema;
-import io.myriad.cli.error.UserError;
 import io.myriad.cli.imports.ImportSource;
-import io.myriad.cli.kubeconfig.UserKubeconfig;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
@@ -34,6 +32,8 @@ import io.myriad.importer.copy.Exclusions;
 import io.myriad.importer.copy.Gaps;
 import io.myriad.importer.copy.Key;
 import io.myriad.importer.copy.Notes;
+import io.myriad.local.kubeconfig.UserKubeconfig;
+import io.myriad.terminal.UserError;
 
 /** Lists the objects of a running cluster. It sends only GET requests, and none for Secrets. */
 public final class LiveCluster {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-import io.myriad.cli.error.UserError;
+import io.myriad.terminal.UserError;
 import io.myriad.testing.FuzzTarget;
 
 final class ArchiveFuzzTest extends FuzzTarget {

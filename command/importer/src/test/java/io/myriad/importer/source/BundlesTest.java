@@ -16,11 +16,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.myriad.cli.error.UserError;
 import io.myriad.importer.copy.Copy;
 import io.myriad.importer.copy.Gaps;
 import io.myriad.importer.copy.Key;
 import io.myriad.importer.copy.StoreValues;
+import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -3,8 +3,8 @@ package io.myriad.importer.source;
 import java.io.IOException;
 import java.util.List;
 
-import io.myriad.cli.error.UserError;
 import io.myriad.importer.copy.StoreValues;
+import io.myriad.terminal.UserError;
 import io.myriad.testing.FuzzTarget;
 
 final class DumpFuzzTest extends FuzzTarget {

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 
 import io.myriad.analysis.ClusterSnapshot;
 import io.myriad.analysis.NodeInfo;
-import io.myriad.cli.error.UserError;
+import io.myriad.terminal.UserError;
 import io.myriad.whatif.node.NodeModel;
 import io.myriad.whatif.node.NodeModels;
 import io.myriad.whatif.node.ZoneChoice;

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 import io.myriad.analysis.ClusterSnapshot;
 import io.myriad.analysis.NodeInfo;
-import io.myriad.cli.api.NodeSelectors;
-import io.myriad.cli.error.UserError;
+import io.myriad.local.client.NodeSelectors;
+import io.myriad.terminal.UserError;
 import io.myriad.whatif.node.NodeModels;
 
 /**

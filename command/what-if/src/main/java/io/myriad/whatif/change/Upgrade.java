@@ -21,7 +21,7 @@ import io.myriad.analysis.ClusterSnapshot;
 import io.myriad.analysis.NodeInfo;
 import io.myriad.analysis.PendingGroup;
 import io.myriad.analysis.Workload;
-import io.myriad.cli.error.UserError;
+import io.myriad.terminal.UserError;
 import io.myriad.whatif.node.NodeModel;
 import io.myriad.whatif.node.NodeModels;
 

@@ -10,13 +10,6 @@ import io.myriad.allinone.EmbeddedControlPlane;
 import io.myriad.analysis.FailureEvent;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.certificates.KeyPairs;
-import io.myriad.cli.cluster.AllInOneArguments;
-import io.myriad.cli.cluster.BootstrapObjects;
-import io.myriad.cli.cluster.Cluster;
-import io.myriad.cli.cluster.ClusterDirectory;
-import io.myriad.cli.cluster.ServiceKind;
-import io.myriad.cli.error.UserError;
-import io.myriad.cli.settings.ExtraFlags;
 import io.myriad.control.component.ReplicatedComponent;
 import io.myriad.control.events.RecordedReasons;
 import io.myriad.controller.WorkQueuesEndpoint;
@@ -25,9 +18,16 @@ import io.myriad.hollow.HollowNodeService;
 import io.myriad.hollow.NodesEndpoint;
 import io.myriad.importer.Importer;
 import io.myriad.importer.copy.CopiedObjects;
+import io.myriad.local.cluster.AllInOneArguments;
+import io.myriad.local.cluster.BootstrapObjects;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.ServiceKind;
+import io.myriad.local.settings.ExtraFlags;
 import io.myriad.scheduler.SchedulerService;
 import io.myriad.scheduler.SchedulingQueueEndpoint;
 import io.myriad.scheduler.queue.QueueSnapshot;
+import io.myriad.terminal.UserError;
 
 /** The services of a copy, in this process: without delays or timed evictions, and with few heartbeats. */
 final class CopyServices implements AutoCloseable {

@@ -17,13 +17,13 @@ import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.tree.JsonNodes;
-import io.myriad.cli.api.Concurrently;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
+import io.myriad.local.client.Concurrently;
 import io.myriad.whatif.change.Outage;
 import io.myriad.whatif.change.Simulator;
 

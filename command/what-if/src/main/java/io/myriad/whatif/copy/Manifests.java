@@ -18,9 +18,9 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.DocumentVisitor;
 import io.myriad.api.codec.YamlReader;
-import io.myriad.cli.error.UserError;
 import io.myriad.files.TextFile;
 import io.myriad.importer.copy.Key;
+import io.myriad.terminal.UserError;
 
 /** The objects of {@code --apply}, in the order of their files. */
 public record Manifests(List<Manifest> all) {

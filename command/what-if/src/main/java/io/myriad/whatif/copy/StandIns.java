@@ -9,11 +9,11 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.analysis.ControllerInfo;
 import io.myriad.analysis.Workload;
 import io.myriad.api.StatusException;
-import io.myriad.cli.api.Concurrently;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Resources;
 import io.myriad.control.informer.ObjectKey;
+import io.myriad.local.client.Concurrently;
 import io.myriad.whatif.source.Source;
 import io.myriad.whatif.source.StandIn;
 

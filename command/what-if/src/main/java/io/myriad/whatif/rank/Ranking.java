@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.analysis.NodeInfo;
 import io.myriad.analysis.Workload;
-import io.myriad.cli.error.UserError;
 import io.myriad.scheduler.core.Profile;
+import io.myriad.terminal.UserError;
 import io.myriad.whatif.change.Outcome;
 import io.myriad.whatif.source.Source;
 import io.myriad.whatif.verdict.Assessment;

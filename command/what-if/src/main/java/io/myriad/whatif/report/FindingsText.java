@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.analysis.PendingGroup;
 import io.myriad.analysis.Workload;
-import io.myriad.cli.terminal.TextTable;
 import io.myriad.files.ControlCharacters;
+import io.myriad.terminal.TextTable;
 import io.myriad.whatif.change.Availability;
 import io.myriad.whatif.change.Upgrade;
 import io.myriad.whatif.verdict.Allocation;

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 
-import io.myriad.cli.error.UserError;
+import io.myriad.terminal.UserError;
 
 /**
  * Something that bears on the change, and that was not read or is not simulated.

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import io.myriad.analysis.PendingGroup;
 import io.myriad.analysis.Workload;
-import io.myriad.cli.error.UserError;
+import io.myriad.terminal.UserError;
 import io.myriad.whatif.FakeSimulator;
 import io.myriad.whatif.Fixture;
 

@@ -3,7 +3,7 @@ package io.myriad.whatif.copy;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.myriad.cli.error.UserError;
+import io.myriad.terminal.UserError;
 import io.myriad.testing.FuzzTarget;
 
 final class ManifestsFuzzTest extends FuzzTarget {

@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 
 import io.myriad.analysis.NodeInfo;
 import io.myriad.api.GroupVersionResource;
-import io.myriad.cli.terminal.Json;
 import io.myriad.control.client.Resources;
 import io.myriad.importer.copy.Gaps;
 import io.myriad.importer.copy.Key;
+import io.myriad.terminal.Json;
 import io.myriad.whatif.Fixture;
 import io.myriad.whatif.change.Outcome;
 import io.myriad.whatif.change.Scenario;

@@ -1,5 +1,0 @@
-/** Clients for a running cluster: for its API server, and for the health and metrics of its services. */
-@NullMarked
-package io.myriad.cli.api;
-
-import org.jspecify.annotations.NullMarked;

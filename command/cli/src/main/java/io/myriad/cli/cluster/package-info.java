@@ -1,5 +1,0 @@
-/** The parts of a cluster: services and their flags, processes, ports, directories and certificates. */
-@NullMarked
-package io.myriad.cli.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The settings of a cluster and their sources: flags, MYRIAD_* variables, a file, and defaults. */
-@NullMarked
-package io.myriad.cli.settings;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,120 @@
+package io.myriad.local.client;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.YAMLException;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** A client for a service's Actuator, over plain HTTP on the loopback interface. */
+public final class Management {
+    private static final int TIMEOUT_MILLIS = 2_000;
+    /** An overloaded service takes long for its metrics or a thread dump. */
+    private static final int PAGE_TIMEOUT_MILLIS = 20_000;
+
+    private final int port;
+
+    public Management(int port) {
+        this.port = port;
+    }
+
+    /** Whether the service reports that it is ready. A service that does not respond is not. */
+    public boolean isReady() {
+        return problem(health -> "").isEmpty(); // Polled frequently during startup, so the body is not parsed.
+    }
+
+    /** Returns the service's reason for not being ready, or empty if it is ready. */
+    public Optional<String> problem() {
+        return problem(Management::describe);
+    }
+
+    private Optional<String> problem(Function<String, String> description) {
+        try {
+            HttpURLConnection connection = open("/actuator/health/readiness");
+            boolean ready = connection.getResponseCode() == HttpURLConnection.HTTP_OK;
+            InputStream answer = ready ? connection.getInputStream() : connection.getErrorStream();
+            try (InputStream body = answer == null ? InputStream.nullInputStream() : answer) {
+                return ready
+                        ? Optional.empty()
+                        : Optional.of(description.apply(new String(body.readAllBytes(), UTF_8)));
+            }
+        } catch (IOException e) {
+            return Optional.of("does not answer at port " + port);
+        }
+    }
+
+    /** Returns the details of the health components that are not UP, such as {@code leader: none}. */
+    private static String describe(String text) {
+        try {
+            Object root = new Yaml(new SafeConstructor(new LoaderOptions())).load(text); // JSON is a subset of YAML
+            String details = map(map(root).get("components")).values().stream()
+                    .filter(part -> !"UP".equals(map(part).get("status")))
+                    .flatMap(part -> map(map(part).get("details")).entrySet().stream())
+                    .map(detail -> detail.getKey() + ": " + detail.getValue()).collect(Collectors.joining(", "));
+            return details.isEmpty() ? "is starting or stopping" : details;
+        } catch (YAMLException e) {
+            return "answers with something else at its management port";
+        }
+    }
+
+    private static Map<?, ?> map(@Nullable Object value) {
+        return value instanceof Map<?, ?> map ? map : Map.of();
+    }
+
+    /** Whether any series of the named gauge has the value 1. Returns false if the metrics cannot be read. */
+    public boolean isGaugeSet(String name) {
+        try {
+            HttpURLConnection connection = open("/actuator/prometheus");
+            try (BufferedReader lines = new BufferedReader(new InputStreamReader(connection.getInputStream(), UTF_8))) {
+                boolean[] set = new boolean[1];
+                lines.lines()
+                        .filter(line -> line.startsWith(name) && line.length() > name.length()
+                                && "{ ".indexOf(line.charAt(name.length())) >= 0)
+                        .forEach(line -> set[0] |= Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)) == 1);
+                return set[0];
+            }
+        } catch (IOException | NumberFormatException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns the body of an endpoint's response.
+     *
+     * @throws IOException with the body, if the response is not successful
+     */
+    public byte[] read(String endpoint, String mediaType) throws IOException {
+        HttpURLConnection connection = open("/actuator/" + endpoint);
+        connection.setReadTimeout(PAGE_TIMEOUT_MILLIS);
+        connection.setRequestProperty("Accept", mediaType);
+        boolean successful = connection.getResponseCode() == HttpURLConnection.HTTP_OK;
+        try (InputStream in = successful ? connection.getInputStream() : connection.getErrorStream()) {
+            byte[] body = in == null ? new byte[0] : in.readAllBytes();
+            if (!successful) {
+                throw new IOException("HTTP status " + connection.getResponseCode() + ": " + new String(body, UTF_8));
+            }
+            return body;
+        }
+    }
+
+    private HttpURLConnection open(String path) throws IOException {
+        HttpURLConnection connection = (HttpURLConnection) URI.create("http://127.0.0.1:" + port + path).toURL()
+                .openConnection();
+        connection.setConnectTimeout(TIMEOUT_MILLIS);
+        connection.setReadTimeout(TIMEOUT_MILLIS);
+        return connection;
+    }
+}

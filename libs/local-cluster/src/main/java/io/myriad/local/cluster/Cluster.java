@@ -1,0 +1,255 @@
+package io.myriad.local.cluster;
+
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.myriad.local.settings.ClusterSize;
+import io.myriad.local.settings.ExtraFlags;
+import io.myriad.local.settings.Setting;
+import io.myriad.terminal.UserError;
+
+/**
+ * A cluster, derived from its settings and ports. An immutable value; {@link ClusterState} persists it.
+ *
+ * @param size the number of nodes and of each service's replicas
+ * @param listen the address of the API servers
+ * @param taint whether simulated nodes are tainted
+ * @param extraFlags the user's flags for the services; relative paths are resolved against the directory
+ * @param ports the ports of its services
+ * @param directory its directory
+ */
+public record Cluster(String name, ClusterSize size, String listen, boolean taint, ExtraFlags extraFlags, Ports ports,
+        ClusterDirectory directory) {
+    /** The loopback address, to which all services except the API servers are restricted. */
+    public static final String ADDRESS = "127.0.0.1";
+    private static final String IPV4_PODS = "10.128.0.0/9";
+    private static final String IPV6_PODS = "fd00:10:128::/48";
+    /** The name of the single process of a cluster with one replica of each service. */
+    public static final String ALL_IN_ONE = "all-in-one";
+    private static final String ALL_IN_ONE_MAIN_CLASS = "io.myriad.allinone.AllInOneApplication";
+
+    /** Returns the name of the context, cluster and user in kubeconfig files. */
+    public String contextName() {
+        return contextName(name);
+    }
+
+    /** Returns a command line for messages, such as {@code myriad stop --name ha}. */
+    public String command(String words) {
+        return "myriad " + words + (name.equals(Setting.NAME.defaultValue()) ? "" : " --name " + name);
+    }
+
+    /** Returns the advice to stop and start the cluster, as part of a sentence. */
+    public String restartAdvice() {
+        return "run '" + command("stop") + "' and '" + command("start") + "'";
+    }
+
+    /** Returns the resources of nodes whose pool sets none: the simulator's defaults, or the user's flags for it. */
+    public Map<String, String> defaultNodeResources() {
+        Map<String, String> resources = new HashMap<>(ClusterSize.NODE_RESOURCES);
+        extraFlags.of(ServiceKind.HOLLOW_NODES.key()).forEach(flag -> resources.replace(flag.name(), flag.value()));
+        return resources;
+    }
+
+    /** Returns the context name for a cluster name. */
+    public static String contextName(String clusterName) {
+        return "myriad-" + clusterName;
+    }
+
+    /** Returns a copy with another size and other ports. */
+    Cluster with(ClusterSize newSize, Ports newPorts) {
+        return new Cluster(name, newSize, listen, taint, extraFlags, newPorts, directory);
+    }
+
+    /** Returns a copy with at least one instance of every service. */
+    public Cluster withEveryService(RandomGenerator random) {
+        ClusterSize full = new ClusterSize(size.pools(), size.stores(), size.apiservers(),
+                Math.max(1, size.controllers()), Math.max(1, size.schedulers()), Math.max(1, size.simulators()),
+                size.separate());
+        return with(full, ports.withPortsFor(components(full), listen, Set.of(), random));
+    }
+
+    /** Whether a service has user-supplied files or flags. */
+    public boolean isConfigured(ServiceKind kind) {
+        return !extraFlags.of(kind.key()).isEmpty()
+                || kind == ServiceKind.HOLLOW_NODES
+                        && (Files.exists(directory.behavior()) || simulatedPodRanges().isPresent()
+                                || mayLackPodAddresses())
+                || kind == ServiceKind.SCHEDULER && Files.exists(directory.scheduling());
+    }
+
+    /** Whether a pool has its own pod capacity, for which only the simulator knows if the addresses suffice. */
+    private boolean mayLackPodAddresses() {
+        return size.pools().all().stream().anyMatch(pool -> pool.template().resources().containsKey("pods"));
+    }
+
+    /** Returns the hosts and names for which the cluster's certificates are issued. */
+    public Pki.Request certificates() {
+        return new Pki.Request(List.of(),
+                Stream.concat(Stream.of(listen), serviceRange().apiServerAddress().stream()).toList(),
+                apiServerUrls().getFirst(), contextName());
+    }
+
+    /** Returns the service CIDRs. */
+    public ServiceRange serviceRange() {
+        return extraFlag(ServiceKind.APISERVER, ServiceRange.FLAG).map(ServiceRange::new).orElse(ServiceRange.DEFAULT);
+    }
+
+    /**
+     * Returns the cluster CIDRs of simulated pods if the cluster has IPv6: those of the controllers, or else one per IP
+     * family of the service CIDRs. Other clusters use the nodes' default range, which has room for many more nodes.
+     */
+    Optional<String> simulatedPodRanges() {
+        return extraFlag(ServiceKind.CONTROLLER, "cluster-cidr")
+                .or(() -> extraFlag(ServiceKind.APISERVER, ServiceRange.FLAG)
+                        .map(ranges -> Stream.of(ranges.split(","))
+                                .map(range -> range.contains(":") ? IPV6_PODS : IPV4_PODS)
+                                .distinct().collect(Collectors.joining(","))))
+                .filter(ranges -> ranges.contains(":"));
+    }
+
+    /** Returns the last value that the user gave for a flag. */
+    private Optional<String> extraFlag(ServiceKind service, String flagName) {
+        return extraFlags.of(service.key()).stream().filter(flag -> flag.name().equals(flagName))
+                .map(ExtraFlags.Flag::value).reduce((earlier, later) -> later);
+    }
+
+    /** Returns a copy with an additional flag, unless the user has set it. */
+    public Cluster withDefault(ServiceKind service, ExtraFlags.Flag flag) {
+        Map<String, List<ExtraFlags.Flag>> flags = new HashMap<>(extraFlags.byService());
+        if (!extraFlags.has(service.key(), flag.name())) {
+            flags.put(service.key(), Stream.concat(Stream.of(flag), extraFlags.of(service.key()).stream()).toList());
+        }
+        return new Cluster(name, size, listen, taint, new ExtraFlags(flags), ports, directory);
+    }
+
+    /** Returns all instances of all services, in dependency order. */
+    public Stream<Component> components() {
+        return Stream.of(ServiceKind.values()).flatMap(this::components);
+    }
+
+    /** Returns all instances of a service. */
+    public Stream<Component> components(ServiceKind kind) {
+        return components(size, kind);
+    }
+
+    private static Stream<Component> components(ClusterSize size, ServiceKind kind) {
+        int count = kind.count(size);
+        return IntStream.rangeClosed(1, count).mapToObj(number -> new Component(kind, number, count));
+    }
+
+    /** Returns all instances of a cluster of the given size. */
+    static Stream<Component> components(ClusterSize size) {
+        return Stream.of(ServiceKind.values()).flatMap(kind -> components(size, kind));
+    }
+
+    /** Returns the instance with the given name. */
+    public Optional<Component> component(String componentName) {
+        return components().filter(component -> component.name().equals(componentName)).findFirst();
+    }
+
+    /** Returns the named instance, or fails with the list of valid names. */
+    public Component requireComponent(String componentName) {
+        return component(componentName).orElseThrow(
+                () -> new UserError("cluster '" + name + "' has no service '" + componentName + "'; it has: "
+                        + components().map(Component::name).collect(Collectors.joining(", "))));
+    }
+
+    /** Returns an instance's flags. The user's flags replace generated ones of the same name. */
+    public List<String> flags(Component component) {
+        String service = component.kind().key();
+        return Stream.concat(
+                component.kind().flags(this, component).stream()
+                        .filter(flag -> !extraFlags.has(service, flag.substring("--".length(), flag.indexOf('=')))),
+                extraFlags.of(service).stream().map(flag -> located(flag, component).toString())).toList();
+    }
+
+    /**
+     * Resolves a flag's path against the cluster's directory. Each replica gets its own output file, since each would
+     * rotate a shared one.
+     */
+    private ExtraFlags.Flag located(ExtraFlags.Flag flag, Component component) {
+        if (!flag.namesInput() && !flag.namesOutput()) {
+            return flag;
+        }
+        Path file = directory.root().resolve(flag.value());
+        return flag.with(flag.namesOutput() && component.count() > 1
+                ? file.resolveSibling(component.name() + "-" + file.getFileName())
+                : file);
+    }
+
+    /** Returns a port number of an instance. */
+    public int port(Component component, Port port) {
+        return ports.of(component, port);
+    }
+
+    /** Returns the HTTPS URL of an instance's port. */
+    public String url(Component component, Port port) {
+        String address = component.kind() == ServiceKind.APISERVER && port == Port.SECURE ? listen : ADDRESS;
+        return "https://" + address + ":" + port(component, port);
+    }
+
+    /** Whether other machines can reach the API servers, so that real nodes can join. */
+    public boolean isJoinable() {
+        return !InetAddress.ofLiteral(listen).isLoopbackAddress();
+    }
+
+    /** Returns the URLs of the API servers. */
+    public List<String> apiServerUrls() {
+        return components(ServiceKind.APISERVER).map(server -> url(server, Port.SECURE)).toList();
+    }
+
+    /** Returns the cluster's processes, in dependency order. */
+    public List<ProcessSpec> processes() {
+        if (size.inOneProcess()) {
+            return List.of(new ProcessSpec(ALL_IN_ONE, ALL_IN_ONE_MAIN_CLASS,
+                    List.of("--arguments=" + directory.arguments()), components().toList()));
+        }
+        return components().map(component -> new ProcessSpec(component.name(), component.kind().mainClass(),
+                flags(component), List.of(component))).toList();
+    }
+
+    /** Returns the process that an instance runs in. */
+    public ProcessSpec process(Component component) {
+        return processes().stream().filter(process -> process.components().contains(component)).findFirst()
+                .orElseThrow();
+    }
+
+    /**
+     * Returns the process names in stop order. Each group depends on the following ones, and the processes of a group
+     * stop together.
+     */
+    public List<List<String>> stopOrder() {
+        if (size.inOneProcess()) {
+            return List.of(List.of(ALL_IN_ONE));
+        }
+        List<List<String>> groups = new ArrayList<>();
+        groups.add(components(ServiceKind.STORE).map(Component::name).toList());
+        groups.add(components(ServiceKind.APISERVER).map(Component::name).toList());
+        groups.add(Stream.of(ServiceKind.CONTROLLER, ServiceKind.SCHEDULER, ServiceKind.HOLLOW_NODES)
+                .flatMap(this::components).map(Component::name).toList());
+        Collections.reverse(groups);
+        return groups;
+    }
+
+    /**
+     * One operating system process of the cluster.
+     *
+     * @param name the instance's name, or {@link #ALL_IN_ONE}
+     * @param mainClass its main class
+     * @param arguments its arguments
+     * @param components the instances that run in it
+     */
+    public record ProcessSpec(String name, String mainClass, List<String> arguments, List<Component> components) {}
+}

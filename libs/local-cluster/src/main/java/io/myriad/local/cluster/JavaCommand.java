@@ -1,0 +1,240 @@
+package io.myriad.local.cluster;
+
+import java.io.File;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import com.sun.management.OperatingSystemMXBean;
+
+/**
+ * The JVM command line of a service: the jars of one build, an ahead-of-time cache, and flags that suit the cluster's
+ * size.
+ *
+ * <p>A process's heap limit depends on the machine's memory, not on the number of nodes, since users decide how much a
+ * cluster stores. The heap grows only as needed.
+ *
+ * <p>A small cluster is tuned for startup time and footprint: only the C1 compiler, which was measured to halve the
+ * startup time. A large cluster is tuned for throughput: tiered compilation with C2, and a young generation
+ * that grows with its nodes.
+ *
+ * @param java the java executable
+ * @param build the directory with the jars, the JVM flags and, once they are recorded, the caches
+ * @param recording the file to which the JVMs write what they load and run, from which the caches are then created
+ */
+public record JavaCommand(Path java, Path build, Optional<Path> recording) {
+    /** The largest number of nodes for which a cluster counts as small. */
+    public static final int SMALL_CLUSTER_NODES = 200;
+    /**
+     * Up to this many nodes, services in separate processes use only the C1 compiler. C2 repeats the same work in each
+     * of them, which was measured to take half of all CPU time until tens of thousands of pods have started.
+     */
+    private static final int FIRST_COMPILER_NODES = 2_000;
+    /**
+     * C1 only, with less inlining: compilation is a third of the CPU time at startup, and this saves a fifth of that.
+     */
+    private static final List<String> FIRST_COMPILER = List.of("-XX:TieredStopAtLevel=1", "-XX:C1MaxInlineSize=12");
+    /** The percentage of the machine's memory that all heaps of a cluster may use together. */
+    private static final int HEAP_PERCENT = 60;
+    /** The lower bound of a process's heap limit, even on the smallest machine. */
+    private static final long MIN_HEAP_MEBIBYTES = 320;
+    private static final String LOAD_HEAP = "-Xmx1g";
+    /** The largest heap with compressed references, for which the startup cache is recorded. */
+    private static final long COMPRESSED_HEAP_MEBIBYTES = 31 << 10;
+    /** A cluster with more data than this on disk gets a larger heap if the machine allows, and starts without the cache. */
+    private static final long COMPRESSED_HEAP_DATA_BYTES = 8L << 30;
+    /**
+     * C2 with less inlining. The time of a request is spread over thousands of methods, which C2 otherwise compiles again
+     * and again as parts of each other, while they run as slow profiled code.
+     */
+    private static final List<String> SECOND_COMPILER = List.of("-XX:FreqInlineSize=50", "-XX:InlineSmallCode=600",
+            "-XX:MaxInlineLevel=6");
+    /**
+     * G1 with a heap close to its contents. The services start its marking and resize it ({@code MarkingTrigger}). Objects
+     * that survive one collection are cached for long, so they are promoted at the next.
+     */
+    private static final List<String> COLLECTOR = List.of("-XX:+UseG1GC", "-XX:+UnlockExperimentalVMOptions",
+            "-XX:G1ExpandByPercentOfAvailable=0", "-XX:MinHeapFreeRatio=5", "-XX:MaxHeapFreeRatio=30",
+            "-XX:-G1UseAdaptiveIHOP", "-XX:InitiatingHeapOccupancyPercent=100", "-XX:+ExplicitGCInvokesConcurrent",
+            "-XX:MaxTenuringThreshold=1", "-XX:MaxGCPauseMillis=50", "-XX:G1MixedGCLiveThresholdPercent=70");
+    /** Huge pages for the heap, and native memory that the C library would otherwise retain is returned. */
+    private static final List<String> LINUX_MEMORY = List.of("-XX:+UseTransparentHugePages",
+            "-XX:TrimNativeHeapInterval=15000", "-Xlog:trimnative=off");
+    /** The young generation has this size times the square root of the number of nodes. */
+    private static final int YOUNG_MEBIBYTES = 7;
+    private static final List<String> SMALL_COLLECTOR = List.of("-XX:+UseG1GC", "-XX:G1PeriodicGCInterval=20000");
+    /**
+     * Explicit heap sizes. The JVM's defaults depend on the machine, and either inflate a small cluster on a large
+     * machine or cause constant collections during startup.
+     */
+    private static final List<String> SMALL_HEAP = List.of("-XX:InitialHeapSize=320m", "-XX:MinHeapSize=64m",
+            "-XX:+UnlockExperimentalVMOptions", "-XX:G1NewSizePercent=30");
+
+    /** Creates a command that records nothing. */
+    public JavaCommand(Path java, Path build) {
+        this(java, build, Optional.empty());
+    }
+
+    /** Returns the java executable and the build that this command was started from. */
+    public static JavaCommand ofThisProcess() {
+        String build = System.getProperty("myriad.build");
+        if (build == null) {
+            throw new IllegalStateException("the system property myriad.build is not set: start this through ./myriad");
+        }
+        return new JavaCommand(Path.of(System.getProperty("java.home"), "bin", "java"), Path.of(build),
+                Optional.ofNullable(System.getProperty("myriad.aotconf")).map(Path::of));
+    }
+
+    /** Returns the command line of a cluster's process. */
+    public List<String> of(Cluster.ProcessSpec process, Cluster cluster) {
+        long machine = machineMebibytes();
+        boolean largeHeap = heapMebibytes(process, machine) > COMPRESSED_HEAP_MEBIBYTES;
+        return of(process, cluster.size().nodes() + cluster.directory().importedNodes(), machine,
+                largeHeap ? bytesIn(cluster.directory().data().toFile()) : 0);
+    }
+
+    /** Returns the size of a file or directory. Files that a running store deletes meanwhile count as empty. */
+    private static long bytesIn(File file) {
+        File[] children = file.listFiles();
+        return children == null ? file.length() : Stream.of(children).mapToLong(JavaCommand::bytesIn).sum();
+    }
+
+    List<String> of(Cluster.ProcessSpec process, int nodes, long machineMebibytes, long dataBytes) {
+        boolean together = process.name().equals(Cluster.ALL_IN_ONE);
+        long heap = Math.min(heapMebibytes(process, machineMebibytes),
+                dataBytes > COMPRESSED_HEAP_DATA_BYTES ? Long.MAX_VALUE : COMPRESSED_HEAP_MEBIBYTES);
+        List<String> flags = new ArrayList<>();
+        if (nodes <= SMALL_CLUSTER_NODES) {
+            flags.addAll(smallProcessFlags());
+            flags.addAll(SMALL_HEAP);
+        } else {
+            flags.addAll(collector(together ? nodes : nodes / 4, heap));
+            flags.addAll(together || nodes > FIRST_COMPILER_NODES ? SECOND_COMPILER : FIRST_COMPILER.subList(0, 1));
+        }
+        flags.add("-Xmx" + heap + "m");
+        List<String> command = new ArrayList<>(start(flags, heap <= COMPRESSED_HEAP_MEBIBYTES));
+        command.add(process.mainClass());
+        command.addAll(process.arguments());
+        return command;
+    }
+
+    private static List<String> collector(int nodes, long heapMebibytes) {
+        long young = Math.min(heapMebibytes / 8, Math.round(YOUNG_MEBIBYTES * Math.sqrt(nodes)));
+        List<String> flags = new ArrayList<>(COLLECTOR);
+        flags.addAll(List.of("-Xmn" + young + "m", "-Xms" + 2 * young + "m"));
+        if (System.getProperty("os.name").equals("Linux")) {
+            flags.addAll(LINUX_MEMORY);
+        }
+        return flags;
+    }
+
+    /** Returns the {@code @argfile} argument, which identifies a command line's build. */
+    public String flagsFile() {
+        return "@" + build.resolve("services.jvmargs");
+    }
+
+    /** Returns the command line of this build's {@code myriad} command, without arguments. */
+    public List<String> ofCommand() {
+        List<String> command = new ArrayList<>(List.of(java.toString(), "-cp", build.resolve("cli.jar").toString(),
+                "@" + build.resolve("cli.jvmargs"), FIRST_COMPILER.getFirst()));
+        command.addAll(cache("cli.aot"));
+        command.add("io.myriad.cli.Myriad");
+        return command;
+    }
+
+    /** Returns the java command with this build's flags and the given ones, without a main class. */
+    public List<String> start(List<String> jvmFlags) {
+        return start(jvmFlags, true);
+    }
+
+    /** @param cached whether the flags allow the startup cache, which needs compressed references */
+    private List<String> start(List<String> jvmFlags, boolean cached) {
+        List<String> command = new ArrayList<>(
+                List.of(java.toString(), "-cp", build.resolve("services.jar").toString(), flagsFile()));
+        recording.ifPresent(file -> command
+                .addAll(List.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + file, "-Dmyriad.recording=true")));
+        command.addAll(cached ? cache("services.aot") : List.of());
+        command.addAll(jvmFlags);
+        return command;
+    }
+
+    /**
+     * Returns the command line of the load generator, without arguments. It uses ZGC, so that its own pauses do not
+     * count as latency.
+     *
+     * @param interactive whether its stderr is a terminal with cursor control
+     */
+    public List<String> ofLoad(boolean interactive) {
+        String classPath = build.resolve("services.jar") + File.pathSeparator + build.resolve("cli.jar");
+        List<String> flags = new ArrayList<>(List.of("-XX:+UseZGC"));
+        flags.add(FIRST_COMPILER.getFirst()); // C2 would use half of its CPU time, on the cores that the server needs
+        flags.addAll(List.of("-cp", classPath, LOAD_HEAP, "-Dmyriad.terminal=" + interactive));
+        List<String> command = new ArrayList<>(start(flags, false));
+        command.add("io.myriad.cli.bench.Bench");
+        return command;
+    }
+
+    /**
+     * Returns the command line of the importer, without arguments.
+     *
+     * @param interactive whether its stderr is a terminal with cursor control
+     */
+    public List<String> ofImporter(boolean interactive) {
+        return ofImport("importer.jar", "io.myriad.importer.Importer", interactive);
+    }
+
+    /**
+     * Returns the command line of the program behind {@code what-if}, without arguments.
+     *
+     * @param interactive whether its stderr is a terminal with cursor control
+     */
+    public List<String> ofWhatIf(boolean interactive) {
+        return ofImport("what-if.jar", "io.myriad.whatif.WhatIf", interactive);
+    }
+
+    private List<String> ofImport(String jar, String mainClass, boolean interactive) {
+        String classPath = build.resolve("services.jar") + File.pathSeparator + build.resolve(jar);
+        List<String> flags = new ArrayList<>(List.of("-XX:+UseParallelGC", "-XX:+UseCompressedOops", "-Xms768m",
+                "-Xmn384m", "-XX:MaxRAMPercentage=50", "-cp", classPath, "-Dmyriad.terminal=" + interactive));
+        flags.addAll(SECOND_COMPILER);
+        List<String> command = new ArrayList<>(start(flags));
+        command.add(mainClass);
+        return command;
+    }
+
+    /** Returns the command line of the dashboard, without arguments. Its heap stays close to the cached objects. */
+    public List<String> ofDashboard() {
+        return List.of(java.toString(), "-cp", build.resolve("dashboard.jar").toString(), flagsFile(),
+                FIRST_COMPILER.getFirst(),
+                "-XX:+UseSerialGC", "-Xms96m", "-Xmn64m", "-Xmx2g", "-XX:MinHeapFreeRatio=20",
+                "-XX:MaxHeapFreeRatio=40", "io.myriad.dashboard.DashboardApplication");
+    }
+
+    /** Returns the JVM flags of a small process, such as a standalone service, without a heap limit. */
+    public List<String> smallProcessFlags() {
+        return Stream.concat(SMALL_COLLECTOR.stream(), FIRST_COMPILER.stream()).toList();
+    }
+
+    /** Returns the flag for a startup cache; none while it does not exist or is being recorded. */
+    private List<String> cache(String name) {
+        Path cache = build.resolve(name);
+        return recording.isEmpty() && Files.exists(cache) ? List.of("-XX:AOTCache=" + cache) : List.of();
+    }
+
+    private static long heapMebibytes(Cluster.ProcessSpec process, long machineMebibytes) {
+        int percent = process.name().equals(Cluster.ALL_IN_ONE)
+                ? 100
+                : process.components().stream()
+                        .mapToInt(component -> component.kind().heapPercent() / component.count()).sum();
+        long heap = machineMebibytes * HEAP_PERCENT / 100 * percent / 100;
+        return Math.max(heap, MIN_HEAP_MEBIBYTES);
+    }
+
+    private static long machineMebibytes() {
+        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize() >> 20;
+    }
+}

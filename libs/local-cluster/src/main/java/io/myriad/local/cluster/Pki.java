@@ -1,0 +1,405 @@
+package io.myriad.local.cluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.EnumMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import io.myriad.certificates.CertificateAuthority;
+import io.myriad.certificates.Credential;
+import io.myriad.certificates.KeyPairs;
+import io.myriad.certificates.Pem;
+import io.myriad.files.TextFile;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * A cluster's PKI, in kubeadm's layout: three certificate authorities (cluster, store, front proxy), a certificate for
+ * each server and client, the key pair for service account tokens, and a kubeconfig file for each API client.
+ *
+ * @param directory the directory of the files
+ */
+public record Pki(Path directory) {
+    private static final String API_SERVICE_ADDRESS = ServiceRange.DEFAULT.apiServerAddress().orElseThrow();
+    private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "::1");
+    private static final List<String> API_SERVICE_NAMES = List.of("kubernetes", "kubernetes.default",
+            "kubernetes.default.svc",
+            "kubernetes.default.svc.cluster.local", API_SERVICE_ADDRESS);
+    /**
+     * A certificate is renewed when less than this validity remains, so that it does not expire in a running cluster.
+     */
+    private static final Duration RENEWAL = Duration.ofDays(90);
+
+    /** The certificate authorities. */
+    public enum Authority {
+        /** Signs the certificates of API servers and their clients. */
+        CLUSTER("ca", "myriad-ca"),
+        /** Signs the certificates of store members and their clients. */
+        STORE("etcd/ca", "myriad-store-ca"),
+        /** Signs the client certificates of authenticating proxies. */
+        FRONT_PROXY("front-proxy-ca", "myriad-front-proxy-ca");
+
+        private final String file;
+        private final String commonName;
+
+        Authority(String file, String commonName) {
+            this.file = file;
+            this.commonName = commonName;
+        }
+    }
+
+    /** The identities that get a certificate. API clients have the user names that the bootstrap roles are bound to. */
+    public enum Identity {
+        /** The store's serving certificate. */
+        STORE_SERVER("etcd/server", Authority.STORE, Usage.PEER, "myriad-store"),
+        /** The store's peer certificate. */
+        STORE_PEER("etcd/peer", Authority.STORE, Usage.PEER, "myriad-store-peer"),
+        /** The API server as a client of the store. */
+        STORE_CLIENT("apiserver-etcd-client", Authority.STORE, Usage.CLIENT, "kube-apiserver-etcd-client"),
+        /** The API server's serving certificate. */
+        APISERVER("apiserver", Authority.CLUSTER, Usage.API_SERVER, "kube-apiserver"),
+        /** The serving certificate of the controllers, the scheduler and the simulated nodes. */
+        COMPONENT("component", Authority.CLUSTER, Usage.SERVER, "myriad-component"),
+        /** The API server as a client of kubelets; its user has the role {@code system:kubelet-api-admin}. */
+        KUBELET_CLIENT("apiserver-kubelet-client", Authority.CLUSTER, Usage.CLIENT, "kube-apiserver-kubelet-client"),
+        /** The API server as a client of extension API servers. */
+        FRONT_PROXY_CLIENT("front-proxy-client", Authority.FRONT_PROXY, Usage.CLIENT, "front-proxy-client"),
+        /** The user who created the cluster. */
+        ADMIN("admin", Authority.CLUSTER, Usage.API_CLIENT, "kubernetes-admin", "system:masters"),
+        /** The controllers as an API client. */
+        CONTROLLER("controller-manager", Authority.CLUSTER, Usage.API_CLIENT, "system:kube-controller-manager"),
+        /** The scheduler as an API client. */
+        SCHEDULER("scheduler", Authority.CLUSTER, Usage.API_CLIENT, "system:kube-scheduler"),
+        /** Prometheus, whose group may read metrics. */
+        MONITORING("monitoring", Authority.CLUSTER, Usage.API_CLIENT, "myriad:monitoring", "system:monitoring"),
+        /** The dashboard, which may read workloads and the Actuators. */
+        DASHBOARD("dashboard", Authority.CLUSTER, Usage.API_CLIENT, "myriad:dashboard", "system:monitoring"),
+        /** The dashboard with actions, which may also patch Nodes. */
+        DASHBOARD_ACTIONS("dashboard-actions", Authority.CLUSTER, Usage.API_CLIENT, "myriad:dashboard-actions",
+                "system:monitoring"),
+        /** The process that simulates all nodes; see {@code docs/design/identities.md}. */
+        HOLLOW_NODES("hollow-nodes", Authority.CLUSTER, Usage.API_CLIENT, "myriad:hollow-nodes", "myriad:hollow-nodes");
+
+        private final String file;
+        private final Authority authority;
+        private final Usage usage;
+        private final String commonName;
+        private final List<String> groups;
+
+        Identity(String file, Authority authority, Usage usage, String commonName, String... groups) {
+            this.file = file;
+            this.authority = authority;
+            this.usage = usage;
+            this.commonName = commonName;
+            this.groups = List.of(groups);
+        }
+
+        /** Returns the common name in its certificate. */
+        public String commonName() {
+            return commonName;
+        }
+    }
+
+    private enum Usage {
+        PEER, CLIENT, SERVER, API_SERVER, API_CLIENT
+    }
+
+    /**
+     * The hosts and names for which certificates and kubeconfig files are generated.
+     *
+     * @param storeHosts the host names and IPs of the stores, in addition to the loopback ones
+     * @param apiServerHosts the host names and IPs of the API servers, in addition to those of the loopback interface
+     *         and of the {@code kubernetes} Service
+     * @param serverUrl the API server URL in the kubeconfig files
+     * @param contextName the context name in the kubeconfig files
+     */
+    public record Request(List<String> storeHosts, List<String> apiServerHosts, String serverUrl, String contextName) {}
+
+    /** Returns the path of a CA's certificate. */
+    public Path certificate(Authority authority) {
+        return directory.resolve(authority.file + ".crt");
+    }
+
+    /** Returns the path of a CA's private key. */
+    Path key(Authority authority) {
+        return directory.resolve(authority.file + ".key");
+    }
+
+    /** Returns the hash of a CA's public key in the format of {@code kubeadm join}: {@code sha256:...}. */
+    public String publicKeyHash(Authority authority) throws IOException {
+        try {
+            byte[] key = Pem.readCertificate(certificate(authority)).getPublicKey().getEncoded();
+            return "sha256:" + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e); // Every JDK supports SHA-256.
+        }
+    }
+
+    /** Returns the path of an identity's certificate. */
+    public Path certificate(Identity identity) {
+        return directory.resolve(identity.file + ".crt");
+    }
+
+    /** Returns the path of an identity's private key. */
+    public Path key(Identity identity) {
+        return directory.resolve(identity.file + ".key");
+    }
+
+    /** Returns the path of an API client's kubeconfig file. */
+    public Path kubeconfig(Identity identity) {
+        return directory.resolve(identity.file + ".conf");
+    }
+
+    /** Returns the path of the private key that signs service account tokens. */
+    public Path serviceAccountKey() {
+        return directory.resolve("sa.key");
+    }
+
+    /** Returns the path of the public key that verifies service account tokens. */
+    public Path serviceAccountPublicKey() {
+        return directory.resolve("sa.pub");
+    }
+
+    /**
+     * Generates missing files, and renews certificates that expire within three months, are not yet valid, or lack a
+     * host. A CA is replaced only if it is invalid itself, together with every certificate that it signed. The service
+     * account keys are never replaced, since issued tokens depend on them.
+     */
+    public void ensure(Request request, InstantSource clock) throws IOException {
+        ensureServices(request, clock);
+        ensureUser(request, clock, KeyPairs::generateRsa);
+    }
+
+    /**
+     * Deletes the kubeconfig files, which contain the server URL and context name, so that {@link #ensure} regenerates
+     * them.
+     */
+    void deleteKubeconfigs() throws IOException {
+        for (Identity identity : Identity.values()) {
+            Files.deleteIfExists(kubeconfig(identity));
+        }
+    }
+
+    /** Returns the files from which all others can be issued: the CAs and the service account keys. */
+    public List<Path> keyFiles() {
+        List<Path> files = new ArrayList<>(List.of(serviceAccountKey(), serviceAccountPublicKey()));
+        for (Authority authority : Authority.values()) {
+            files.addAll(List.of(key(authority), certificate(authority)));
+        }
+        return files;
+    }
+
+    /** Checks that the {@link #keyFiles} can be parsed. */
+    public void checkKeys() throws IOException {
+        for (Authority authority : Authority.values()) {
+            Credential.read(certificate(authority), key(authority));
+        }
+        Pem.readPrivateKey(serviceAccountKey());
+        TextFile.readAscii(serviceAccountPublicKey());
+    }
+
+    /** Whether another PKI has the same {@link #keyFiles}. */
+    public boolean hasKeysOf(Pki other) throws IOException {
+        for (Path file : keyFiles()) {
+            if (Files.mismatch(file, other.directory.resolve(directory.relativize(file))) >= 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Copies the {@link #keyFiles} to another PKI, whose next {@link #ensure} issues its certificates again. */
+    public void copyKeysTo(Pki target) throws IOException {
+        target.createDirectories();
+        for (Path file : keyFiles()) {
+            Pem.writeSecret(target.directory.resolve(directory.relativize(file)), TextFile.readAscii(file));
+        }
+    }
+
+    private void createDirectories() throws IOException {
+        Files.createDirectories(directory.resolve("etcd"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+
+    /** Supplies the user's key pair. */
+    public interface KeySource {
+        KeyPair keys() throws IOException;
+    }
+
+    /** Performs the part of {@link #ensure} that the services need. */
+    public void ensureServices(Request request, InstantSource clock) throws IOException {
+        createDirectories();
+        Map<Authority, CertificateAuthority> authorities = new EnumMap<>(Authority.class);
+        for (Authority authority : Authority.values()) {
+            authorities.put(authority, ensure(authority, clock));
+        }
+        for (Identity identity : Identity.values()) {
+            CertificateAuthority authority = authorities.get(identity.authority);
+            if (identity != Identity.ADMIN && authority != null && needsIssue(identity, request, clock)) {
+                write(identity, issue(authority, identity, request), authority, request);
+            }
+        }
+        if (!Files.exists(serviceAccountPublicKey())) {
+            KeyPair keys = KeyPairs.generate();
+            Pem.writeSecret(serviceAccountKey(), Pem.encode(keys.getPrivate()));
+            Pem.writePublic(serviceAccountPublicKey(), Pem.encode(keys.getPublic()));
+        }
+    }
+
+    /**
+     * Performs the part of {@link #ensure} for the user who created the cluster. Generating a key takes up to two
+     * seconds, which the services need not wait for. Call it after {@link #ensureServices}, and from one thread at a
+     * time.
+     */
+    public void ensureUser(Request request, InstantSource clock, KeySource keys) throws IOException {
+        if (needsIssue(Identity.ADMIN, request, clock)) {
+            CertificateAuthority authority = ensure(Identity.ADMIN.authority, clock);
+            Credential user = authority.issueUser(keys.keys(), Identity.ADMIN.commonName, Identity.ADMIN.groups);
+            write(Identity.ADMIN, user, authority, request);
+        }
+        // Add the namespace to kubeconfigs from earlier releases, since fabric8's client has no default for it.
+        String cluster = "    cluster: " + request.contextName() + "\n";
+        String text = Files.readString(kubeconfig(Identity.ADMIN));
+        if (!text.contains("namespace:") && text.contains(cluster)) {
+            Pem.writeSecret(kubeconfig(Identity.ADMIN), text.replace(cluster, cluster + "    namespace: default\n"));
+        }
+    }
+
+    private CertificateAuthority ensure(Authority authority, InstantSource clock) throws IOException {
+        Path certificate = certificate(authority);
+        Path key = key(authority);
+        if (Files.exists(certificate) && isValid(Pem.readCertificate(certificate), clock.instant())) {
+            return CertificateAuthority.of(Credential.read(certificate, key), clock);
+        }
+        CertificateAuthority created = CertificateAuthority.create(authority.commonName, clock);
+        created.credential().write(certificate, key);
+        return created;
+    }
+
+    private boolean needsIssue(Identity identity, Request request, InstantSource clock) throws IOException {
+        Path file = identity.usage == Usage.API_CLIENT ? kubeconfig(identity) : certificate(identity);
+        if (!Files.exists(file)) {
+            return true;
+        }
+        X509Certificate certificate = Pem.readCertificate(certificate(identity));
+        return !isValid(certificate, clock.instant()) || !isValid(certificate, clock.instant().plus(RENEWAL))
+                || !isSignedBy(certificate, Pem.readCertificate(certificate(identity.authority)))
+                || !CertificateAuthority.names(certificate, hosts(identity, request));
+    }
+
+    private static boolean isValid(X509Certificate certificate, Instant time) {
+        return !time.isBefore(certificate.getNotBefore().toInstant())
+                && !time.isAfter(certificate.getNotAfter().toInstant());
+    }
+
+    private static boolean isSignedBy(X509Certificate certificate, X509Certificate authority) {
+        try {
+            certificate.verify(authority.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    /** Returns a message about an expired or not yet valid certificate; empty if all are valid. */
+    public Optional<String> invalid(Instant now) throws IOException {
+        List<Path> certificates = new ArrayList<>();
+        for (Authority authority : Authority.values()) {
+            certificates.add(certificate(authority));
+        }
+        for (Identity identity : Identity.values()) {
+            certificates.add(certificate(identity));
+        }
+        for (Path file : certificates) {
+            if (Files.exists(file)) {
+                X509Certificate certificate = Pem.readCertificate(file);
+                if (!isValid(certificate, now)) {
+                    boolean early = now.isBefore(certificate.getNotBefore().toInstant());
+                    return Optional
+                            .of("the certificate " + file + " " + (early ? "is not valid before " : "expired at ")
+                                    + (early ? certificate.getNotBefore() : certificate.getNotAfter()).toInstant());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Credential issue(CertificateAuthority authority, Identity identity, Request request) {
+        return switch (identity.usage) {
+            case PEER -> authority.issuePeer(identity.commonName, hosts(identity, request));
+            case API_SERVER, SERVER -> authority.issueServer(identity.commonName, hosts(identity, request));
+            case CLIENT, API_CLIENT -> authority.issueClient(identity.commonName, identity.groups);
+        };
+    }
+
+    /** Returns the subject alternative names of a server; none for a client. */
+    private static List<String> hosts(Identity identity, Request request) {
+        return switch (identity.usage) {
+            case PEER -> join(LOOPBACK, request.storeHosts());
+            case API_SERVER -> join(join(LOOPBACK, API_SERVICE_NAMES), request.apiServerHosts());
+            case SERVER -> join(LOOPBACK, request.apiServerHosts());
+            case CLIENT, API_CLIENT -> List.of();
+        };
+    }
+
+    private void write(Identity identity, Credential credential, CertificateAuthority authority, Request request)
+            throws IOException {
+        credential.write(certificate(identity), key(identity));
+        if (identity.usage == Usage.API_CLIENT) {
+            Pem.writeSecret(kubeconfig(identity), kubeconfig(credential, authority, request));
+        }
+    }
+
+    /** Renders a self-contained kubeconfig, which can be copied to another machine. */
+    private static String kubeconfig(Credential credential, CertificateAuthority authority, Request request) {
+        String name = request.contextName();
+        return """
+                apiVersion: v1
+                kind: Config
+                clusters:
+                - name: %1$s
+                  cluster:
+                    certificate-authority-data: %3$s
+                    server: %2$s
+                contexts:
+                - name: %1$s
+                  context:
+                    cluster: %1$s
+                    namespace: default
+                    user: %1$s
+                users:
+                - name: %1$s
+                  user:
+                    client-certificate-data: %4$s
+                    client-key-data: %5$s
+                current-context: %1$s
+                """.formatted(name, request.serverUrl(), base64(authority.credential().certificatePem()),
+                base64(credential.certificatePem()),
+                base64(credential.privateKeyPem()));
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+    }
+
+    private static List<String> join(List<String> first, List<String> second) {
+        List<String> all = new ArrayList<>(first);
+        second.stream().filter(host -> !all.contains(host)).forEach(all::add);
+        return all;
+    }
+}
