@@ -40,6 +40,27 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- These two run as processes of their own. The command needs their packages "launch", but not the services. -->
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>importer</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>what-if</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- For users' kubeconfig files and for host clusters; not loaded by the commands that manage a local cluster. -->
     <dependency>
       <groupId>io.fabric8</groupId>

@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>cli</artifactId>
+      <artifactId>local-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>

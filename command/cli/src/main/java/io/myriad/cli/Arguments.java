@@ -8,7 +8,7 @@ import java.util.Optional;
 
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.imports.ImportSource;
+import io.myriad.importer.launch.ImportSource;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.kubeconfig.KubeconfigFile;
 import io.myriad.local.lifecycle.Session;

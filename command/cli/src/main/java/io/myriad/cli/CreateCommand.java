@@ -10,12 +10,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.imports.ImportProcess;
-import io.myriad.cli.imports.ImportSource;
 import io.myriad.cli.snapshot.Clone;
 import io.myriad.cli.snapshot.SnapshotFile;
 import io.myriad.control.kubeconfig.KubeConfigEditor;
 import io.myriad.files.FileErrors;
+import io.myriad.importer.launch.ImportProcess;
+import io.myriad.importer.launch.ImportSource;
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.ClusterState;
 import io.myriad.local.cluster.Clusters;

@@ -18,11 +18,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.imports.ImportProcess;
-import io.myriad.cli.imports.ImportSource;
-import io.myriad.cli.whatif.WhatIfRequest;
-import io.myriad.cli.whatif.WhatIfResponse;
 import io.myriad.files.TextFile;
+import io.myriad.importer.launch.ImportProcess;
+import io.myriad.importer.launch.ImportSource;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.Clusters;
 import io.myriad.local.cluster.Pki;
@@ -36,6 +34,8 @@ import io.myriad.model.pool.NodePool;
 import io.myriad.model.pool.NodePools;
 import io.myriad.model.pool.NodeSizes;
 import io.myriad.terminal.UserError;
+import io.myriad.whatif.launch.WhatIfRequest;
+import io.myriad.whatif.launch.WhatIfResponse;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.named;

@@ -1,9 +1,16 @@
 package io.myriad.cli;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import org.junit.jupiter.api.Test;
 
+import io.myriad.importer.launch.ImportProcess;
+import io.myriad.whatif.launch.WhatIfRequest;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -24,6 +31,18 @@ final class ArchitectureTest {
                 .haveNameNotMatching(".*\\.(HostCluster|SecretFiles|HelmRelease|ReleaseObjects)")
                 .should().dependOnClassesThat()
                 .resideInAPackage("io.fabric8..").check(CLASSES);
+    }
+
+    /** Other classes of the importer and of what-if need the services, which the command's class path does not have. */
+    @Test
+    void usesOnlyTheLaunchPackagesOfItsEngines() {
+        DescribedPredicate<JavaClass> engines = resideInAnyPackage("io.myriad.importer..", "io.myriad.whatif..")
+                .and(not(resideInAnyPackage("..launch")));
+        noClasses().should().dependOnClassesThat(engines).check(CLASSES);
+        noClasses().should()
+                .dependOnClassesThat(engines.or(
+                        resideInAnyPackage("io.myriad.store..", "io.myriad.apiserver..", "io.myriad.allinone..")))
+                .check(new ClassFileImporter().importPackagesOf(ImportProcess.class, WhatIfRequest.class));
     }
 
     /** {@code StoreClient} calls the store, which is not an API server. */

@@ -9,7 +9,6 @@ import java.util.SortedMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.myriad.cli.imports.ImportSource;
 import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;
 import io.myriad.importer.copy.ClusterCopy;
@@ -17,6 +16,7 @@ import io.myriad.importer.copy.CopiedObjects;
 import io.myriad.importer.copy.Copy;
 import io.myriad.importer.copy.Notes;
 import io.myriad.importer.copy.StoreValues;
+import io.myriad.importer.launch.ImportSource;
 import io.myriad.importer.source.BackgroundSink;
 import io.myriad.importer.source.Dump;
 import io.myriad.importer.source.EtcdSnapshot;

@@ -7,7 +7,6 @@ import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 
 import io.myriad.api.StatusException;
-import io.myriad.cli.whatif.WhatIfRequest;
 import io.myriad.control.client.TransportException;
 import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;
@@ -18,6 +17,7 @@ import io.myriad.process.HeapShare;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.Terminal;
 import io.myriad.terminal.UserError;
+import io.myriad.whatif.launch.WhatIfRequest;
 
 /**
  * Usage: {@code WhatIf CLUSTER_DIRECTORY}. Answers the request in that directory. After a failure, the last line of

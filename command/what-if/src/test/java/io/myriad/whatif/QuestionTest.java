@@ -25,7 +25,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.analysis.NodeInfo;
 import io.myriad.api.patch.ClientSideApply;
-import io.myriad.cli.whatif.WhatIfRequest;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.Clusters;
 import io.myriad.local.settings.ClusterSettings;
@@ -33,6 +32,7 @@ import io.myriad.local.settings.Setting;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.Terminal;
 import io.myriad.terminal.UserError;
+import io.myriad.whatif.launch.WhatIfRequest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -20,7 +20,6 @@ import io.myriad.api.codec.JsonReader;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.value.Timestamps;
-import io.myriad.cli.imports.RemoteServers;
 import io.myriad.model.simulation.Imported;
 
 /** Builds the copy: adapts each object as it arrives, and repairs the references between them at the end. */

@@ -4,7 +4,7 @@ import java.util.List;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.cli.imports.ImportReport;
+import io.myriad.importer.launch.ImportReport;
 
 /**
  * A cluster that has been read.

@@ -10,7 +10,6 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.apiserver.storage.StoredKind;
-import io.myriad.cli.imports.RemoteServers;
 
 /** Matches custom resources with their definitions. */
 record CustomKinds(CopiedObjects objects, Notes notes) {

@@ -5,7 +5,6 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.GroupVersionKind;
-import io.myriad.cli.imports.RemoteServers;
 import io.myriad.model.pool.PoolOwnership;
 
 /** Decides which objects are not copied. */

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-import io.myriad.cli.imports.ImportReport;
+import io.myriad.importer.launch.ImportReport;
 
 /** Collects the remarks for the report. Each call counts one object. It is thread-safe. */
 public final class Notes {

@@ -17,7 +17,6 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.schema.Schema;
-import io.myriad.cli.imports.ImportSource;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
@@ -32,6 +31,7 @@ import io.myriad.importer.copy.Exclusions;
 import io.myriad.importer.copy.Gaps;
 import io.myriad.importer.copy.Key;
 import io.myriad.importer.copy.Notes;
+import io.myriad.importer.launch.ImportSource;
 import io.myriad.local.kubeconfig.UserKubeconfig;
 import io.myriad.terminal.UserError;
 

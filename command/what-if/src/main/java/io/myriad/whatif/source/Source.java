@@ -22,13 +22,13 @@ import io.myriad.analysis.Views;
 import io.myriad.analysis.Workload;
 import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.codec.ObjectView;
-import io.myriad.cli.imports.ImportReport;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.importer.copy.CopiedObjects;
 import io.myriad.importer.copy.Copy;
 import io.myriad.importer.copy.Gaps;
 import io.myriad.importer.copy.Key;
+import io.myriad.importer.launch.ImportReport;
 import io.myriad.model.simulation.Imported;
 import io.myriad.model.simulation.NodeOutage;
 

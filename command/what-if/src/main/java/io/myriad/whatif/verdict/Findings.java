@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.analysis.PendingGroup;
-import io.myriad.cli.imports.ImportReport;
+import io.myriad.importer.launch.ImportReport;
 import io.myriad.whatif.change.CapacitySearch;
 import io.myriad.whatif.change.Drain;
 import io.myriad.whatif.change.Upgrade;

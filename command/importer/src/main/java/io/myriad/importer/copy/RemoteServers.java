@@ -1,4 +1,4 @@
-package io.myriad.cli.imports;
+package io.myriad.importer.copy;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

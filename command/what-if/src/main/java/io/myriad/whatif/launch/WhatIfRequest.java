@@ -1,4 +1,4 @@
-package io.myriad.cli.whatif;
+package io.myriad.whatif.launch;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.myriad.cli.imports;
+package io.myriad.importer.launch;
 
 import java.io.IOException;
 import java.nio.file.Files;
