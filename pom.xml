@@ -40,9 +40,10 @@
     <module>libs/terminal</module>
     <module>libs/local-cluster</module>
     <module>dashboard-service</module>
-    <module>command/cli</module>
     <module>command/importer</module>
     <module>command/what-if</module>
+    <module>command/bench</module>
+    <module>command/cli</module>
     <module>dist</module>
     <module>test-kit/server</module>
     <module>test-kit/library</module>
@@ -255,6 +256,11 @@
       <dependency>
         <groupId>io.myriad</groupId>
         <artifactId>importer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.myriad</groupId>
+        <artifactId>bench</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -40,6 +40,16 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>bench</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>com.github.ben-manes.caffeine</groupId>
+          <artifactId>caffeine</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- These two run as processes of their own. The command needs their packages "launch", but not the services. -->
     <dependency>
       <groupId>io.myriad</groupId>
@@ -116,10 +126,6 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

@@ -18,7 +18,7 @@
     <!-- Only for TimeChart. -->
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>cli</artifactId>
+      <artifactId>bench</artifactId>
       <scope>test</scope>
       <exclusions>
         <exclusion>

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.bench.Load;
-import io.myriad.cli.bench.LoadOption;
-import io.myriad.cli.bench.Settings;
+import io.myriad.bench.Load;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.Settings;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.Clusters;
 import io.myriad.local.lifecycle.Session;

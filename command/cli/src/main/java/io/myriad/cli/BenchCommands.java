@@ -7,9 +7,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-import io.myriad.cli.bench.Load;
-import io.myriad.cli.bench.LoadOption;
-import io.myriad.cli.cluster.KwokCluster;
+import io.myriad.bench.Load;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.peer.KwokCluster;
 
 import static io.myriad.cli.CommandSpecs.command;
 import static io.myriad.cli.CommandSpecs.flag;

@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.bench.Load;
-import io.myriad.cli.bench.Settings;
-import io.myriad.cli.cluster.UpstreamServer;
+import io.myriad.bench.Load;
+import io.myriad.bench.Settings;
+import io.myriad.bench.peer.UpstreamServer;
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.JavaCommand;
 import io.myriad.local.lifecycle.Session;

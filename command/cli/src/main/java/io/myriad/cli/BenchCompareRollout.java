@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.cli.bench.Bench;
-import io.myriad.cli.bench.Load;
-import io.myriad.cli.bench.LoadOption;
-import io.myriad.cli.bench.RolloutComparison;
-import io.myriad.cli.bench.RolloutComparison.Side;
-import io.myriad.cli.bench.Settings;
-import io.myriad.cli.cluster.KwokCluster;
+import io.myriad.bench.Bench;
+import io.myriad.bench.Load;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.RolloutComparison;
+import io.myriad.bench.RolloutComparison.Side;
+import io.myriad.bench.Settings;
+import io.myriad.bench.peer.KwokCluster;
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.lifecycle.Session;
 import io.myriad.terminal.UserError;

@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.cli.bench.TimeChart;
+import io.myriad.bench.TimeChart;
 
 /** Reads every few seconds how many watches and requests each API server serves. Thread-safe. */
 final class ServerFigures implements AutoCloseable {

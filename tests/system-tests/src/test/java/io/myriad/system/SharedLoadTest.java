@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.myriad.cli.bench.TimeChart;
+import io.myriad.bench.TimeChart;
 import io.myriad.system.TestCluster.Service;
 import io.myriad.testing.Await;
 

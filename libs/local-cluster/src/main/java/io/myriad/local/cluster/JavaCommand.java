@@ -169,12 +169,12 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
      * @param interactive whether its stderr is a terminal with cursor control
      */
     public List<String> ofLoad(boolean interactive) {
-        String classPath = build.resolve("services.jar") + File.pathSeparator + build.resolve("cli.jar");
+        String classPath = build.resolve("services.jar") + File.pathSeparator + build.resolve("bench.jar");
         List<String> flags = new ArrayList<>(List.of("-XX:+UseZGC"));
         flags.add(FIRST_COMPILER.getFirst()); // C2 would use half of its CPU time, on the cores that the server needs
         flags.addAll(List.of("-cp", classPath, LOAD_HEAP, "-Dmyriad.terminal=" + interactive));
         List<String> command = new ArrayList<>(start(flags, false));
-        command.add("io.myriad.cli.bench.Bench");
+        command.add("io.myriad.bench.Bench");
         return command;
     }
 

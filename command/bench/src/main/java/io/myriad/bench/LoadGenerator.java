@@ -1,0 +1,29 @@
+package io.myriad.bench;
+
+import java.io.IOException;
+import java.util.List;
+
+import io.myriad.terminal.Progress;
+
+/** Puts one kind of load on a server and measures its performance. */
+interface LoadGenerator {
+    /** Runs the load to completion, reporting progress to the step. */
+    List<Figure> run(Target target, Settings settings, Progress.Step step) throws IOException, InterruptedException;
+
+    /** Returns the generator for a load that targets a single server. */
+    static LoadGenerator of(Load load) {
+        return switch (load) {
+            case FILL -> new FillLoad();
+            case LIST -> new ListLoad();
+            case KUBECTL -> new KubectlLoad();
+            case NODE -> new SelectionLoad(SelectionLoad::ofNodes);
+            case LABEL -> new SelectionLoad(SelectionLoad::ofApps);
+            case LEASE -> new LeaseLoad();
+            case WATCH -> new WatchLoad();
+            case STORM -> new StormLoad();
+            case CHURN -> new ChurnLoad();
+            case SOAK -> new SoakLoad();
+            case ROLLOUT, COMPARE, CLEAN -> throw new IllegalArgumentException(load + " has no generator");
+        };
+    }
+}

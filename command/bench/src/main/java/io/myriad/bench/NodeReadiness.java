@@ -1,0 +1,67 @@
+package io.myriad.bench;
+
+import tools.jackson.databind.JsonNode;
+
+import io.myriad.control.informer.InformerHandler;
+import io.myriad.control.informer.ObjectKey;
+
+/** Counts nodes by readiness. A watch misses no short outage, and is cheap because heartbeats go to Leases. Thread-safe. */
+final class NodeReadiness implements InformerHandler<NodeReadiness.State> {
+    /** The readiness of a node. */
+    enum State {
+        NOT_READY,
+        /** Ready, but still with the taint that keeps pods off a node that is not. */
+        TAINTED,
+        READY;
+
+        static State of(JsonNode node) {
+            if (node.path("status").path("conditions").valueStream()
+                    .noneMatch(condition -> condition.path("type").asString("").equals("Ready")
+                            && condition.path("status").asString("").equals("True"))) {
+                return NOT_READY;
+            }
+            boolean tainted = node.path("spec").path("taints").valueStream()
+                    .anyMatch(taint -> taint.path("key").asString("").equals("node.kubernetes.io/not-ready"));
+            return tainted ? TAINTED : READY;
+        }
+    }
+
+    private int ready;
+    private int notReady;
+    private int mostNotReady;
+
+    @Override
+    public void added(ObjectKey key, State now, boolean initial) {
+        count(now, 1);
+    }
+
+    @Override
+    public synchronized void updated(ObjectKey key, State before, State now) {
+        count(before, -1);
+        count(now, 1);
+    }
+
+    @Override
+    public void deleted(ObjectKey key, State last) {
+        count(last, -1);
+    }
+
+    private synchronized void count(State state, int change) {
+        ready += state == State.READY ? change : 0;
+        notReady += state == State.NOT_READY ? change : 0;
+        mostNotReady = Math.max(mostNotReady, notReady);
+    }
+
+    /** Forgets the nodes that were NotReady before now. */
+    synchronized void start() {
+        mostNotReady = notReady;
+    }
+
+    synchronized int ready() {
+        return ready;
+    }
+
+    synchronized int mostNotReady() {
+        return mostNotReady;
+    }
+}

@@ -1,0 +1,103 @@
+package io.myriad.bench;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+import io.myriad.terminal.Json;
+import io.myriad.terminal.TextTable;
+
+/**
+ * The report of a load test.
+ *
+ * @param server the server under test
+ * @param rows the results
+ * @param details further fields of the JSON format
+ */
+record Report(String server, List<Row> rows, Map<String, Object> details) {
+    Report(String server, List<Row> rows) {
+        this(server, rows, Map.of());
+    }
+
+    /**
+     * One result.
+     *
+     * @param load the load that measured it
+     * @param peer the other server's result; empty if there is only one server
+     */
+    record Row(Load load, Figure figure, List<Figure> peer) {}
+
+    /** Creates a report for a single server. */
+    static Report of(String server, Load load, List<Figure> figures) {
+        return new Report(server, figures.stream().map(figure -> new Row(load, figure, List.of())).toList());
+    }
+
+    Report withDetails(Map<String, Object> fields) {
+        return new Report(server, rows, fields);
+    }
+
+    /** Whether every service level objective is met. */
+    boolean isMet() {
+        return rows.stream().allMatch(row -> row.figure.isMet());
+    }
+
+    String text(boolean asJson) {
+        return asJson ? json() + "\n" : table();
+    }
+
+    String table() {
+        boolean compared = rows.stream().anyMatch(row -> !row.peer.isEmpty());
+        TextTable table = compared
+                ? new TextTable("LOAD", "FIGURE", "MYRIAD", "UPSTREAM", "RATIO", "SERVICE LEVEL")
+                : new TextTable("LOAD", "FIGURE", "VALUE", "SERVICE LEVEL");
+        for (Row row : rows) {
+            List<String> cells = new ArrayList<>(List.of(row.load.key(), row.figure.name(), row.figure.text()));
+            if (compared) {
+                cells.add(row.peer.isEmpty() ? "-" : row.peer.getFirst().text());
+                double ratio = row.peer.isEmpty() ? Double.NaN : row.figure.ratio(row.peer.getFirst());
+                cells.add(Double.isFinite(ratio) ? String.format(Locale.ROOT, "%.1f", ratio) : "-");
+            }
+            cells.add(level(row.figure));
+            table.row(cells.toArray(String[]::new));
+        }
+        return table.toString();
+    }
+
+    private static String level(Figure figure) {
+        ServiceLevel level = figure.level();
+        String verdict = figure.isMet() ? "met" : "missed";
+        return level == null ? figure.isMet() ? "-" : verdict : level + ": " + verdict;
+    }
+
+    String json() {
+        Map<String, Object> report = new LinkedHashMap<>();
+        report.put("server", server);
+        report.put("serviceLevelsMet", isMet());
+        report.put("figures", rows.stream().map(Report::json).toList());
+        report.putAll(details);
+        return Json.of(report);
+    }
+
+    private static Map<String, Object> json(Row row) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("load", row.load.key());
+        json.put("name", row.figure.name());
+        json.put("value", row.figure.value());
+        json.put("unit", row.figure.unit().symbol());
+        for (Figure peer : row.peer) {
+            json.put("upstream", peer.value());
+            double ratio = row.figure.ratio(peer);
+            if (Double.isFinite(ratio)) {
+                json.put("ratio", ratio);
+            }
+        }
+        ServiceLevel level = row.figure.level();
+        if (level != null) {
+            json.put("limit", level.limit());
+            json.put("met", row.figure.isMet());
+        }
+        return json;
+    }
+}

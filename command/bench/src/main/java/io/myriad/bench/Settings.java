@@ -1,0 +1,118 @@
+package io.myriad.bench;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The settings of one run. The command validates them and passes them as {@code NAME=VALUE} arguments. */
+public final class Settings {
+    /** The kubeconfig files of the server under test, one per line. */
+    public static final String KUBECONFIG = "kubeconfig";
+    /** The kubeconfig file of the server to compare with. */
+    public static final String PEER = "peer";
+    /** The path of kubectl, for the load of that name. */
+    public static final String KUBECTL = "kubectl";
+    /** The loads of a comparison, separated by commas; empty for all. */
+    public static final String LOADS = "loads";
+    /** {@code true} to load a remote server without confirmation. */
+    public static final String YES = "yes";
+    /** {@code true} to keep the created objects. */
+    public static final String KEEP = "keep";
+    /** {@code true} for JSON instead of a table. */
+    public static final String JSON = "json";
+    /** {@code true} to end a rollout without the rolling update. */
+    public static final String SKIP_UPDATE = "skip-update";
+    /** The processes of the clusters on this machine, one per line: an API server's URL, a space, and a PID. */
+    public static final String PROCESSES = "processes";
+    /** The file to which a rollout of a comparison writes its result, instead of printing a report. */
+    public static final String RESULT = "result";
+
+    private final Load load;
+    private final Map<LoadOption, Long> sizes = new EnumMap<>(LoadOption.class);
+    private final Map<String, String> others = new HashMap<>();
+
+    private Settings(Load load) {
+        this.load = load;
+        load.defaults().forEach((option, preset) -> {
+            if (!preset.equals(Load.OF_EACH)) {
+                sizes.put(option, option.parse(preset));
+            }
+        });
+    }
+
+    /** Parses the arguments of this process: the load, followed by the settings. */
+    static Settings parse(List<String> arguments) {
+        Settings settings = new Settings(Load.valueOf(arguments.getFirst()));
+        for (String argument : arguments.subList(1, arguments.size())) {
+            String[] parts = argument.split("=", 2);
+            settings.others.put(parts[0], parts[1]);
+        }
+        for (LoadOption option : LoadOption.values()) {
+            String value = settings.others.remove(option.key());
+            if (value != null) {
+                settings.sizes.put(option, option.parse(value));
+            }
+        }
+        return settings;
+    }
+
+    /** Returns a copy for another load, with that load's defaults for options that are not set here. */
+    Settings of(Load other) {
+        Settings settings = new Settings(other);
+        settings.others.putAll(others);
+        sizes.forEach(settings.sizes::replace);
+        return settings;
+    }
+
+    /** Returns a copy with another value for an option. */
+    Settings with(LoadOption option, long value) {
+        Settings settings = of(load);
+        settings.sizes.put(option, value);
+        return settings;
+    }
+
+    Load load() {
+        return load;
+    }
+
+    long get(LoadOption option) {
+        return sizes.getOrDefault(option, 0L);
+    }
+
+    int count(LoadOption option) {
+        return Math.toIntExact(get(option));
+    }
+
+    Path file(String name) {
+        return Path.of(others.getOrDefault(name, ""));
+    }
+
+    List<Path> files(String name) {
+        return others.getOrDefault(name, "").lines().map(Path::of).toList();
+    }
+
+    /** Returns the PIDs of the cluster with this API server; empty if they are unknown. */
+    List<Long> processes(URI server) {
+        return others.getOrDefault(PROCESSES, "").lines().map(line -> line.split(" ", 2))
+                .filter(words -> server.getAuthority().equals(URI.create(words[0]).getAuthority()))
+                .map(words -> Long.valueOf(words[1])).toList();
+    }
+
+    boolean has(String name) {
+        return others.containsKey(name);
+    }
+
+    /** Returns the loads of a comparison. */
+    List<Load> loads() {
+        return Stream.of(others.getOrDefault(LOADS, "").split(",")).filter(name -> !name.isEmpty()).map(Load::valueOf)
+                .toList();
+    }
+
+    boolean isSet(String name) {
+        return others.getOrDefault(name, "").equals("true");
+    }
+}

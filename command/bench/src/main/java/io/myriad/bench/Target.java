@@ -1,0 +1,99 @@
+package io.myriad.bench;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+
+import io.myriad.api.StatusException;
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiRequest;
+import io.myriad.control.client.ClientOptions;
+import io.myriad.local.kubeconfig.UserKubeconfig;
+
+/** The API server under test. */
+final class Target implements AutoCloseable {
+    private static final String USER_AGENT = "myriad-bench";
+    /** Below the 100 streams per connection that servers accept. */
+    private static final int STREAMS_PER_CONNECTION = 90;
+
+    private final List<Path> kubeconfig;
+    private final ClientOptions options;
+    private final RandomGenerator random;
+    private final ApiClient client;
+
+    private Target(List<Path> kubeconfig, ClientOptions options, RandomGenerator random) {
+        this.kubeconfig = kubeconfig;
+        this.options = options;
+        this.random = random;
+        this.client = connect(1);
+    }
+
+    /** Returns the server of a kubeconfig's current context. No request is sent before the user has confirmed. */
+    static Target of(List<Path> kubeconfig, Consent consent, RandomGenerator random) throws IOException {
+        ClientOptions options = UserKubeconfig.read(kubeconfig, "", USER_AGENT);
+        consent.require(options.servers().getFirst(), options.route().proxy() != null);
+        // With compression, the loads would mostly measure gzip.
+        return new Target(kubeconfig, options.withRoute(options.route().withoutCompression()), random);
+    }
+
+    URI server() {
+        return options.servers().getFirst();
+    }
+
+    List<Path> kubeconfig() {
+        return kubeconfig;
+    }
+
+    /** Returns the client for unmeasured requests. */
+    ApiClient client() {
+        return client;
+    }
+
+    /** Creates a client that spreads its requests over its own connections. It opens more if its watches need them. */
+    ApiClient connect(int connections) {
+        return connect(connections, connections * STREAMS_PER_CONNECTION);
+    }
+
+    /** @param atOnce the maximum number of concurrent requests, and of watches being established */
+    ApiClient connect(int connections, int atOnce) {
+        return ApiClient.create(options
+                .withConnections(connections).withRequestsMax(atOnce)
+                .withStreamsPerConnection(STREAMS_PER_CONNECTION),
+                new CompositeMeterRegistry());
+    }
+
+    /** Creates a client with one connection and no retries, so that each measurement covers one request. */
+    ApiClient connectWithoutRetries(Duration timeout) {
+        return ApiClient.create(
+                options.withConnections(1).withRetriesMax(0).withRequestTimeoutMillis(timeout.toMillis()),
+                new CompositeMeterRegistry());
+    }
+
+    /** Creates a namespace for a load's objects. */
+    Workspace workspace() throws InterruptedException {
+        return Workspace.create(client, random);
+    }
+
+    /** Returns the server's resource usage so far; empty if its metrics are unavailable. */
+    Optional<ServerUsage> usage() {
+        try {
+            return ServerUsage.parse(new String(
+                    client.send(ApiRequest.of("GET", "/metrics").withAccept("text/plain")).body(),
+                    StandardCharsets.UTF_8));
+        } catch (StatusException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,154 @@
+package io.myriad.bench;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.GroupVersionKind;
+import io.myriad.api.GroupVersionResource;
+import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
+import io.myriad.api.codec.Envelope;
+import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.codec.ProtobufWriter;
+import io.myriad.api.schema.ObjectType;
+import io.myriad.api.schema.Schema;
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.ApiRequest;
+import io.myriad.control.client.ApiResponse;
+import io.myriad.control.client.DeleteOptions;
+import io.myriad.control.client.Lists;
+import io.myriad.control.client.Resources;
+import io.myriad.control.client.Selection;
+
+/**
+ * The namespace of one load. Every object that the load creates, including cluster-scoped ones, has the label
+ * {@value #LABEL} with the namespace's name as its value. Closing deletes them all.
+ */
+final class Workspace implements AutoCloseable {
+    static final String LABEL = "myriad.io/bench";
+    /** The resources that loads create, in deletion order. */
+    private static final List<GroupVersionResource> KINDS = List.of(Resources.DEPLOYMENTS, Resources.PODS,
+            Resources.LEASES, Resources.EVENTS, Resources.CONFIG_MAPS, Resources.NODES, Resources.SERVICE_ACCOUNTS,
+            Resources.NAMESPACES);
+    /** The smallest name suffix with four base-36 digits. */
+    private static final int SUFFIX_MIN = 36 * 36 * 36;
+    private static final int DELETIONS_AT_A_TIME = 64;
+    private static final DeleteOptions AT_ONCE = DeleteOptions.DEFAULT.withGracePeriodSeconds(0);
+
+    private final ApiClient client;
+    private final String name;
+    private final StoredObjects objects;
+
+    private Workspace(ApiClient client, String name) {
+        this.client = client;
+        this.name = name;
+        this.objects = new StoredObjects(name);
+    }
+
+    /** Creates a namespace in which pods can be created. */
+    static Workspace create(ApiClient client, RandomGenerator random) throws InterruptedException {
+        String suffix = Integer.toString(random.nextInt(SUFFIX_MIN, SUFFIX_MIN * 36), 36);
+        Workspace workspace = new Workspace(client, "myriad-bench-" + suffix);
+        try {
+            workspace.prepare();
+            return workspace;
+        } catch (RuntimeException e) {
+            // The namespace may already exist, for example after Ctrl-C.
+            try {
+                workspace.close();
+            } catch (RuntimeException ex) {
+                e.addSuppressed(ex);
+            }
+            throw e;
+        }
+    }
+
+    private void prepare() {
+        client.create(ApiPath.of(Resources.NAMESPACES), objects.namespace());
+        try {
+            // Pods need a service account, and a cluster without controllers does not create the default one.
+            client.create(path(Resources.SERVICE_ACCOUNTS), objects.serviceAccount());
+        } catch (StatusException e) {
+            if (e.status().reason() != StatusReason.ALREADY_EXISTS) {
+                throw e;
+            }
+        }
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** Returns the builder of objects for this namespace. */
+    StoredObjects objects() {
+        return objects;
+    }
+
+    /** Returns the path of a collection: within the namespace, except for nodes. */
+    ApiPath path(GroupVersionResource resource) {
+        return resource.equals(Resources.NODES) ? ApiPath.of(resource) : ApiPath.of(resource).in(name);
+    }
+
+    /** Creates an object with a load's own client. The response is not decoded. */
+    CompletableFuture<ApiResponse> create(ApiClient loaded, GroupVersionResource resource, ObjectNode object) {
+        return write(loaded, "POST", path(resource), ApiRequest.JSON, JsonWriter.write(object));
+    }
+
+    /** Updates an object with a load's own client. The response is not decoded. */
+    CompletableFuture<ApiResponse> update(ApiClient loaded, GroupVersionResource resource, ObjectNode object) {
+        return write(loaded, "PUT", named(resource, object), ApiRequest.JSON, JsonWriter.write(object));
+    }
+
+    /** Updates an object of a built-in kind, encoded as protobuf. */
+    CompletableFuture<ApiResponse> replace(ApiClient loaded, GroupVersionResource resource, ObjectNode object) {
+        String apiVersion = object.path("apiVersion").asString();
+        String kind = object.path("kind").asString();
+        ObjectType type = Objects.requireNonNull(Schema.builtin().kind(GroupVersionKind.of(apiVersion, kind)));
+        return write(loaded, "PUT", named(resource, object), ApiRequest.PROTOBUF,
+                Envelope.wrap(apiVersion, kind, ProtobufWriter.write(object, type)));
+    }
+
+    private ApiPath named(GroupVersionResource resource, ObjectNode object) {
+        return path(resource).named(object.path("metadata").path("name").asString());
+    }
+
+    private static CompletableFuture<ApiResponse> write(ApiClient client, String method, ApiPath path,
+            String contentType, byte[] body) {
+        return client.sendAsync(
+                ApiRequest.of(method, path.text()).withBody(contentType, body).withAccept(ApiRequest.PROTOBUF));
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        boolean interrupted = Thread.interrupted(); // Clear the interrupt, which would abort the delete requests too.
+        remove(client, LABEL + "=" + name);
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Deletes the objects left by all loads, and returns their number. */
+    static long removeAll(ApiClient client) throws InterruptedException {
+        return remove(client, LABEL);
+    }
+
+    private static long remove(ApiClient client, String selector) throws InterruptedException {
+        long removed = 0;
+        for (GroupVersionResource kind : KINDS) {
+            List<ApiPath> paths = Lists.all(client, ApiPath.of(kind), new Selection(selector, "", true),
+                    object -> ApiPath.of(kind).in(object.namespace()).named(object.name()));
+            try (Requests deletions = new Requests(DELETIONS_AT_A_TIME)) {
+                for (ApiPath path : paths) {
+                    deletions.send(() -> client.deleteAsync(path, AT_ONCE));
+                }
+            }
+            removed += paths.size();
+        }
+        return removed;
+    }
+}
