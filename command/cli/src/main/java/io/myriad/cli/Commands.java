@@ -9,8 +9,38 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-import static io.myriad.cli.CommandSpecs.group;
-import static io.myriad.cli.CommandSpecs.named;
+import io.myriad.cli.assets.ExportAssetsCommand;
+import io.myriad.cli.assets.PrepareTestCommand;
+import io.myriad.cli.bench.BenchCommands;
+import io.myriad.cli.cluster.CreateCommand;
+import io.myriad.cli.cluster.DeleteCommand;
+import io.myriad.cli.cluster.RestartCommand;
+import io.myriad.cli.cluster.ResumeCommand;
+import io.myriad.cli.cluster.StartCommand;
+import io.myriad.cli.cluster.StopCommand;
+import io.myriad.cli.containers.CertificatesCommand;
+import io.myriad.cli.containers.ChartCommands;
+import io.myriad.cli.dashboard.DashboardCommand;
+import io.myriad.cli.debug.DebugCollectCommand;
+import io.myriad.cli.help.CompletionCommand;
+import io.myriad.cli.help.HelpCommand;
+import io.myriad.cli.help.ManCommand;
+import io.myriad.cli.help.VersionCommand;
+import io.myriad.cli.inspect.ExplainPendingCommand;
+import io.myriad.cli.inspect.GetClustersCommand;
+import io.myriad.cli.inspect.GetKubeconfigCommand;
+import io.myriad.cli.inspect.GetPoolsCommand;
+import io.myriad.cli.inspect.LogsCommand;
+import io.myriad.cli.inspect.StatusCommand;
+import io.myriad.cli.inspect.TopClientsCommand;
+import io.myriad.cli.nodes.NodeCommands;
+import io.myriad.cli.nodes.ScaleNodesCommand;
+import io.myriad.cli.snapshot.SnapshotCommands;
+import io.myriad.cli.token.TokenCommands;
+import io.myriad.cli.whatif.WhatIfCommand;
+
+import static io.myriad.cli.command.CommandSpecs.group;
+import static io.myriad.cli.command.CommandSpecs.named;
 
 /**
  * The tree of commands. Each declares its own flags programmatically, which takes a third of the time that annotations

@@ -13,6 +13,12 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 import io.myriad.api.StatusException;
+import io.myriad.cli.command.Action;
+import io.myriad.cli.command.Arguments;
+import io.myriad.cli.command.CommandSpecs;
+import io.myriad.cli.command.ProgramFailure;
+import io.myriad.cli.command.Spelling;
+import io.myriad.cli.command.Version;
 import io.myriad.control.client.TransportException;
 import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;

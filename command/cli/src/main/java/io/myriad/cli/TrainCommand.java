@@ -10,6 +10,8 @@ import java.time.Duration;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.cli.command.Action;
+import io.myriad.cli.command.Arguments;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.local.cluster.AdminClients;
@@ -20,8 +22,8 @@ import io.myriad.local.lifecycle.Session;
 import io.myriad.terminal.Terminal;
 import io.myriad.terminal.UserError;
 
-import static io.myriad.cli.CommandSpecs.command;
-import static io.myriad.cli.CommandSpecs.positional;
+import static io.myriad.cli.command.CommandSpecs.command;
+import static io.myriad.cli.command.CommandSpecs.positional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**

@@ -1,4 +1,7 @@
-/** The myriad command, which manages clusters on this machine. */
+/**
+ * The entry point of the {@code myriad} command and its tree of commands. Each group of commands has a package below
+ * this one.
+ */
 @NullMarked
 package io.myriad.cli;
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import io.myriad.importer.launch.ImportProcess;
 import io.myriad.whatif.launch.WhatIfRequest;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -21,6 +22,16 @@ final class ArchitectureTest {
     @Test
     void packagesHaveNoCycles() {
         slices().matching("io.myriad.(**)").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    /** {@code create cluster} uses the package {@code snapshot} for clones; no other group depends on another. */
+    @Test
+    void groupsOfCommandsAreIndependent() {
+        slices().matching("io.myriad.cli.(*)").should().notDependOnEachOther()
+                .ignoreDependency(alwaysTrue(),
+                        resideInAnyPackage("..cli.command", "..cli.installation", "..cli.archive"))
+                .ignoreDependency(resideInAnyPackage("..cli.cluster"), resideInAnyPackage("..cli.snapshot"))
+                .check(CLASSES);
     }
 
     /** Loading either library would slow down {@code create cluster}. */

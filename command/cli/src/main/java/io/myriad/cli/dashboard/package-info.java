@@ -1,4 +1,4 @@
-/** Runs the dashboard service for {@code myriad dashboard}. */
+/** {@code dashboard}, which runs the dashboard service. */
 @NullMarked
 package io.myriad.cli.dashboard;
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import io.myriad.cli.cluster.ZipArchive;
+import io.myriad.cli.archive.ZipArchive;
 import io.myriad.cli.installation.Installation;
 import io.myriad.cli.installation.Installation.Instance;
 import io.myriad.cli.installation.Installation.Source;

@@ -1,4 +1,4 @@
-/** Collects logs, metrics and thread dumps into an archive. */
+/** {@code debug collect}, which writes logs, metrics and thread dumps into an archive. */
 @NullMarked
 package io.myriad.cli.debug;
 

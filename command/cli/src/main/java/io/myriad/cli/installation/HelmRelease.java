@@ -26,8 +26,6 @@ import io.fabric8.kubernetes.client.LocalPortForward;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.cli.api.HostCluster;
-import io.myriad.cli.api.SecretFiles;
 import io.myriad.local.client.Polling;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceKind;

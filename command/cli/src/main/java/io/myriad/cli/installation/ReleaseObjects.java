@@ -14,8 +14,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
-import io.myriad.cli.api.HostCluster;
-
 /**
  * Changes the objects of a release that Helm does not manage.
  *

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-import io.myriad.cli.cluster.ScratchDirectory;
-import io.myriad.cli.cluster.ZipArchive;
+import io.myriad.cli.archive.ScratchDirectory;
+import io.myriad.cli.archive.ZipArchive;
 import io.myriad.cli.installation.Installation;
 import io.myriad.files.FileErrors;
 import io.myriad.local.cluster.ClusterDirectory;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import io.myriad.cli.cluster.ScratchDirectory;
+import io.myriad.cli.archive.ScratchDirectory;
 import io.myriad.cli.installation.Installation;
 import io.myriad.cli.installation.Installation.Instance;
 import io.myriad.files.FileErrors;

@@ -17,7 +17,7 @@ import java.util.zip.ZipFile;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.cli.cluster.ScratchDirectory;
+import io.myriad.cli.archive.ScratchDirectory;
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.settings.ConfigFile;

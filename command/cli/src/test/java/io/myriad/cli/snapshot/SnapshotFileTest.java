@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.myriad.cli.cluster.ZipArchive;
+import io.myriad.cli.archive.ZipArchive;
 import io.myriad.local.cluster.Clusters;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.settings.Setting;

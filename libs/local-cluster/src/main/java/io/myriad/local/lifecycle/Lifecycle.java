@@ -402,7 +402,8 @@ public final class Lifecycle {
     }
 
     /** Restarts one service and, unless the limit is zero, waits until it is ready again. */
-    public void restart(Component component, boolean gracefully, Duration waitLimit) throws IOException, InterruptedException {
+    public void restart(Component component, boolean gracefully, Duration waitLimit)
+            throws IOException, InterruptedException {
         ProcessSpec process = cluster.process(component);
         boolean alone = process.components().size() == 1;
         JavaCommand java = session.java().get();

@@ -27,8 +27,8 @@ import io.myriad.terminal.Terminal;
  * @param clock the wall clock
  * @param random the source of randomness
  */
-public record Session(Terminal terminal, Map<String, String> environment, Supplier<JavaCommand> java, InstantSource clock,
-        RandomGenerator random) {
+public record Session(Terminal terminal, Map<String, String> environment, Supplier<JavaCommand> java,
+        InstantSource clock, RandomGenerator random) {
 
     /** Returns the session of this process. */
     public static Session ofProcess() {

@@ -1,9 +1,0 @@
-package io.myriad.cli;
-
-import io.myriad.local.lifecycle.Session;
-
-/** Runs {@code myriad} commands in this process, for a command that is composed of others. */
-interface CommandRunner {
-    /** Runs one command and returns its exit code. */
-    int run(Session session, String... arguments);
-}

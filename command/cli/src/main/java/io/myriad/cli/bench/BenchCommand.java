@@ -1,0 +1,126 @@
+package io.myriad.cli.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+import picocli.CommandLine.ParseResult;
+
+import io.myriad.bench.Load;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.Settings;
+import io.myriad.cli.command.Action;
+import io.myriad.cli.command.Arguments;
+import io.myriad.cli.command.ProgramFailure;
+import io.myriad.cli.command.Undo;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.Clusters;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.local.process.ProcessIdentity;
+import io.myriad.terminal.UserError;
+
+/**
+ * {@code bench fill} and the other load tests against one server. The load generator runs in a separate process, which
+ * has more memory and the services' libraries.
+ */
+final class BenchCommand implements Action {
+    private final Load load;
+
+    BenchCommand(Load load) {
+        this.load = load;
+    }
+
+    @Override
+    public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
+        List<Path> kubeconfig = Arguments.kubeconfigs(arguments, session);
+        if (!Files.exists(kubeconfig.getFirst())) {
+            throw new UserError(
+                    kubeconfig.getFirst() + " does not exist. Choose a cluster with --kubeconfig FILE, or create one: "
+                            + "myriad create cluster");
+        }
+        Map<String, String> settings = settings(load, arguments);
+        settings.put(Settings.KUBECONFIG, kubeconfig.stream().map(Path::toString).collect(Collectors.joining("\n")));
+        if (load == Load.KUBECTL) {
+            settings.put(Settings.KUBECTL, program(arguments, BenchCommands.KUBECTL, session).toString());
+        }
+        if (load == Load.ROLLOUT) {
+            settings.put(Settings.PROCESSES, processes(session.clusters()));
+        }
+        try (Undo undo = new Undo()) {
+            start(load, settings, session, undo);
+        }
+    }
+
+    /** Returns the validated load settings from the command line. */
+    static Map<String, String> settings(Load load, ParseResult arguments) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        for (LoadOption option : load.defaults().keySet()) {
+            if (arguments.hasMatchedOption(option.flag())) {
+                String value = arguments.matchedOptionValue(option.flag(), "");
+                option.parse(value);
+                settings.put(option.key(), value);
+            }
+        }
+        settings.put(Settings.YES, Boolean.toString(Arguments.isSet(arguments, BenchCommands.YES)));
+        settings.put(Settings.KEEP, Boolean.toString(Arguments.isSet(arguments, BenchCommands.KEEP)));
+        settings.put(Settings.SKIP_UPDATE, Boolean.toString(Arguments.isSet(arguments, BenchCommands.SKIP_UPDATE)));
+        settings.put(Settings.JSON, Boolean.toString(Arguments.output(arguments) == Arguments.OutputFormat.json));
+        return settings;
+    }
+
+    /** Returns the value of {@link Settings#PROCESSES} for the clusters that are running. */
+    static String processes(Clusters clusters) throws IOException {
+        StringBuilder lines = new StringBuilder();
+        for (String name : clusters.names()) {
+            try {
+                Cluster cluster = clusters.loadRunning(name).cluster();
+                List<ProcessIdentity> running = new ArrayList<>();
+                for (Cluster.ProcessSpec process : cluster.processes()) {
+                    cluster.directory().supervisor().process(process.name()).ifPresent(running::add);
+                }
+                cluster.apiServerUrls().forEach(url -> lines.append(processes(url, running)));
+            } catch (UserError | IOException e) {
+                // A stopped or damaged cluster must not prevent a load on another one.
+            }
+        }
+        return lines.toString();
+    }
+
+    /** Returns the value of {@link Settings#PROCESSES} for the cluster with this API server. */
+    static String processes(String url, List<ProcessIdentity> processes) {
+        return processes.stream().map(process -> url + " " + process.pid() + "\n").collect(Collectors.joining());
+    }
+
+    /** Locates the upstream binary that a flag is named after. */
+    static Path program(ParseResult arguments, String flag, Session session) {
+        String name = flag.substring("--".length());
+        Path built = Path.of(session.environment().getOrDefault("MYRIAD_PEERS",
+                System.getProperty("user.home") + "/.cache/myriad-peers"), "bin", name);
+        return Arguments.file(arguments, flag).or(() -> session.findOnPath(name)).or(() -> Optional.of(built))
+                .filter(Files::isExecutable).orElseThrow(() -> new UserError("no program " + name
+                        + " was found. Name it with " + flag + " FILE, or build it: tests/upstream/build.sh"));
+    }
+
+    /** Runs the load generator and waits for it to exit. */
+    static void start(Load load, Map<String, String> settings, Session session, Undo undo)
+            throws IOException, InterruptedException {
+        List<String> command = session.java().get().ofLoad(session.terminal().interactive());
+        command.add(load.name());
+        settings.forEach((name, value) -> command.add(name + "=" + value));
+        Process process = new ProcessBuilder(command).inheritIO().start();
+        undo.add(() -> {
+            process.destroy(); // On SIGTERM the load generator deletes the objects that it created.
+            process.waitFor();
+        });
+        int exitCode = process.waitFor();
+        if (exitCode != 0) {
+            throw new ProgramFailure(exitCode);
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.myriad.cli.bench;
+
+import java.nio.file.Path;
+import java.util.List;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+
+import io.myriad.bench.Load;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.peer.KwokCluster;
+import io.myriad.cli.command.Arguments;
+import io.myriad.cli.command.CommandRunner;
+
+import static io.myriad.cli.command.CommandSpecs.command;
+import static io.myriad.cli.command.CommandSpecs.flag;
+import static io.myriad.cli.command.CommandSpecs.group;
+import static io.myriad.cli.command.CommandSpecs.outputOption;
+import static io.myriad.cli.command.CommandSpecs.text;
+
+/** The commands below {@code bench}, and their flags. */
+public final class BenchCommands {
+    static final String YES = "--yes";
+    static final String KEEP = "--keep";
+    static final String SKIP_UPDATE = "--skip-update";
+    static final String SEPARATE = "--separate";
+    static final String CHART = "--chart";
+    static final String ETCD = "--etcd";
+    static final String KUBECTL = "--kubectl";
+    static final String KUBE_APISERVER = "--kube-apiserver";
+
+    private BenchCommands() {}
+
+    /** Returns the group, whose comparisons create and delete their clusters with the runner. */
+    public static CommandSpec spec(CommandRunner myriad) {
+        CommandSpec bench = group("bench",
+                "Put load on a cluster and measure it. The exit code is 2 if a Kubernetes service level objective is violated.");
+        for (Load load : Load.values()) {
+            CommandSpec spec = command(load == Load.COMPARE ? new BenchCompareCommand(myriad) : new BenchCommand(load),
+                    load.description());
+            addLoadOptions(spec, load, "");
+            switch (load) {
+                case FILL -> spec.addOption(flag(KEEP, "keep the objects in the cluster for later loads"));
+                case KUBECTL -> spec.addOption(program(KUBECTL));
+                case ROLLOUT -> spec.addOption(flag(SKIP_UPDATE, "do not make the rolling update"))
+                        .addOption(flag(KEEP, "keep the Deployments in the cluster"));
+                case COMPARE -> addCompareOptions(spec);
+                default -> {
+                    // The other loads have only the common options.
+                }
+            }
+            bench.addSubcommand(load.key(), spec
+                    .addOption(OptionSpec.builder(Arguments.KUBECONFIG).type(Path.class).paramLabel("FILE")
+                            .description("kubeconfig file whose current context is the cluster under test ("
+                                    + (load == Load.COMPARE
+                                            ? "a new cluster"
+                                            : "the files of $KUBECONFIG, merged, or ~/.kube/config")
+                                    + ")")
+                            .build())
+                    .addOption(flag(YES, "do not ask for confirmation before putting load on a remote server"))
+                    .addOption(outputOption()));
+        }
+        return bench;
+    }
+
+    private static void addLoadOptions(CommandSpec spec, Load load, String prefix) {
+        load.defaults().forEach((option, preset) -> spec.addOption(text(option.flag(), option.placeholder(),
+                prefix + option.description() + " ("
+                        + (preset.equals(Load.OF_EACH) ? "each load's own default" : preset)
+                        + (option == LoadOption.ROUNDS ? "; rollout: " + BenchCompareRollout.DEFAULT_ROUNDS : "")
+                        + ")")));
+    }
+
+    private static void addCompareOptions(CommandSpec spec) {
+        addLoadOptions(spec, Load.ROLLOUT, "rollout: ");
+        spec.addOption(flag(SKIP_UPDATE, "rollout: do not make the rolling update"))
+                .addOption(flag(SEPARATE, "rollout: run each service of Myriad in its own process"))
+                .addOption(OptionSpec.builder(CHART).type(Path.class).paramLabel("FILE")
+                        .description("rollout: write an SVG chart of the ready pods over time").build())
+                .addPositional(PositionalParamSpec.builder().paramLabel("LOAD").type(List.class)
+                        .auxiliaryTypes(String.class).index("0..*").arity("0..*")
+                        .description("the loads to compare with kube-apiserver, such as 'list' (all except 'kubectl'); "
+                                + "or 'rollout', to compare with a whole cluster of kwokctl")
+                        .build());
+        KwokCluster.PROGRAMS.forEach(name -> spec.addOption(program("--" + name)));
+    }
+
+    private static OptionSpec program(String flag) {
+        return OptionSpec.builder(flag).type(Path.class).paramLabel("FILE")
+                .description("path of the executable (from the PATH, or built by tests/upstream/build.sh)").build();
+    }
+}

@@ -1,0 +1,149 @@
+package io.myriad.cli.containers;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+import io.myriad.cli.command.Action;
+import io.myriad.cli.command.Arguments;
+import io.myriad.cli.installation.HostCluster;
+import io.myriad.cli.installation.SecretFiles;
+import io.myriad.files.ControlCharacters;
+import io.myriad.local.cluster.BootstrapObjects;
+import io.myriad.local.cluster.Pki;
+import io.myriad.local.cluster.ServiceRange;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.local.settings.Setting;
+import io.myriad.terminal.UserError;
+
+import static io.myriad.cli.command.CommandSpecs.command;
+import static io.myriad.cli.command.CommandSpecs.named;
+import static io.myriad.cli.command.CommandSpecs.positional;
+import static io.myriad.cli.command.CommandSpecs.text;
+
+/**
+ * {@code certificates DIR}: generates the certificates for a cluster whose services are started externally. Existing
+ * files in the directory or, in a pod, in the Secret are preserved.
+ */
+public final class CertificatesCommand implements Action {
+    static final String SERVER = "--server";
+    static final String SECRET = "--secret";
+    private static final String HOST = "--host";
+    private static final String ENDPOINT = "--endpoint";
+    private static final String SERVICE_CIDR = "--service-cidr";
+    private static final int PORT_MAX = 65_535;
+    private static final Pattern ENDPOINT_SYNTAX = Pattern.compile("(.+):(\\d{1,5})");
+    private static final Pattern DNS_NAME = Pattern.compile("[-a-z0-9.]*[a-z][a-z0-9]*");
+    private static final Pattern CIDRS = Pattern.compile("[0-9a-fA-F.:/,]+");
+    private static final Pattern HOST_SYNTAX = Pattern.compile("[-\\w.:*]+");
+
+    public static CommandSpec spec() {
+        return named(command(new CertificatesCommand(),
+                "Generate certificates and kubeconfig files for services that run elsewhere, such as in containers."))
+                .addPositional(positional("DIR", "the output directory"))
+                .addOption(OptionSpec.builder(HOST).type(List.class).auxiliaryTypes(String.class).arity("1")
+                        .paramLabel("HOST")
+                        .description("a DNS name or IP address of the services; can be repeated")
+                        .build())
+                .addOption(text(SECRET, "NAME", "store the files in this Secret; only in a pod"))
+                .addOption(OptionSpec.builder(SERVER).type(String.class).paramLabel("URL").required(true)
+                        .description("URL of the API server for the kubeconfig files").build())
+                .addOption(text(ENDPOINT, "HOST:PORT",
+                        "API server endpoint for nodes that join with kubeadm (taken from --server)"))
+                .addOption(text(SERVICE_CIDR, "CIDR", "the API server's --service-cluster-ip-range ("
+                        + ServiceRange.DEFAULT.text() + ")"));
+    }
+
+    @Override
+    public void run(ParseResult arguments, Session session) throws IOException {
+        String endpoint = arguments.matchedOptionValue(ENDPOINT, "");
+        List<String> hosts = arguments.matchedOptionValue(HOST, List.of());
+        hosts.forEach(CertificatesCommand::checkHost);
+        List<String> apiServerHosts = new ArrayList<>(hosts);
+        if (!endpoint.isEmpty()) {
+            apiServerHosts.add(address(endpoint));
+        }
+        ServiceRange services = serviceRange(arguments.matchedOptionValue(SERVICE_CIDR,
+                ServiceRange.DEFAULT.text()));
+        services.apiServerAddress().filter(ip -> !services.equals(ServiceRange.DEFAULT)).ifPresent(apiServerHosts::add);
+        String secretName = arguments.matchedOptionValue(SECRET, "");
+        Path directory = Path.of(Arguments.argument(arguments)).toAbsolutePath().normalize();
+        Pki.Request request = new Pki.Request(hosts, apiServerHosts,
+                server(arguments.matchedOptionValue(SERVER, "")),
+                "myriad-" + Arguments.clusterNameQuietly(arguments, session));
+        try (HostCluster host = secretName.isEmpty()
+                ? null
+                : HostCluster.ofPod(session.environment(), SECRET)) {
+            Optional<SecretFiles> secret = Optional.ofNullable(host)
+                    .map(cluster -> new SecretFiles(cluster, secretName));
+            Files.createDirectories(directory);
+            if (secret.isPresent()) {
+                secret.get().download(directory);
+            }
+            Pki pki = new Pki(directory);
+            pki.ensure(request, session.clock());
+            BootstrapObjects.write(directory.resolve(BootstrapObjects.FILE), pki,
+                    endpoint.isEmpty() ? request.serverUrl() : "https://" + endpoint, services, !endpoint.isEmpty(),
+                    true);
+            if (secret.isPresent()) {
+                secret.get().upload(directory);
+            }
+        }
+        session.terminal().err().println("Certificates and kubeconfig files are in "
+                + (secretName.isEmpty() ? directory : "the Secret " + secretName));
+    }
+
+    /** Validates the range, which is inserted into JSON without escaping. */
+    private static ServiceRange serviceRange(String text) {
+        ServiceRange range = new ServiceRange(text);
+        if (!CIDRS.matcher(text).matches() || range.apiServerAddress().isEmpty()) {
+            throw new UserError(SERVICE_CIDR + ": '" + ControlCharacters.escape(text)
+                    + "' is not valid: must be a CIDR, such as " + ServiceRange.DEFAULT.text());
+        }
+        return range;
+    }
+
+    /** Validates the server URL, which is inserted into kubeconfig files and JSON without escaping. */
+    private static String server(String url) {
+        try {
+            URI parsed = new URI(url);
+            if (List.of("https", "http").contains(String.valueOf(parsed.getScheme()))
+                    && parsed.getRawAuthority() != null) {
+                return url;
+            }
+        } catch (URISyntaxException e) {
+            // Reported below, like an unsupported scheme.
+        }
+        throw new UserError(SERVER + ": '" + ControlCharacters.escape(url)
+                + "' is not valid: must be a URL, such as https://apiserver:6443");
+    }
+
+    private static void checkHost(String host) {
+        if (!HOST_SYNTAX.matcher(host).matches()) {
+            throw new UserError(HOST + ": '" + ControlCharacters.escape(host)
+                    + "' is not valid: must be a DNS name or an IP address");
+        }
+    }
+
+    /** Returns the host of an endpoint. */
+    private static String address(String endpoint) {
+        Matcher parts = ENDPOINT_SYNTAX.matcher(endpoint);
+        if (!parts.matches() || !(Setting.LISTEN.accepts(parts.group(1)) || DNS_NAME.matcher(parts.group(1)).matches())
+                || Integer.parseInt(parts.group(2)) > PORT_MAX) {
+            throw new UserError(ENDPOINT + ": '" + endpoint
+                    + "' is not valid: must be an IPv4 address or a DNS name, and a port, such as 192.0.2.10:6443");
+        }
+        return parts.group(1);
+    }
+}

@@ -1,0 +1,86 @@
+package io.myriad.cli.installation;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+import io.myriad.cli.command.Arguments;
+import io.myriad.local.cluster.ClusterState;
+import io.myriad.local.kubeconfig.KubeconfigFile;
+import io.myriad.local.lifecycle.Lifecycle;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.terminal.UserError;
+
+import static io.myriad.cli.command.CommandSpecs.flag;
+import static io.myriad.cli.command.CommandSpecs.named;
+import static io.myriad.cli.command.CommandSpecs.text;
+
+/** The flags that choose between a local cluster, a Compose project and a Helm release. */
+public final class InstallationOptions {
+    private static final String COMPOSE = "--compose";
+    private static final String PROJECT = "--project-name";
+    private static final String RELEASE = "--release";
+    private static final String NAMESPACE = "--namespace";
+    private static final String CONTEXT = "--context";
+    /** The flag that each of these flags needs. */
+    private static final Map<String, String> NEEDS = Map.of(PROJECT, COMPOSE, NAMESPACE, RELEASE, CONTEXT, RELEASE,
+            Arguments.KUBECONFIG, RELEASE);
+
+    private InstallationOptions() {}
+
+    public static CommandSpec addTo(CommandSpec spec) {
+        return named(spec)
+                .addOption(flag(COMPOSE, "use the containers of docker-compose.yml instead of a local cluster"))
+                .addOption(text(PROJECT, "NAME", "name of the Compose project (myriad; COMPOSE_PROJECT_NAME)"))
+                .addOption(text(RELEASE, "NAME", "use this release of the Helm chart instead of a local cluster"))
+                .addOption(OptionSpec.builder("-n", NAMESPACE).type(String.class).paramLabel("NAME")
+                        .description("namespace of the release (that of the context)").build())
+                .addOption(text(CONTEXT, "NAME", "context of the release's host cluster (the current one)"))
+                .addOption(OptionSpec.builder(Arguments.KUBECONFIG).type(Path.class).paramLabel("FILE")
+                        .description("kubeconfig file with that context ($KUBECONFIG, or ~/.kube/config)").build());
+    }
+
+    /** Whether the flags choose a cluster of {@code create cluster}. */
+    public static boolean isLocal(ParseResult arguments) {
+        return !arguments.hasMatchedOption(COMPOSE) && !arguments.hasMatchedOption(RELEASE);
+    }
+
+    /** Opens the installation that the flags choose. */
+    public static Installation open(ParseResult arguments, Session session) throws IOException, InterruptedException {
+        List<String> chosen = Stream.of(Arguments.NAME, COMPOSE, RELEASE).filter(arguments::hasMatchedOption).toList();
+        if (chosen.size() > 1) {
+            throw new UserError(String.join(" and ", chosen) + " are mutually exclusive");
+        }
+        NEEDS.forEach((option, needed) -> {
+            if (arguments.hasMatchedOption(option) && !chosen.contains(needed)) {
+                throw new UserError(option + " needs " + needed);
+            }
+        });
+        if (chosen.contains(COMPOSE)) {
+            return ComposeProject.find(
+                    session.findOnPath("docker").orElseThrow(
+                            () -> new UserError("docker was not found on the PATH; " + COMPOSE + " needs it")),
+                    arguments.matchedOptionValue(PROJECT,
+                            session.environment().getOrDefault("COMPOSE_PROJECT_NAME", "myriad")));
+        }
+        if (chosen.contains(RELEASE)) {
+            return HelmRelease.find(HostCluster.ofKubeconfig(
+                    KubeconfigFile.sources(Arguments.file(arguments, Arguments.KUBECONFIG), session.environment()),
+                    arguments.matchedOptionValue(CONTEXT, ""), arguments.matchedOptionValue(NAMESPACE, "")),
+                    arguments.matchedOptionValue(RELEASE, ""));
+        }
+        ClusterState state = session.clusters().load(Arguments.clusterName(arguments, session));
+        return new LocalInstallation(state.cluster(), (change, limit) -> {
+            Lifecycle lifecycle = new Lifecycle(session, state);
+            lifecycle.stop(Lifecycle.STOP_GRACE);
+            change.apply();
+            lifecycle.start(limit, true);
+        });
+    }
+}
