@@ -530,6 +530,24 @@
               </rules>
             </configuration>
           </execution>
+          <execution>
+            <id>cli-is-a-leaf</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <message>Only dist may depend on cli. Move the code that you need into a library, such as libs/local-cluster.</message>
+                  <excludes>
+                    <exclude>io.myriad:cli</exclude>
+                  </excludes>
+                  <!-- System tests and the test server's package use the assembled command through dist. -->
+                  <searchTransitive>false</searchTransitive>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
