@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
+      <artifactId>local-cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
       <artifactId>service-starter</artifactId>
     </dependency>
     <!-- Without Spring Boot's starter, whose auto-configuration would lock the Actuator's port. -->

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -23,6 +24,9 @@ import io.myriad.control.kubeconfig.ClientConnection;
 import io.myriad.control.kubeconfig.Host;
 import io.myriad.control.kubeconfig.KubeConfigFiles;
 import io.myriad.dashboard.action.Actions;
+import io.myriad.dashboard.action.LocalPools;
+import io.myriad.dashboard.action.Pools;
+import io.myriad.dashboard.action.ScriptedPools;
 import io.myriad.dashboard.cluster.ClusterWatch;
 import io.myriad.dashboard.controlplane.ActuatorProbe;
 import io.myriad.dashboard.controlplane.ControlPlaneMonitor;
@@ -34,6 +38,7 @@ import io.myriad.dashboard.properties.PageProperties;
 import io.myriad.dashboard.web.ApiRoutes;
 import io.myriad.dashboard.web.Logins;
 import io.myriad.dashboard.web.PageServer;
+import io.myriad.local.cluster.JavaCommand;
 import io.myriad.starter.ServiceConfiguration;
 import io.myriad.starter.actuator.Readiness;
 import io.myriad.starter.flags.PropertyConversion;
@@ -94,15 +99,25 @@ final class DashboardConfiguration {
 
     @Bean
     PageServer pageServer(ApiClient client, ClusterWatch cluster, ControlPlaneMonitor controlPlane) throws IOException {
+        Pools pools = pools();
         Feed.Settings settings = new Feed.Settings(
                 properties.clusterName().isEmpty()
                         ? client.servers().getFirst().getAuthority()
                         : properties.clusterName(),
-                !properties.actuators().isEmpty(), properties.actions(), properties.scaleScript() != null);
+                !properties.actuators().isEmpty(), properties.actions(), pools != null);
         ApiRoutes routes = new ApiRoutes(query -> new Feed(settings, cluster, controlPlane, query),
                 new Details(client, cluster),
-                properties.actions() ? new Actions(client, cluster, properties.scaleScript()) : null);
+                properties.actions() ? new Actions(client, cluster, pools) : null);
         return new PageServer(page, new Logins(page.stateDir(), clock), routes);
+    }
+
+    private @Nullable Pools pools() {
+        Path home = properties.myriadHome();
+        if (home != null) {
+            return new LocalPools(home, properties.clusterName(), JavaCommand.ofThisProcess());
+        }
+        Path script = properties.scaleScript();
+        return script == null ? null : new ScriptedPools(script);
     }
 
     @Bean(destroyMethod = "")

@@ -1,8 +1,6 @@
 package io.myriad.dashboard.action;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 
@@ -21,10 +19,10 @@ import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.dashboard.cluster.ClusterWatch;
 import io.myriad.dashboard.cluster.NodeState;
+import io.myriad.files.FileErrors;
 import io.myriad.model.simulation.NodeOutage;
 import io.myriad.model.simulation.SimulatedNodes;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
+import io.myriad.terminal.UserError;
 
 /** Fails and recovers simulated nodes, and scales pools. Methods block, and report refusals as {@link StatusException}. */
 public final class Actions {
@@ -35,13 +33,13 @@ public final class Actions {
 
     private final ApiClient client;
     private final ClusterWatch cluster;
-    private final @Nullable Path scaleScript;
+    private final @Nullable Pools pools;
     private final Semaphore scaling = new Semaphore(1);
 
-    public Actions(ApiClient client, ClusterWatch cluster, @Nullable Path scaleScript) {
+    public Actions(ApiClient client, ClusterWatch cluster, @Nullable Pools pools) {
         this.client = client;
         this.cluster = cluster;
-        this.scaleScript = scaleScript;
+        this.pools = pools;
     }
 
     /** Starts an outage of the nodes with a name or labels, and returns their number. */
@@ -58,9 +56,9 @@ public final class Actions {
         return new Outcome(annotate(select(selector).stream().filter(NodeState::outage).toList(), null));
     }
 
-    /** Returns the pool's size once it is reached. The command validates its arguments, and limits its own waiting time. */
-    public Outcome scale(String pool, String nodes) throws IOException, InterruptedException {
-        if (scaleScript == null) {
+    /** Returns the pool's size once it is reached. */
+    public Outcome scale(String pool, String nodes) throws InterruptedException {
+        if (pools == null) {
             throw refusal("only the pools of a local cluster can be scaled here");
         }
         int size = size(nodes);
@@ -68,15 +66,13 @@ public final class Actions {
             throw refusal("a pool is being scaled; wait until that has finished");
         }
         try {
-            Process process = new ProcessBuilder("sh", scaleScript.toString(), nodes, "--pool=" + pool)
-                    .redirectErrorStream(true).start();
-            try (BufferedReader output = process.inputReader(UTF_8)) {
-                String lastLine = output.lines().reduce("", (_, line) -> line);
-                if (process.waitFor() != 0) {
-                    throw refusal(lastLine);
-                }
-            }
+            pools.scale(pool, size);
             return new Outcome(size);
+        } catch (UserError e) {
+            // Further lines are the end of a service's log, for which the page has no room.
+            throw refusal(String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+        } catch (IOException e) {
+            throw refusal(FileErrors.describe(e));
         } finally {
             scaling.release();
         }

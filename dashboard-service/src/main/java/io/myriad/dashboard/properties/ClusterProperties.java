@@ -19,10 +19,17 @@ public record ClusterProperties(
         List<String> actuators,
         String actuatorServerName,
         boolean actions,
+        @Nullable Path myriadHome,
         @Nullable Path scaleScript) {
     public ClusterProperties {
         if (!context.isEmpty() && kubeconfig == null) {
             throw new InvalidFlagException("--context needs --kubeconfig");
+        }
+        if (myriadHome != null && clusterName.isEmpty()) {
+            throw new InvalidFlagException("--myriad-home needs --cluster-name");
+        }
+        if (myriadHome != null && scaleScript != null) {
+            throw new InvalidFlagException("--myriad-home and --scale-script cannot be combined");
         }
     }
 }

@@ -14,7 +14,6 @@ import picocli.CommandLine.ParseResult;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
 import io.myriad.local.cluster.Cluster;
-import io.myriad.local.cluster.JavaCommand;
 import io.myriad.local.lifecycle.Session;
 import io.myriad.terminal.Json;
 import io.myriad.terminal.Progress;
@@ -59,8 +58,7 @@ public final class DashboardCommand implements Action {
                 show(dashboard.awaitLink(), arguments, session);
                 return;
             }
-            JavaCommand java = session.java().get();
-            dashboard.start(java, target.flags(java, Arguments.isSet(arguments, ACTIONS)),
+            dashboard.start(session.java().get(), target.flags(Arguments.isSet(arguments, ACTIONS)),
                     arguments.matchedOptionValue(PORT, DashboardProcess.defaultPort()), target.mayPrompt());
             Progress progress = target.mayPrompt() ? session.progress().withoutAnimation() : session.progress();
             show(progress.step("Starting the dashboard", _ -> dashboard.awaitLink()), arguments, session);
@@ -80,7 +78,7 @@ public final class DashboardCommand implements Action {
                 ? Optional.empty()
                 : Arguments.localUnless(CONTEXT, arguments, session);
         return local.isPresent()
-                ? new DashboardTarget.Local(local.get())
+                ? new DashboardTarget.Local(local.get(), session.clusters().home())
                 : DashboardTarget.Context.find(Arguments.kubeconfigs(arguments, session),
                         arguments.matchedOptionValue(CONTEXT, ""), session.clusters().dashboards());
     }

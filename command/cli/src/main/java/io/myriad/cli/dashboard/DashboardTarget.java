@@ -4,19 +4,15 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
 import io.myriad.control.kubeconfig.KubeContext;
-import io.myriad.files.TextFile;
 import io.myriad.local.cluster.Cluster;
-import io.myriad.local.cluster.JavaCommand;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.Port;
 import io.myriad.local.kubeconfig.UserKubeconfig;
-import io.myriad.local.process.Supervisor;
 import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -26,42 +22,35 @@ public sealed interface DashboardTarget {
     /** Returns the directory for the dashboard's lock, log, key and link. */
     Path directory();
 
-    /** Returns the service's flags for this cluster, and writes the files that they name. */
-    List<String> flags(JavaCommand java, boolean actions) throws IOException;
+    /** Returns the service's flags for this cluster. */
+    List<String> flags(boolean actions);
 
     /** Whether a credential plugin may prompt on the terminal. */
     default boolean mayPrompt() {
         return false;
     }
 
-    /** A cluster of {@code create cluster}. */
-    record Local(Cluster cluster) implements DashboardTarget {
+    /** A cluster of {@code create cluster}, and the value of {@code MYRIAD_HOME} that has it. */
+    record Local(Cluster cluster, Path home) implements DashboardTarget {
         @Override
         public Path directory() {
             return cluster.directory().root().resolve("dashboard");
         }
 
         @Override
-        public List<String> flags(JavaCommand java, boolean actions) throws IOException {
+        public List<String> flags(boolean actions) {
             Pki pki = cluster.directory().pki();
             Path kubeconfig = pki.kubeconfig(actions ? Pki.Identity.DASHBOARD_ACTIONS : Pki.Identity.DASHBOARD);
             if (!Files.exists(kubeconfig)) {
                 throw new UserError("cluster '" + cluster.name()
                         + "' was started by an older release; " + cluster.restartAdvice());
             }
-            Path script = directory().resolve("scale.sh");
-            List<String> scale = new ArrayList<>(java.ofCommand());
-            scale.addAll(1,
-                    List.of("-Dmyriad.build=" + java.build(), "-Duser.home=" + System.getProperty("user.home")));
-            scale.addAll(List.of("scale", "nodes", "--name=" + cluster.name()));
-            TextFile.replace(script,
-                    scale.stream().map(Supervisor::shellWord).collect(Collectors.joining(" ", "exec ", " \"$@\"\n")));
             String actuators = cluster.components()
                     .map(one -> one.name() + "=http://" + Cluster.ADDRESS + ":" + cluster.port(one, Port.MANAGEMENT))
                     .collect(Collectors.joining(","));
             return List.of("--kubeconfig=" + kubeconfig, "--servers=" + String.join(",", cluster.apiServerUrls()),
                     "--cluster-name=" + cluster.name(), "--actuators=" + actuators, "--actions=" + actions,
-                    "--scale-script=" + script);
+                    "--myriad-home=" + home);
         }
     }
 
@@ -79,7 +68,7 @@ public sealed interface DashboardTarget {
         }
 
         @Override
-        public List<String> flags(JavaCommand java, boolean actions) {
+        public List<String> flags(boolean actions) {
             String paths = files.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
             return List.of("--kubeconfig=" + paths, "--context=" + name, "--cluster-name=" + name,
                     "--actions=" + actions);

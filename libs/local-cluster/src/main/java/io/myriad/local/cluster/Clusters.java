@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -42,6 +43,11 @@ public final class Clusters {
                 ? Path.of(System.getProperty("user.home"), ".myriad")
                 : Path.of(home).toAbsolutePath();
         return new Clusters(root.resolve("clusters"));
+    }
+
+    /** Returns the value of {@code MYRIAD_HOME} that selects these clusters. */
+    public Path home() {
+        return Objects.requireNonNull(directory.getParent());
     }
 
     /** Returns the directory for the dashboards of other clusters. */

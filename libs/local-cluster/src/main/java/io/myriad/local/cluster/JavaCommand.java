@@ -209,7 +209,7 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     /** Returns the command line of the dashboard, without arguments. Its heap stays close to the cached objects. */
     public List<String> ofDashboard() {
         return List.of(java.toString(), "-cp", build.resolve("dashboard.jar").toString(), flagsFile(),
-                FIRST_COMPILER.getFirst(),
+                "-Dmyriad.build=" + build, FIRST_COMPILER.getFirst(),
                 "-XX:+UseSerialGC", "-Xms96m", "-Xmn64m", "-Xmx2g", "-XX:MinHeapFreeRatio=20",
                 "-XX:MaxHeapFreeRatio=40", "io.myriad.dashboard.DashboardApplication");
     }
