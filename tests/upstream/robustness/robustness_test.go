@@ -68,6 +68,10 @@ func run(t *testing.T, all []scenarios.TestScenario) {
 					t.Fatal(err)
 				}
 			}
+			// From these two numbers the tests compute how far a member must fall behind to need a snapshot. This store
+			// truncates its log only up to the previous snapshot, so it keeps up to twice as many entries as etcd.
+			server := &cluster.Cfg.ServerConfig
+			server.SnapshotCatchUpEntries += server.SnapshotCatchUpEntries + server.SnapshotCount
 			t.Run(scenario.Failpoint.Name(), func(t *testing.T) { play(t, scenario, cluster) })
 		})
 	}
