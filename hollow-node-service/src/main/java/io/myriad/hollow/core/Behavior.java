@@ -98,12 +98,12 @@ record Behavior(String container, int regularCount, int runSeconds, int exitCode
         return ranMillis >= startMillis() && fault != Fault.READINESS && flaps(ranMillis) % 2 == 0;
     }
 
-    /** Returns the run time at which {@link #isReady} may change next, or {@link PodSync#NEVER}. */
+    /** Returns the run time at which {@link #isReady} may change next, or {@link Millis#NEVER}. */
     long nextReadinessChange(long ranMillis) {
         if (ranMillis < startMillis()) {
             return startMillis();
         }
-        return flapSeconds < 0 ? PodSync.NEVER : startMillis() + (flaps(ranMillis) + 1) * flapSeconds * 1_000L;
+        return flapSeconds < 0 ? Millis.NEVER : startMillis() + (flaps(ranMillis) + 1) * flapSeconds * 1_000L;
     }
 
     private long flaps(long ranMillis) {

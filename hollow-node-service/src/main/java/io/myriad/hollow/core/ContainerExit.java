@@ -9,9 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param message the termination message
  */
 record ContainerExit(long at, int code, String reason, String message) {
-    /** The exit code of a process that cannot be started. */
-    static final int START_ERROR = 128;
-    /** The termination reason of such a process. */
+    /** The termination reason of a process that cannot be started. */
     static final String START_ERROR_REASON = "StartError";
     /** The exit code of a process whose program the kernel does not execute. */
     static final int EXEC_ERROR = 255;

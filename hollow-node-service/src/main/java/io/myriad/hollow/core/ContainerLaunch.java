@@ -7,7 +7,7 @@ import io.myriad.hollow.shell.ContainerOutcome;
 import io.myriad.hollow.shell.Ending;
 
 /** The kubelet's steps up to the start of a container, with their events: getting the image and creating it. */
-record ContainerLaunch(Container container, PodSync sync) {
+record ContainerLaunch(Container container, SyncPass sync) {
     /** The waiting reason right after a failed pull. */
     static final String PULL_ERROR = "ErrImagePull";
     /** The waiting reason while the node lacks an image that it may not pull. */

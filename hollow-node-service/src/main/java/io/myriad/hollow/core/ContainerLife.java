@@ -148,7 +148,7 @@ final class ContainerLife {
      * @param wanted the container as the pod's spec now has it
      * @param mayStart whether it is the container's turn to start
      */
-    void sync(Container wanted, boolean mayStart, PodSync sync) {
+    void sync(Container wanted, boolean mayStart, SyncPass sync) {
         follow(wanted, sync);
         boolean exited = syncProcess(true, sync);
         if (process == null && mayStart && (state instanceof ContainerState.Waiting
@@ -157,7 +157,7 @@ final class ContainerLife {
             start(sync);
             if (syncProcess(true, sync)) {
                 exited = true;
-                sync.wakeAt(action() == RestartRules.Action.NONE ? PodSync.NEVER : retryAt);
+                sync.wakeAt(action() == RestartRules.Action.NONE ? Millis.NEVER : retryAt);
             }
         }
         if (exited) {
@@ -170,7 +170,7 @@ final class ContainerLife {
      *
      * @param mayStop whether the containers that must stop before this one have done so
      */
-    boolean syncProcess(boolean mayStop, PodSync sync) {
+    boolean syncProcess(boolean mayStop, SyncPass sync) {
         ContainerProcess running = process;
         if (running == null) {
             return false;
@@ -184,30 +184,30 @@ final class ContainerLife {
     }
 
     /** Ends the process, if there is one and the exit is not null. Returns whether it did. */
-    boolean exit(@Nullable ContainerExit exit, PodSync sync) {
+    boolean exit(@Nullable ContainerExit exit, SyncPass sync) {
         if (process == null || exit == null) {
             return false;
         }
         state = new ContainerState.Terminated(exit.code(), exit.reason(), exit.message(), restarts, process.started,
-                sync.now);
-        if (sync.now - process.started > 2 * BACKOFF.maxMillis()) {
+                sync.now());
+        if (sync.now() - process.started > 2 * BACKOFF.maxMillis()) {
             backOffMillis = 0;
         }
         mustRestart = process.isRestarting();
-        retryAt = mustRestart ? sync.now : sync.now + PodSync.PERIOD_MILLIS;
+        retryAt = mustRestart ? sync.now() : sync.now() + SyncPass.PERIOD_MILLIS;
         process = null;
         return true;
     }
 
     /** Ends a container that runs only as long as the one named by the pod's annotations. */
-    void exitWithNamedContainer(PodSync sync) {
-        if (process != null && exit(process.plan(spec, sync.spec()).exitWithNamedContainer(sync.now), sync)) {
+    void exitWithNamedContainer(SyncPass sync) {
+        if (process != null && exit(process.plan(spec, sync.spec()).exitWithNamedContainer(sync.now()), sync)) {
             sync.change();
             sync.wakeAt(retryAt);
         }
     }
 
-    private void start(PodSync sync) {
+    private void start(SyncPass sync) {
         if (state instanceof ContainerState.Terminated ended && backOff(ended, sync)) {
             return;
         }
@@ -223,14 +223,14 @@ final class ContainerLife {
         }
         problem = launch.configure(state, unresolved);
         if (problem != null) {
-            await(problem, unresolved.isEmpty() ? PodSync.NEVER : sync.now + PodSync.PERIOD_MILLIS, sync);
+            await(problem, unresolved.isEmpty() ? Millis.NEVER : sync.now() + SyncPass.PERIOD_MILLIS, sync);
             return;
         }
         if (!isConfigurable(launch, sync)) {
             return;
         }
         boolean firstKill = mustRestart && last == null;
-        await(creating(sync.spec()), PodSync.NEVER, sync);
+        await(creating(sync.spec()), Millis.NEVER, sync);
         if (last != null && last.restarts() == restarts) {
             restarts++;
             backOffMillis = firstKill ? 0 : (int) BACKOFF.nextMillis(backOffMillis);
@@ -246,7 +246,7 @@ final class ContainerLife {
      * Waits for the outcome of the checks that the spec alone does not pass, so that a container which cannot start is
      * never reported as running. Returns whether the container can be created.
      */
-    private boolean isConfigurable(ContainerLaunch launch, PodSync sync) {
+    private boolean isConfigurable(ContainerLaunch launch, SyncPass sync) {
         boolean unfit = sync.hasUnfitValue(spec.launch().references());
         boolean isRetry = hasRun() || !state.equals(creating(sync.spec()));
         if (spec.launch().passesBySpec() && !unfit && !checking && !(isRetry && refusal(sync) != null)) {
@@ -261,21 +261,21 @@ final class ContainerLife {
                 ? launch.configure(state, sync.message(refusal, spec.name()))
                 : null;
         if (problem != null) {
-            await(problem, sync.now + CONFIGURATION_CHECK_MILLIS, sync);
+            await(problem, sync.now() + CONFIGURATION_CHECK_MILLIS, sync);
         }
         return !checking && problem == null;
     }
 
-    private @Nullable Refusal refusal(PodSync sync) {
+    private @Nullable Refusal refusal(SyncPass sync) {
         ContainerOutcome outcome = sync.outcome(spec, restarts);
         return outcome != null && outcome.ending() instanceof Ending.StartError error ? error.refusal() : null;
     }
 
     /** Enters CrashLoopBackOff if the back-off has not passed yet, and returns whether it did. */
-    private boolean backOff(ContainerState.Terminated ended, PodSync sync) {
+    private boolean backOff(ContainerState.Terminated ended, SyncPass sync) {
         // When a kubelet kills a container in order to restart it, it measures from the termination before that.
         long since = mustRestart && last != null ? last.finished() : ended.finished();
-        if (sync.now >= since + backOffMillis) {
+        if (sync.now() >= since + backOffMillis) {
             return false;
         }
         String pod = sync.pod().fullName();
@@ -287,20 +287,20 @@ final class ContainerLife {
         return true;
     }
 
-    private void awaitImage(ContainerState.Waiting problem, PodSync sync) {
-        long until = PodSync.NEVER;
+    private void awaitImage(ContainerState.Waiting problem, SyncPass sync) {
+        long until = Millis.NEVER;
         if (problem.reason().equals(ContainerLaunch.PULL_ERROR)) {
-            until = sync.now + PodSync.PERIOD_MILLIS;
+            until = sync.now() + SyncPass.PERIOD_MILLIS;
         } else if (problem.reason().equals(ContainerLaunch.NEVER_PULL)) {
-            until = sync.now + IMAGE_CHECK_MILLIS;
+            until = sync.now() + IMAGE_CHECK_MILLIS;
         } else if (problem.reason().equals(ContainerLaunch.PULL_BACK_OFF)) {
             backOffMillis = (int) BACKOFF.nextMillis(backOffMillis);
-            until = sync.now + backOffMillis;
+            until = sync.now() + backOffMillis;
         }
         await(problem, until, sync);
     }
 
-    private void await(ContainerState.Waiting waiting, long until, PodSync sync) {
+    private void await(ContainerState.Waiting waiting, long until, SyncPass sync) {
         if (state instanceof ContainerState.Terminated ended) {
             last = ended;
         }
@@ -317,7 +317,7 @@ final class ContainerLife {
 
     /** Takes over a changed spec, after a restart if the change requires one. */
     @SuppressWarnings("ReferenceEquality") // an unchanged spec is the same instance, and comparing it is costly
-    private void follow(Container wanted, PodSync sync) {
+    private void follow(Container wanted, SyncPass sync) {
         if (wanted == spec) {
             return;
         }
@@ -354,14 +354,14 @@ final class ContainerLife {
     // ---- stopping
 
     /** Begins to stop the container if it is running. */
-    void stop(String message, long graceMillis, PodSync sync) {
+    void stop(String message, long graceMillis, SyncPass sync) {
         if (process != null) {
             process.stop(spec, message, graceMillis, false, sync);
         }
     }
 
     /** Removes the stopped container for a RestartAllContainers rule, so that it starts anew. */
-    void remove(PodSync sync) {
+    void remove(SyncPass sync) {
         String message = "The container is removed because RestartAllContainers in place";
         if (state instanceof ContainerState.Terminated) {
             state = new ContainerState.Waiting(ContainerState.RESTARTING_ALL, message);
@@ -370,18 +370,18 @@ final class ContainerLife {
         }
         mustRestart = false;
         backOffMillis = 0;
-        retryAt = sync.now + PodSync.PERIOD_MILLIS;
+        retryAt = sync.now() + SyncPass.PERIOD_MILLIS;
         sync.wakeAt(retryAt);
     }
 
     /** Loses the process and the back-off, because the node has rebooted. */
-    void reboot(PodSync sync) {
-        exit(new ContainerExit(sync.now, LOST, "Unknown", ""), sync);
+    void reboot(SyncPass sync) {
+        exit(new ContainerExit(sync.now(), LOST, "Unknown", ""), sync);
         retryNow();
     }
 
     /** Makes a completed init container run again, for a new sandbox. */
-    void rerun(PodSync sync) {
+    void rerun(SyncPass sync) {
         if (hasSucceeded()) {
             await(creating(sync.spec()), 0, sync);
         }

@@ -58,7 +58,7 @@ final class ContainerProber {
      * @param stopping whether the container is being stopped, which ends its startup and liveness probes
      */
     @Nullable
-    Failure sync(Container container, @Nullable ContainerOutcome outcome, long since, boolean stopping, PodSync sync) {
+    Failure sync(Container container, @Nullable ContainerOutcome outcome, long since, boolean stopping, SyncPass sync) {
         Pass pass = new Pass(container, sync.spec().behavior().of(container), outcome, since, sync);
         Failure failure = null;
         if (!started && !stopping) {
@@ -87,7 +87,7 @@ final class ContainerProber {
             Probe failing = probe == null ? Probe.byDefault(Probe.Kind.READINESS) : probe;
             pass.report(failing, failing.refusal(pass.sync.address()));
         }
-        pass.sync.wakeAt(PodSync.after(pass.since, pass.behavior.nextReadinessChange(pass.ran())));
+        pass.sync.wakeAt(Millis.after(pass.since, pass.behavior.nextReadinessChange(pass.ran())));
     }
 
     private Streak streakOf(Probe probe) {
@@ -105,9 +105,9 @@ final class ContainerProber {
 
     /** The inputs of one sync. */
     private record Pass(Container container, Behavior behavior, @Nullable ContainerOutcome outcome, long since,
-            PodSync sync) {
+            SyncPass sync) {
         long ran() {
-            return Math.max(0, sync.now - since);
+            return Math.max(0, sync.now() - since);
         }
 
         @Nullable
@@ -122,7 +122,7 @@ final class ContainerProber {
 
         Verdict run(Probe probe, Streak streak) {
             boolean annotated = isFailedByAnnotation(probe);
-            if (!sync.isDue(PodSync.after(since, Math.max(streak.nextProbe, probe.delayMillis())))
+            if (!sync.isDue(Millis.after(since, Math.max(streak.nextProbe, probe.delayMillis())))
                     || (outcome == null && !annotated)) {
                 return Verdict.NONE;
             }
@@ -131,7 +131,7 @@ final class ContainerProber {
                 sync.warning(container, "Unhealthy",
                         probe.kind().text + " probe errored and resulted in unknown state: " + error);
                 streak.nextProbe = afterNextChange(probe);
-                sync.wakeAt(PodSync.after(since, streak.nextProbe));
+                sync.wakeAt(Millis.after(since, streak.nextProbe));
                 return Verdict.NONE;
             }
             String output = annotated ? probe.refusal(sync.address()) : commandFailure(probe);
@@ -143,13 +143,13 @@ final class ContainerProber {
             if (verdict != Verdict.NONE) {
                 streak.nextProbe = afterNextChange(probe);
             }
-            sync.wakeAt(PodSync.after(since, streak.nextProbe));
+            sync.wakeAt(Millis.after(since, streak.nextProbe));
             return verdict;
         }
 
         private long afterNextChange(Probe probe) {
-            long change = outcome == null ? PodSync.NEVER : outcome.nextChange(probe.kind().handler, ran());
-            return change == PodSync.NEVER ? change : probe.after(change - 1);
+            long change = outcome == null ? Millis.NEVER : outcome.nextChange(probe.kind().handler, ran());
+            return change == Millis.NEVER ? change : probe.after(change - 1);
         }
 
         /** Returns why a probe cannot be run, or null. A kubelet counts that as neither a success nor a failure. */

@@ -28,8 +28,8 @@ final class ContainerProcess {
         this.started = started;
     }
 
-    static ContainerProcess start(Container container, PodSync sync) {
-        ContainerProcess process = new ContainerProcess(sync.now);
+    static ContainerProcess start(Container container, SyncPass sync) {
+        ContainerProcess process = new ContainerProcess(sync.now());
         process.inPostStart = container.hook(Handler.POST_START) != null;
         if (isProbed(container, sync.spec())) {
             process.prober = new ContainerProber(false, false);
@@ -77,7 +77,7 @@ final class ContainerProcess {
     }
 
     /** Records an event for each command whose result is assumed. Returns whether there was any. */
-    boolean reportAssumptions(Container container, PodSync sync) {
+    boolean reportAssumptions(Container container, SyncPass sync) {
         ContainerOutcome known = outcome;
         if (known == null || !sync.spec().behavior().isInterpreted()) {
             return false;
@@ -129,14 +129,14 @@ final class ContainerProcess {
      * @param message the message of the Killing event
      * @param restart whether the container is started again regardless of its exit code
      */
-    void stop(Container container, String message, long graceMillis, boolean restart, PodSync sync) {
+    void stop(Container container, String message, long graceMillis, boolean restart, SyncPass sync) {
         stop(container, message, graceMillis, restart, -1, sync);
     }
 
     private void stop(Container container, String message, long graceMillis, boolean restart, int forcedCode,
-            PodSync sync) {
+            SyncPass sync) {
         if (stop == null) {
-            stop = new ContainerStop(sync.now, graceMillis, restart, forcedCode);
+            stop = new ContainerStop(sync.now(), graceMillis, restart, forcedCode);
             sync.normal(container, "Killing", message);
         }
     }
@@ -147,8 +147,8 @@ final class ContainerProcess {
      * @param mayStop whether the containers that must stop before this one have done so
      */
     @Nullable
-    ContainerExit sync(Container container, boolean mayStop, PodSync sync) {
-        ContainerExit own = plan(container, sync.spec()).exit(sync.now);
+    ContainerExit sync(Container container, boolean mayStop, SyncPass sync) {
+        ContainerExit own = plan(container, sync.spec()).exit(sync.now());
         if (own != null && sync.isDue(own.at())) {
             return own.reason().equals(ContainerExit.START_ERROR_REASON) && outcome != null
                     && outcome.ending() instanceof Ending.StartError error
@@ -172,10 +172,10 @@ final class ContainerProcess {
         return stop == null ? null : stop.sync(container, outcome, started, mayStop, sync);
     }
 
-    private void runPostStart(Container container, PodSync sync) {
+    private void runPostStart(Container container, SyncPass sync) {
         Hook hook = container.hook(Handler.POST_START);
         Ending.Exit result = hook == null ? null : hook.run(outcome, 0);
-        if (result == null || !sync.isDue(PodSync.after(started, result.millis()))) {
+        if (result == null || !sync.isDue(Millis.after(started, result.millis()))) {
             return;
         }
         if (result.code() == 0) {
@@ -187,7 +187,7 @@ final class ContainerProcess {
         }
     }
 
-    private void stopAfter(ContainerProber.Failure failure, Container container, PodSync sync) {
+    private void stopAfter(ContainerProber.Failure failure, Container container, SyncPass sync) {
         Probe probe = failure.probe();
         boolean restart = container.restart().policy() != RestartRules.Policy.NEVER;
         int exitCode = sync.spec().behavior().exitCode();

@@ -20,7 +20,7 @@ final class ContainerStop {
     private final int forcedCode;
     private final long deadline;
     private boolean hookEnded;
-    private long signalled = PodSync.NEVER;
+    private long signalled = Millis.NEVER;
 
     /** @param restarts whether the container is started again regardless of its exit code */
     ContainerStop(long now, long graceMillis, boolean restarts, int forcedCode) {
@@ -43,13 +43,13 @@ final class ContainerStop {
      */
     @Nullable
     ContainerExit sync(Container container, @Nullable ContainerOutcome outcome, long started, boolean isNext,
-            PodSync sync) {
-        if (signalled == PodSync.NEVER) {
+            SyncPass sync) {
+        if (signalled == Millis.NEVER) {
             hookEnded = hookEnded || runHook(container, outcome, started, sync);
             if (!(hookEnded && isNext) && !sync.isDue(deadline)) {
                 return null;
             }
-            signalled = sync.now;
+            signalled = sync.now();
         }
         ContainerExit killed = ContainerExit.of(Math.max(deadline, signalled + GRACE_MILLIS_MIN), ContainerExit.KILLED);
         ContainerExit own = reaction(container, outcome, started, sync);
@@ -64,13 +64,13 @@ final class ContainerStop {
     }
 
     /** Returns whether the preStop hook has ended. */
-    private boolean runHook(Container container, @Nullable ContainerOutcome outcome, long started, PodSync sync) {
+    private boolean runHook(Container container, @Nullable ContainerOutcome outcome, long started, SyncPass sync) {
         Hook hook = container.hook(Handler.PRE_STOP);
         if (hook == null) {
             return true;
         }
         Ending.Exit result = hook.run(outcome, begun - started);
-        if (result == null || !sync.isDue(PodSync.after(begun, result.millis()))) {
+        if (result == null || !sync.isDue(Millis.after(begun, result.millis()))) {
             return false;
         }
         if (result.code() != 0) {
@@ -79,13 +79,13 @@ final class ContainerStop {
         return true;
     }
 
-    private static void reportFailedHook(Container container, PodSync sync) {
+    private static void reportFailedHook(Container container, SyncPass sync) {
         sync.warning(container, "FailedPreStopHook", "PreStopHook failed");
     }
 
     /** Returns the exit that SIGTERM causes, or null if the process ignores the signal. */
     private @Nullable ContainerExit reaction(Container container, @Nullable ContainerOutcome outcome, long started,
-            PodSync sync) {
+            SyncPass sync) {
         Ending ending = outcome == null ? Ending.NEVER : outcome.termination().at(signalled - started);
         int annotated = sync.spec().behavior().of(container).stopSeconds();
         long delay = annotated >= 0 ? annotated * 1_000L : sync.stopMillis();
@@ -93,7 +93,7 @@ final class ContainerStop {
             return ContainerExit.of(signalled + (annotated >= 0 ? delay : 0), forcedCode);
         }
         if (ending instanceof Ending.Exit exit) {
-            return ContainerExit.of(PodSync.after(signalled, annotated >= 0 ? delay : Math.max(delay, exit.millis())),
+            return ContainerExit.of(Millis.after(signalled, annotated >= 0 ? delay : Math.max(delay, exit.millis())),
                     exit.code(), exit.message());
         }
         return annotated >= 0 || ending instanceof Ending.Unknown

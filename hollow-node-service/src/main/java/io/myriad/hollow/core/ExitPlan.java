@@ -35,13 +35,13 @@ record ExitPlan(PodSpec pod, Container container, @Nullable Ending ending, long 
             return byAnnotations(behavior);
         }
         if (ending instanceof Ending.Exit exit) {
-            return ContainerExit.of(PodSync.after(started, Math.max(exit.millis(), shortestRun())), exit.code(),
+            return ContainerExit.of(Millis.after(started, Math.max(exit.millis(), shortestRun())), exit.code(),
                     exit.message());
         }
         if (ending instanceof Ending.StartError error) {
             return error.refusal().stage() == Refusal.Stage.KERNEL
                     ? ContainerExit.of(started, ContainerExit.EXEC_ERROR)
-                    : new ContainerExit(started, ContainerExit.START_ERROR, ContainerExit.START_ERROR_REASON,
+                    : new ContainerExit(started, Ending.StartError.EXIT_CODE, ContainerExit.START_ERROR_REASON,
                             error.refusal().template());
         }
         return isAssumedToComplete() ? ContainerExit.of(started + shortestRun(), 0) : null;
@@ -113,7 +113,7 @@ record ExitPlan(PodSpec pod, Container container, @Nullable Ending ending, long 
         double limit = Math.min(own > 0 ? own * shares : Double.MAX_VALUE,
                 pod.memoryLimit() > 0 ? pod.memoryLimit() : Double.MAX_VALUE);
         long at = usage.firstAbove(limit, Math.max(now, started + Behavior.DEFAULT_RUN_MILLIS));
-        return at == PodSync.NEVER ? null : ContainerExit.outOfMemory(at);
+        return at == Millis.NEVER ? null : ContainerExit.outOfMemory(at);
     }
 
     /**

@@ -28,7 +28,7 @@ record Hook(Handler handler, boolean exec, long sleepMillis, boolean invalid) {
     private static Stream<Hook> of(Handler handler, JsonNode hook, JsonNode container) {
         return hook.isObject()
                 ? Stream.of(new Hook(handler, hook.has("exec"),
-                        PodSync.millis(hook.path("sleep").path("seconds").asLong(0)),
+                        Millis.ofSeconds(hook.path("sleep").path("seconds").asLong(0)),
                         hook.has("tcpSocket") || Probe.port(hook.path("httpGet").path("port"),
                                 container.path("ports")) == Probe.UNKNOWN_PORT))
                 : Stream.empty();
@@ -48,7 +48,7 @@ record Hook(Handler handler, boolean exec, long sleepMillis, boolean invalid) {
         return switch (ending) {
             case Ending.Exit exit -> exit;
             case Ending.Never never -> null;
-            case Ending.StartError error -> new Ending.Exit(0, ContainerExit.START_ERROR, "");
+            case Ending.StartError error -> new Ending.Exit(0, Ending.StartError.EXIT_CODE, "");
             default -> new Ending.Exit(0, 0, "");
         };
     }

@@ -17,7 +17,7 @@ import io.myriad.api.value.Cidr;
  *
  * <p>A kubelet ends when its Node is deleted or no longer marked, or when another program acquires its Lease.
  */
-final class Kubelet {
+final class Kubelet implements NodePods.Host {
     final int index;
     final String name;
     private final NodeContext context;
@@ -60,11 +60,11 @@ final class Kubelet {
         this.state = state;
         this.settled = state.resources();
         this.resources = settled;
-        this.view = NodeView.of(state, resources, List.of(), NodeHealth.HEALTHY);
+        this.view = viewOf(state, resources, List.of(), NodeHealth.HEALTHY);
         this.lease = new NodeLease(this, context, knownLease);
         this.status = new NodeStatusWriter(this, context);
         this.outages = new NodeOutages(this, context);
-        this.pods = new NodePods(this, context.pods());
+        this.pods = new NodePods(index, name, this, context.pods());
     }
 
     /** @param afterLoss whether this kubelet replaces one that has lost the Lease */
@@ -145,16 +145,21 @@ final class Kubelet {
         return state;
     }
 
-    /** Returns what the kubelet knows of its Node. */
-    NodeView view() {
+    @Override
+    public NodeView view() {
         return view;
     }
 
-    /** Returns the view for a Node that was read directly, and may be newer than the last one seen. */
-    NodeView view(JsonNode node) {
+    @Override
+    public NodeView view(JsonNode node) {
         NodeState read = context.reader().read(node);
-        return NodeView.of(read, read.resources().completed(settled, context.profile().capacity()), view.addresses(),
+        return viewOf(read, read.resources().completed(settled, context.profile().capacity()), view.addresses(),
                 health());
+    }
+
+    private static NodeView viewOf(NodeState node, NodeResources resources, List<String> addresses, NodeHealth health) {
+        return new NodeView(node.name(), node.os(), node.reported().version(), resources.amounts(), node.labels(),
+                node.taints(), addresses, health == NodeHealth.MEMORY_PRESSURE, health == NodeHealth.DISK_PRESSURE);
     }
 
     /** Returns the status that the kubelet reports, apart from the conditions. */
@@ -187,11 +192,8 @@ final class Kubelet {
         return lease.isHeld() || (outages.isDown() && !isStandingBy());
     }
 
-    /**
-     * Whether the Node's status in the API is up to date. Until it is, the node lifecycle controller keeps marking its
-     * pods as not ready.
-     */
-    boolean isReported() { return status.isReported(); }
+    @Override
+    public boolean isReported() { return status.isReported(); }
 
     int pods() {
         return pods.size();
@@ -229,7 +231,7 @@ final class Kubelet {
     void standBy() {
         status.rebooted(""); // a reboot is the holder's to simulate
         pods.close();
-        pods = new NodePods(this, context.pods());
+        pods = new NodePods(index, name, this, context.pods());
         listener.changed(this);
     }
 
@@ -281,11 +283,11 @@ final class Kubelet {
         }
         evictions = PressureEvictions.follow(evictions,
                 isActive() && !pods.isSuspended() ? health() : NodeHealth.HEALTHY,
-                this, pods);
+                this, pods, context.wheel());
     }
 
     private void update(PodAddresses addresses) {
-        view = NodeView.of(state, resources, hostAddresses(addresses.ranges()), health());
+        view = viewOf(state, resources, hostAddresses(addresses.ranges()), health());
         context.network().put(index, view, addresses, outages.isDown());
         status.compare();
         status.flush();
@@ -335,7 +337,7 @@ final class Kubelet {
 
     private void patched(NodeInput.NodePatched answer) {
         patchedVersion = answer.version();
-        if (isSuccess(answer.code())) {
+        if (ResponseCodes.isSuccess(answer.code())) {
             patching = false;
             refresh();
             return;
@@ -368,9 +370,5 @@ final class Kubelet {
     /** Records a change of a condition. */
     void statusEvent(String reason) {
         event(EventType.NORMAL, reason, "Node " + name + " status is now: " + reason);
-    }
-
-    static boolean isSuccess(int code) {
-        return code >= 200 && code < 300;
     }
 }

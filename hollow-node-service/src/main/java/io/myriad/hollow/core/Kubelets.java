@@ -114,7 +114,7 @@ final class Kubelets implements Kubelet.Listener {
     /** Starts the kubelets only now, because addresses cannot be allocated before all Nodes are known. */
     private void listed(Map<String, byte[]> leases) {
         listed = true;
-        context.pods().mounts().awaitPods((int) states.values().stream().filter(NodeState::marked).count());
+        context.pods().awaitPods((int) states.values().stream().filter(NodeState::marked).count());
         states.values().forEach(node -> follow(node, leases.getOrDefault(node.name(), NO_LEASE)));
         context.registrar().start();
     }

@@ -147,7 +147,7 @@ final class NodeLease {
     void answered(NodeInput.LeaseWritten answer) {
         Request request = inFlight;
         inFlight = Request.NONE;
-        if (Kubelet.isSuccess(answer.code())) {
+        if (ResponseCodes.isSuccess(answer.code())) {
             if (request == Request.READ) {
                 found(answer.lease());
             } else {

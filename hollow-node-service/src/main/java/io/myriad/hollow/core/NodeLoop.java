@@ -29,7 +29,7 @@ public final class NodeLoop {
     private final NodeApi api;
     private final Shard shard;
     private final TimingWheel wheel;
-    private final PodWriteQueue podWrites = new PodWriteQueue(POD_CALLS_MAX);
+    private final KubeletContext context;
     private final SimulatedNetwork network;
     private final Kubelets kubelets;
     private volatile boolean failed;
@@ -46,9 +46,7 @@ public final class NodeLoop {
         this.shard = shard;
         this.wheel = new TimingWheel(nowMillis);
         this.network = new SimulatedNetwork(profile.kubeletPort());
-        ReferencedObjects objects = new ReferencedObjects(podApi, wheel);
-        KubeletContext context = new KubeletContext(profile, podApi, wheel, clock, random, objects,
-                new VolumeMounts(objects, wheel), podWrites, new CommandResults(podApi));
+        this.context = KubeletContext.of(profile, podApi, wheel, clock, random, POD_CALLS_MAX);
         this.kubelets = new Kubelets(registrations, shard, context, api, network);
     }
 
@@ -127,12 +125,12 @@ public final class NodeLoop {
 
     /** Returns the number of in-flight pod writes. Thread-safe. */
     public int podCalls() {
-        return podWrites.calls();
+        return context.podCalls();
     }
 
     /** Returns the number of pods with a queued write. Thread-safe. */
     public int podsWaiting() {
-        return podWrites.length();
+        return context.podsWaiting();
     }
 
     /** Returns the number of nodes that this process simulates or is still to register. Thread-safe. */

@@ -18,10 +18,26 @@ import tools.jackson.databind.JsonNode;
 final class NodePods {
     private static final long RETRY_MILLIS = 1_000;
 
+    /** The kubelet that runs the pods. */
+    interface Host {
+        /** Returns what the kubelet knows of its Node. */
+        NodeView view();
+
+        /** Returns the view for a Node that was read directly, and may be newer than the last one seen. */
+        NodeView view(JsonNode node);
+
+        /**
+         * Whether the Node's status in the API is up to date. Until it is, the node lifecycle controller keeps marking
+         * its pods as not ready.
+         */
+        boolean isReported();
+    }
+
     final int index;
     final PodEvents events;
     final KubeletContext context;
-    private final Kubelet kubelet;
+    private final String name;
+    private final Host kubelet;
     private final Map<String, PodWorker> pods = new HashMap<>();
     private @Nullable PodAddresses addresses;
     /** The pods whose admission waits for the in-flight read of the Node, in the order of their arrival. */
@@ -33,17 +49,18 @@ final class NodePods {
     /** Whether the node has gone down for a reboot, and is still suspended. */
     private boolean rebooting;
 
-    NodePods(Kubelet kubelet, KubeletContext context) {
-        this.index = kubelet.index;
+    NodePods(int index, String name, Host kubelet, KubeletContext context) {
+        this.index = index;
+        this.name = name;
         this.kubelet = kubelet;
         this.context = context;
-        this.events = new PodEvents(this, kubelet.name);
+        this.events = new PodEvents(this, name);
     }
 
     /** Starts to watch the node's pods, which get their IPs from the given allocator. */
     void start(PodAddresses allocator) {
         addresses = allocator;
-        context.api().watchPods(index, kubelet.name);
+        context.api().watchPods(index, name);
     }
 
     /** Forgets all pods without any further write. */
@@ -176,7 +193,7 @@ final class NodePods {
 
     private void readNodeFor(Set<PodWorker> waiting) {
         if (!waiting.isEmpty()) {
-            context.api().readNode(index, kubelet.name);
+            context.api().readNode(index, name);
         }
         awaitingNode = waiting;
     }
@@ -228,18 +245,20 @@ final class NodePods {
     boolean isRebooting() { return rebooting; }
 
     /**
-     * A pod that the kubelet may evict under node pressure, with the inputs of its ranking. Amounts are bytes.
+     * A pod that the kubelet may evict under node pressure.
      *
-     * @param pod call {@link PodWorker#evict} to evict it
+     * @param spec its spec with the allocated resources
+     * @param memoryUsage in bytes
+     * @param eviction evicts it with the given message
      */
-    record EvictionCandidate(PodWorker pod, int priority, long memoryUsage, long memoryRequest, long storageRequest) {}
+    record EvictionCandidate(String name, PodSpec spec, long memoryUsage, Consumer<String> eviction) {}
 
     /** Returns the active pods that are neither critical nor being stopped. */
     List<EvictionCandidate> evictionCandidates() {
         Instant now = context.clock().instant();
         return pods.values().stream().filter(pod -> pod.isEvictable() && !pod.allocated().isCritical())
-                .map(pod -> new EvictionCandidate(pod, pod.allocated().priority(), pod.allocated().memoryUsage(now),
-                        pod.allocated().requested("memory"), pod.allocated().requested("ephemeral-storage")))
+                .map(pod -> new EvictionCandidate(pod.pod().name(), pod.allocated(), pod.allocated().memoryUsage(now),
+                        message -> pod.guard(worker -> worker.evict(PodFailure.evicted(message)))))
                 .toList();
     }
 }

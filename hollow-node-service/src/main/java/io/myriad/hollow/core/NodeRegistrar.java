@@ -88,7 +88,7 @@ final class NodeRegistrar {
     }
 
     void answered(NodeInput.Registered answer) {
-        if (Kubelet.isSuccess(answer.code())) {
+        if (ResponseCodes.isSuccess(answer.code())) {
             calls--;
             send();
         } else {

@@ -178,7 +178,7 @@ final class NodeStatusWriter {
         if (update == null) {
             return;
         }
-        if (!Kubelet.isSuccess(answer.code())) {
+        if (!ResponseCodes.isSuccess(answer.code())) {
             heartbeatAfter(context.retryMillis());
             if (answer.code() == 409 && kubelet.state().version() != update.baseVersion) {
                 flush();

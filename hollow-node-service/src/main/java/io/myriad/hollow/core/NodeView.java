@@ -17,10 +17,4 @@ public record NodeView(String name, String os, String version, Map<String, Long>
         List<Taint> taints, List<String> addresses, boolean memoryPressure, boolean diskPressure) {
     /** A taint of the node. The value is empty if it has none. */
     public record Taint(String key, String value, String effect) {}
-
-    static NodeView of(NodeState node, NodeResources resources, List<String> addresses, NodeHealth health) {
-        return new NodeView(node.name(), node.os(), node.reported().version(), resources.amounts(), node.labels(),
-                node.taints(), addresses,
-                health == NodeHealth.MEMORY_PRESSURE, health == NodeHealth.DISK_PRESSURE);
-    }
 }

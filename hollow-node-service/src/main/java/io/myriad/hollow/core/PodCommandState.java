@@ -47,7 +47,7 @@ final class PodCommandState {
         return outcome;
     }
 
-    /** See {@link PodSync#reevaluate}. */
+    /** See {@link SyncPass#reevaluate}. */
     void invalidate(boolean always) {
         outdated |= own || always;
     }
@@ -66,7 +66,7 @@ final class PodCommandState {
         boolean individual = outcome != null;
         awaited = "";
         if (result == null) {
-            retryAt = now + PodSync.PERIOD_MILLIS;
+            retryAt = now + SyncPass.PERIOD_MILLIS;
             return individual && ++failures < INDIVIDUAL_ATTEMPTS_MAX;
         }
         own = individual;

@@ -34,9 +34,10 @@ record PodConditions(ArrayNode conditions, PodView pod) {
         }
         PodResize resize = run.resize();
         if (resize != null) {
-            addOrRemove(PodResize.PENDING, !resize.reason().isEmpty() && !run.hasEnded(), resize.reason(),
+            addOrRemove(ReportedStatus.RESIZE_PENDING, !resize.reason().isEmpty() && !run.hasEnded(), resize.reason(),
                     resize.problem(), resize.since());
-            addOrRemove(PodResize.IN_PROGRESS, resize.isInProgress() && !run.hasEnded(), "", "", resize.since());
+            addOrRemove(ReportedStatus.RESIZE_IN_PROGRESS, resize.isInProgress() && !run.hasEnded(), "", "",
+                    resize.since());
         }
     }
 

@@ -127,16 +127,16 @@ final class PodContainers {
         return life.spec().kind() == Container.Kind.SIDECAR;
     }
 
-    /** Returns when the annotations have the pod evicted, or {@link PodSync#NEVER}. */
+    /** Returns when the annotations have the pod evicted, or {@link Millis#NEVER}. */
     long evictionTime(Behavior behavior) {
         if (behavior.fault() != Behavior.Fault.EVICTION) {
-            return PodSync.NEVER;
+            return Millis.NEVER;
         }
         return lives.stream().filter(life -> behavior.appliesTo(life.spec()))
                 .mapToLong(life -> life.state() instanceof ContainerState.Running running
                         ? running.started() + behavior.runMillis()
-                        : PodSync.NEVER)
-                .min().orElse(PodSync.NEVER);
+                        : Millis.NEVER)
+                .min().orElse(Millis.NEVER);
     }
 
     // ---- running
@@ -146,16 +146,16 @@ final class PodContainers {
      *
      * @param mayStart whether the pod has a sandbox in which containers can start
      */
-    void sync(boolean mayStart, PodSync sync) {
+    void sync(boolean mayStart, SyncPass sync) {
         if (mode == Mode.RUNNING) {
             addEphemeral(sync.spec());
             run(mayStart, sync);
-            sync.wakeAt(mode == Mode.RUNNING ? evictionTime(sync.spec().behavior()) : PodSync.NEVER);
+            sync.wakeAt(mode == Mode.RUNNING ? evictionTime(sync.spec().behavior()) : Millis.NEVER);
         }
         if ((mode == Mode.RESTARTING_ALL || mode == Mode.STOPPING) && syncStops(sync)) {
             if (mode == Mode.STOPPING) {
                 finish(sync);
-            } else if (sync.isDue(restartedAllAt + PodSync.PERIOD_MILLIS)) {
+            } else if (sync.isDue(restartedAllAt + SyncPass.PERIOD_MILLIS)) {
                 lives.stream().filter(PodContainers::takesPartInRestart).forEach(life -> life.remove(sync));
                 passed = 0;
                 mode = Mode.RUNNING;
@@ -172,7 +172,7 @@ final class PodContainers {
         }
     }
 
-    private void run(boolean mayStart, PodSync sync) {
+    private void run(boolean mayStart, SyncPass sync) {
         PodSpec spec = sync.spec();
         // A kubelet starts containers one at a time, so a postStart hook holds up those that follow.
         boolean free = mayStart;
@@ -189,7 +189,7 @@ final class PodContainers {
             }
         }
         if (initializedAt == 0 && passed == spec.initCount()) {
-            initializedAt = sync.now;
+            initializedAt = sync.now();
         }
         if (restartAll) {
             restartAll(sync);
@@ -216,9 +216,9 @@ final class PodContainers {
         return life.spec().kind() != Container.Kind.EPHEMERAL;
     }
 
-    private void restartAll(PodSync sync) {
+    private void restartAll(SyncPass sync) {
         mode = Mode.RESTARTING_ALL;
-        restartedAllAt = sync.now;
+        restartedAllAt = sync.now();
         lives.stream().filter(PodContainers::takesPartInRestart).forEach(life -> life.stop("killing", 0, sync));
         sync.change();
     }
@@ -230,16 +230,16 @@ final class PodContainers {
     }
 
     /** Ends the named container, if it is running, with an exit code that its command did not determine. */
-    void exit(String container, int exitCode, PodSync sync) {
+    void exit(String container, int exitCode, SyncPass sync) {
         for (ContainerLife life : lives) {
-            if (life.spec().name().equals(container) && life.exit(ContainerExit.of(sync.now, exitCode), sync)) {
+            if (life.spec().name().equals(container) && life.exit(ContainerExit.of(sync.now(), exitCode), sync)) {
                 sync.change();
             }
         }
     }
 
     /** Loses all processes, because the node has rebooted. If the pod goes on, it is initialized again. */
-    void reboot(PodSync sync) {
+    void reboot(SyncPass sync) {
         lives.forEach(life -> life.reboot(sync));
         if (mode == Mode.RUNNING && !every(Container.Kind.REGULAR, ContainerLife::isFinished)) {
             lives.stream().filter(life -> life.spec().kind() == Container.Kind.INIT).forEach(life -> life.rerun(sync));
@@ -251,7 +251,7 @@ final class PodContainers {
     // ---- stopping
 
     /** Begins to stop all containers for good. */
-    void stop(long graceMillis, PodSync sync) {
+    void stop(long graceMillis, SyncPass sync) {
         if (mode != Mode.STOPPED) {
             mode = Mode.STOPPING;
             for (ContainerLife life : lives) {
@@ -261,13 +261,13 @@ final class PodContainers {
     }
 
     /** Ends all containers for good with SIGKILL. */
-    void kill(PodSync sync) {
+    void kill(SyncPass sync) {
         stop(0, sync);
-        lives.forEach(life -> life.exit(ContainerExit.of(sync.now, ContainerExit.KILLED), sync));
+        lives.forEach(life -> life.exit(ContainerExit.of(sync.now(), ContainerExit.KILLED), sync));
     }
 
     /** Advances the stops and returns whether all are complete. A kubelet reports no exit before that. */
-    private boolean syncStops(PodSync sync) {
+    private boolean syncStops(SyncPass sync) {
         boolean laterStopped = true;
         boolean allStopped = true;
         for (ContainerLife life : lives.reversed()) {
@@ -278,7 +278,7 @@ final class PodContainers {
         return mode == Mode.RESTARTING_ALL ? laterStopped : allStopped;
     }
 
-    private void finish(PodSync sync) {
+    private void finish(SyncPass sync) {
         mode = Mode.STOPPED;
         interrupted = !every(Container.Kind.REGULAR, ContainerLife::hasRun) && !hasInitFailed();
         boolean initialized = initializedAt > 0 || sync.spec().initCount() == 0;

@@ -9,14 +9,9 @@ import io.myriad.api.tree.JsonNodes;
 
 /** The in-place resize of a pod, from the change of its spec until its containers have the new resources. */
 final class PodResize {
-    /** The condition of a resize that the node has not accepted. */
-    static final String PENDING = "PodResizePending";
-    /** The condition of an accepted resize that waits for containers to restart. */
-    static final String IN_PROGRESS = "PodResizeInProgress";
-
     private static final String DEFERRED = "Deferred";
 
-    /** The reason of the condition {@link #PENDING}, or empty. */
+    /** The reason of the condition {@link ReportedStatus#RESIZE_PENDING}, or empty. */
     private String reason = "";
     private String problem = "";
     private boolean inProgress;
@@ -56,7 +51,7 @@ final class PodResize {
         if (refusal.isEmpty()) {
             refuse("", "", sync);
             inProgress = true;
-            since = sync.now;
+            since = sync.now();
             node.events.normal(pod, "ResizeStarted", "Pod resize started: " + summary(pod, pod.spec(), ""));
             sync.change();
             return pod.spec();
@@ -73,7 +68,7 @@ final class PodResize {
         if (newProblem.equals(problem)) {
             return false;
         }
-        since = newReason.equals(reason) ? since : sync.now;
+        since = newReason.equals(reason) ? since : sync.now();
         reason = newReason;
         problem = newProblem;
         sync.change();

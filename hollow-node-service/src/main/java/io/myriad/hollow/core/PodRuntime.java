@@ -85,7 +85,7 @@ final class PodRuntime {
     void begin() {
         sync(sync -> {
             if (worker.pod().address().isEmpty()) {
-                sandbox.createAt(sync.now + node().context.profile().podStartMillis());
+                sandbox.createAt(sync.now() + node().context.profile().podStartMillis());
                 sync.change();
             } else {
                 sandbox.adopt(worker, lastTransition);
@@ -167,7 +167,7 @@ final class PodRuntime {
         return true;
     }
 
-    /** See {@link PodSync#reevaluate}. */
+    /** See {@link SyncPass#reevaluate}. */
     void reevaluate(boolean always) {
         if (commands == null && always) {
             commands = new PodCommandState(worker, PodCommands.NONE);
@@ -217,7 +217,7 @@ final class PodRuntime {
     void close() {
         if (!closed) {
             closed = true;
-            wakeAt(PodSync.NEVER);
+            wakeAt(Millis.NEVER);
             cancelCommands();
             sandbox.release(worker);
         }
@@ -254,7 +254,7 @@ final class PodRuntime {
         }
         boolean ended = containers.haveEnded();
         if (ended || wasReady != isReady()) {
-            lastTransition = sync.now;
+            lastTransition = sync.now();
         }
         changed |= sync.hasChanged();
         if (changed && (ended || !sync.awaitsLookup())) {
@@ -273,7 +273,7 @@ final class PodRuntime {
             return;
         }
         long deadline = allocated.activeDeadlineSeconds();
-        if (deadline >= 0 && sync.isDue(accepted + PodSync.millis(deadline))) {
+        if (deadline >= 0 && sync.isDue(accepted + Millis.ofSeconds(deadline))) {
             fail(PodFailure.DEADLINE_EXCEEDED, EventType.NORMAL, allocated.graceMillis(), sync);
         } else if (sync.isDue(containers.evictionTime(allocated.behavior()))) {
             fail(PodFailure.EVICTED, EventType.WARNING, 0, sync);
@@ -292,7 +292,7 @@ final class PodRuntime {
     private void stopIfTerminating(PodSync sync) {
         PodView pod = worker.pod();
         if (pod.terminating() || pod.hasEnded()) {
-            containers.stop(pod.terminating() ? PodSync.millis(pod.graceSeconds()) : allocated.graceMillis(), sync);
+            containers.stop(pod.terminating() ? Millis.ofSeconds(pod.graceSeconds()) : allocated.graceMillis(), sync);
         }
     }
 
@@ -305,7 +305,7 @@ final class PodRuntime {
         if (timer != null) {
             timer.cancel();
         }
-        timer = due == PodSync.NEVER ? null : worker.after(due - time, () -> {
+        timer = due == Millis.NEVER ? null : worker.after(due - time, () -> {
             time = Math.max(time, due);
             sync();
         });

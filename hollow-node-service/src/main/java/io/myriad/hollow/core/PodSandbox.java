@@ -79,14 +79,14 @@ final class PodSandbox {
             report(worker, "DNSConfigForming", warning);
         }
         created = true;
-        time = sync.now;
+        time = sync.now();
         problem = "";
         sync.change();
     }
 
     /** Schedules a retry, and reports the problem if it is new. */
     private void fail(PodWorker worker, PodSync sync, String reason, String message) {
-        time = sync.now + PodSync.PERIOD_MILLIS;
+        time = sync.now() + SyncPass.PERIOD_MILLIS;
         sync.wakeAt(time);
         report(worker, reason, message);
     }

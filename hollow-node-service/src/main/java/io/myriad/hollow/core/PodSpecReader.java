@@ -58,7 +58,7 @@ final class PodSpecReader {
         return new PodSpec(List.copyOf(containers), spec.path("initContainers").size(),
                 spec.path("hostNetwork").asBoolean(false), spec.path("os").path("name").asString("").equals("windows"),
                 spec.path("activeDeadlineSeconds").asLong(-1),
-                PodSync.millis(spec.path("terminationGracePeriodSeconds").asLong(DEFAULT_GRACE_SECONDS)),
+                Millis.ofSeconds(spec.path("terminationGracePeriodSeconds").asLong(DEFAULT_GRACE_SECONDS)),
                 spec.path("priority").asInt(0), resources, PodSpec.Request.allOf(resources.path("requests")),
                 PodSpec.Request.amount("memory", spec.path("resources").path("limits")),
                 behavior, ReferenceReader.ofVolumes(namespace, spec, behavior.isInterpreted()), hostPorts(spec),

@@ -96,7 +96,8 @@ public final class PodViewReader {
         }
         long acceptedMillis = ReportedStatus.millis(status.at("startTime"));
         String phase = share(status.at("phase").text());
-        boolean resizing = conditions.containsKey(PodResize.PENDING) || conditions.containsKey(PodResize.IN_PROGRESS);
+        boolean resizing = conditions.containsKey(ReportedStatus.RESIZE_PENDING)
+                || conditions.containsKey(ReportedStatus.RESIZE_IN_PROGRESS);
         ReportedStatus reported = (uniform && !resizing) || PodView.isTerminal(phase)
                 ? ReportedStatus.UNIFORM
                 : ReportedStatus.of(status, resizing);

@@ -141,7 +141,7 @@ final class PodWrites {
     void answered(int code) {
         Supplier<ObjectNode> failed = current;
         current = null;
-        if (Kubelet.isSuccess(code)) {
+        if (ResponseCodes.isSuccess(code)) {
             busy = false;
             deletes &= failed != null;
             send();

@@ -29,11 +29,11 @@ final class PressureEvictions {
     private static final String STORAGE = "ephemeral-storage";
 
     /** A pod with its usage and request of the starved resource, in bytes. */
-    private record Ranked(PodWorker pod, int priority, long usage, long request) {}
+    private record Ranked(EvictionCandidate pod, long usage, long request) {}
 
     private static final Comparator<Ranked> ORDER = Comparator.comparing((Ranked one) -> one.usage <= one.request)
-            .thenComparingInt(Ranked::priority).thenComparingLong(one -> one.request - one.usage)
-            .thenComparing(one -> one.pod.pod().name());
+            .thenComparingInt(one -> one.pod.spec().priority()).thenComparingLong(one -> one.request - one.usage)
+            .thenComparing(one -> one.pod.name());
 
     private final Kubelet kubelet;
     private final NodePods pods;
@@ -57,7 +57,7 @@ final class PressureEvictions {
      * @param current the evictions so far, which are stopped unless they are returned
      */
     static @Nullable PressureEvictions follow(@Nullable PressureEvictions current, NodeHealth health, Kubelet kubelet,
-            NodePods pods) {
+            NodePods pods, TimingWheel wheel) {
         String resource = switch (health) {
             case MEMORY_PRESSURE -> MEMORY;
             case DISK_PRESSURE -> STORAGE;
@@ -69,7 +69,7 @@ final class PressureEvictions {
             }
             current.stop();
         }
-        return resource.isEmpty() ? null : new PressureEvictions(kubelet, pods, pods.context.wheel(), resource);
+        return resource.isEmpty() ? null : new PressureEvictions(kubelet, pods, wheel, resource);
     }
 
     void stop() {
@@ -83,16 +83,16 @@ final class PressureEvictions {
             kubelet.event(EventType.WARNING, "EvictionThresholdMet", "Attempting to reclaim " + resource);
         }
         if (victim != null) {
-            victim.pod.guard(pod -> pod.evict(PodFailure.evicted(message(victim))));
+            victim.pod.eviction().accept(message(victim));
         }
         timer = wheel.after(INTERVAL_MILLIS, this::evictOne);
     }
 
     private Ranked ranked(EvictionCandidate pod) {
         return resource.equals(MEMORY)
-                ? new Ranked(pod.pod(), pod.priority(),
-                        pod.memoryUsage() > 0 ? pod.memoryUsage() : UNREQUESTED_MEMORY_BYTES, pod.memoryRequest())
-                : new Ranked(pod.pod(), pod.priority(), DISK_BYTES, pod.storageRequest());
+                ? new Ranked(pod, pod.memoryUsage() > 0 ? pod.memoryUsage() : UNREQUESTED_MEMORY_BYTES,
+                        pod.spec().requested(MEMORY))
+                : new Ranked(pod, DISK_BYTES, pod.spec().requested(STORAGE));
     }
 
     private String message(Ranked victim) {
@@ -101,7 +101,7 @@ final class PressureEvictions {
                 : pods.view().allocatable().getOrDefault(STORAGE, 0L) / DISK_THRESHOLD_DIVISOR;
         StringBuilder message = new StringBuilder("The node was low on resource: " + resource + ". Threshold quantity: "
                 + bytes(threshold) + ", available: " + bytes(threshold / 2) + ". ");
-        List<Container> containers = victim.pod.allocated().containers().stream()
+        List<Container> containers = victim.pod.spec().containers().stream()
                 .filter(container -> container.kind() == Container.Kind.REGULAR).toList();
         for (Container container : victim.usage > victim.request ? containers : List.<Container>of()) {
             long usage = victim.usage / containers.size();

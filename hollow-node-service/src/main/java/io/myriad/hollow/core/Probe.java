@@ -70,7 +70,7 @@ record Probe(Kind kind, JsonNode handler, int port, long delayMillis, long perio
                 Math.max(1, probe.path("periodSeconds").asInt(PERIOD_SECONDS)) * 1_000L,
                 Math.max(1, probe.path("timeoutSeconds").asInt(1)) * 1_000L,
                 probe.has("terminationGracePeriodSeconds")
-                        ? PodSync.millis(probe.path("terminationGracePeriodSeconds").asLong(0))
+                        ? Millis.ofSeconds(probe.path("terminationGracePeriodSeconds").asLong(0))
                         : -1,
                 Math.max(1, probe.path("successThreshold").asInt(1)),
                 Math.max(1, probe.path("failureThreshold").asInt(FAILURES)));

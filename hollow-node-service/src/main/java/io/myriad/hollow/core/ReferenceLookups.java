@@ -19,7 +19,7 @@ final class ReferenceLookups {
         this.worker = worker;
     }
 
-    /** See {@link PodSync#unresolved}. Each result is returned once, so that the next call checks again. */
+    /** See {@link SyncPass#unresolved}. Each result is returned once, so that the next call checks again. */
     @Nullable
     String take(String owner, List<Reference> references) {
         if (!results.containsKey(owner) && pending.add(owner)) {

@@ -92,7 +92,7 @@ final class ReferencedObjects {
         return entry == null || entry.code == 0 ? null : entry.exclusiveVolume;
     }
 
-    /** See {@link PodSync#hasUnfitValue}. */
+    /** See {@link SyncPass#hasUnfitValue}. */
     boolean hasUnfitValue(List<Reference> references) {
         for (int i = 0; i < references.size(); i++) {
             Reference reference = references.get(i);

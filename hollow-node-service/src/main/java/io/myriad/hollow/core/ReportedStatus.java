@@ -18,6 +18,11 @@ import io.myriad.api.codec.ObjectView;
  * @param allocated the allocated resources if the status has a resize condition, otherwise null
  */
 record ReportedStatus(List<Entry> containers, @Nullable Allocated allocated) {
+    /** The condition of a resize that the node has not accepted. */
+    static final String RESIZE_PENDING = "PodResizePending";
+    /** The condition of an accepted resize that waits for containers to restart. */
+    static final String RESIZE_IN_PROGRESS = "PodResizeInProgress";
+
     /**
      * Stands for the status of most pods, which {@link PodView#startedMillis} describes fully: no container has been
      * created, or all have started at the same time and are ready.

@@ -91,7 +91,7 @@ final class UnsimulatedNodes {
         if (entry == null || entry.reported) {
             return;
         }
-        if (answer.code() != 404 && !Kubelet.isSuccess(answer.code())) {
+        if (answer.code() != 404 && !ResponseCodes.isSuccess(answer.code())) {
             checkAfter(entry, DELAY_MILLIS);
         } else if (answer.code() == 404 || !isRenewedByKubelet(LeaseState.of(answer.lease()), entry.node)) {
             entry.reported = true;

@@ -25,7 +25,10 @@ public sealed interface Ending {
     record AwaitsStdin() implements Ending {}
 
     /** The process cannot be started. */
-    record StartError(Refusal refusal) implements Ending {}
+    record StartError(Refusal refusal) implements Ending {
+        /** The exit code that the runtime reports for such a process. */
+        public static final int EXIT_CODE = 128;
+    }
 
     /**
      * The ending depends on something that is not simulated.
