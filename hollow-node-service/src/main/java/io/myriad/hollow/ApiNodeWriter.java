@@ -25,11 +25,11 @@ import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.hollow.ApiSender.Answer;
-import io.myriad.hollow.core.EventType;
-import io.myriad.hollow.core.NodeApi;
-import io.myriad.hollow.core.NodeInput;
-import io.myriad.hollow.core.NodeStateReader;
-import io.myriad.hollow.core.Shard;
+import io.myriad.hollow.api.EventType;
+import io.myriad.hollow.api.NodeApi;
+import io.myriad.hollow.api.NodeInput;
+import io.myriad.hollow.model.Shard;
+import io.myriad.hollow.node.NodeStateReader;
 import io.myriad.model.simulation.SimulatedNodes;
 import io.myriad.process.LogMarkers;
 

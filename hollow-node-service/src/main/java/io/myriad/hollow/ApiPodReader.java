@@ -13,7 +13,7 @@ import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
-import io.myriad.hollow.core.ObjectName;
+import io.myriad.hollow.model.ObjectName;
 import io.myriad.hollow.server.PodReader;
 
 /** Reads nodes, pods, ConfigMaps, Secrets and Services from the API server for the kubelet API. */

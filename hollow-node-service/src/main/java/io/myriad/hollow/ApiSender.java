@@ -24,8 +24,8 @@ import io.myriad.control.client.Futures;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.control.events.RecordedReasons;
-import io.myriad.hollow.core.EventType;
-import io.myriad.hollow.core.NodeInput;
+import io.myriad.hollow.api.EventType;
+import io.myriad.hollow.api.NodeInput;
 
 /** Sends the simulated kubelets' requests and events, and passes the responses to their loop. Thread-safe. */
 final class ApiSender {

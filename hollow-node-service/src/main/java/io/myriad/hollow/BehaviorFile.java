@@ -13,7 +13,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.codec.YamlReader;
 import io.myriad.files.TextFile;
 import io.myriad.flags.InvalidFlagException;
-import io.myriad.hollow.core.BehaviorRules;
+import io.myriad.hollow.model.BehaviorRules;
 import io.myriad.hollow.stage.Stage;
 import io.myriad.hollow.stage.StageReader;
 

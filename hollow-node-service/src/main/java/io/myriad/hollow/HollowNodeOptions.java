@@ -2,8 +2,8 @@ package io.myriad.hollow;
 
 import io.myriad.control.kubeconfig.ClientConnection;
 import io.myriad.control.serving.Serving;
-import io.myriad.hollow.core.NodeProfile;
-import io.myriad.hollow.core.Shard;
+import io.myriad.hollow.model.NodeProfile;
+import io.myriad.hollow.model.Shard;
 import io.myriad.model.pool.NodePools;
 
 /**

@@ -17,11 +17,11 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
-import io.myriad.hollow.core.NodeInput;
-import io.myriad.hollow.core.NodeLoop;
-import io.myriad.hollow.core.NodeObjects;
-import io.myriad.hollow.core.NodeRegistration;
-import io.myriad.hollow.core.SimulatedNetwork;
+import io.myriad.hollow.api.NodeInput;
+import io.myriad.hollow.network.SimulatedNetwork;
+import io.myriad.hollow.node.NodeLoop;
+import io.myriad.hollow.node.NodeObjects;
+import io.myriad.hollow.node.NodeRegistration;
 import io.myriad.hollow.pool.PoolApi;
 import io.myriad.hollow.pool.PoolReconciler;
 import io.myriad.hollow.pool.PoolSync;

@@ -17,10 +17,10 @@ import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.hollow.core.BehaviorRules;
-import io.myriad.hollow.core.NodeInput;
-import io.myriad.hollow.core.PodView;
-import io.myriad.hollow.core.PodViewReader;
+import io.myriad.hollow.api.NodeInput;
+import io.myriad.hollow.model.BehaviorRules;
+import io.myriad.hollow.model.PodView;
+import io.myriad.hollow.model.PodViewReader;
 import io.myriad.hollow.stage.StageController;
 import io.myriad.hollow.stats.NodePages;
 

@@ -6,8 +6,8 @@ import java.util.List;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import io.myriad.control.events.EventRecorder;
-import io.myriad.hollow.core.NodeInput;
-import io.myriad.hollow.core.SimulatedNetwork;
+import io.myriad.hollow.api.NodeInput;
+import io.myriad.hollow.network.SimulatedNetwork;
 import io.myriad.hollow.stage.StageController;
 import io.myriad.hollow.stage.StageHost;
 

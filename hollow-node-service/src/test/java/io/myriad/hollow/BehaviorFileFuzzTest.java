@@ -8,7 +8,7 @@ import tools.jackson.databind.json.JsonMapper;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.codec.YamlReader;
-import io.myriad.hollow.core.PodViewReader;
+import io.myriad.hollow.model.PodViewReader;
 import io.myriad.hollow.program.LimitException;
 import io.myriad.testing.FuzzTarget;
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.myriad.flags.InvalidFlagException;
-import io.myriad.hollow.core.NodeProfile;
+import io.myriad.hollow.model.NodeProfile;
 import io.myriad.testing.PinnedFlags;
 
 import static org.assertj.core.api.Assertions.assertThat;

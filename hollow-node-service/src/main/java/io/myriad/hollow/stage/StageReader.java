@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.control.client.PatchType;
-import io.myriad.hollow.core.KnownFields;
+import io.myriad.hollow.model.KnownFields;
 
 /** Parses a {@link Stage} as KWOK defines it. Unsupported fields are rejected. */
 public final class StageReader {

@@ -1,0 +1,26 @@
+package io.myriad.hollow.model;
+
+import java.util.List;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reduces the spec of a pod that is assumed to be healthy. */
+final class HealthySpec {
+    private static final List<String> CONTAINER_FIELDS = List.of("startupProbe", "livenessProbe", "readinessProbe",
+            "lifecycle", "env", "envFrom", "imagePullPolicy");
+
+    private HealthySpec() {}
+
+    /** Returns a copy without probes, hooks, a deadline, and references to anything but claims. */
+    static JsonNode of(JsonNode spec) {
+        ObjectNode healthy = spec.deepCopy().asObject();
+        healthy.remove("activeDeadlineSeconds");
+        for (Container.Kind kind : Container.Kind.values()) {
+            healthy.path(kind.list).forEach(container -> container.asObject().remove(CONTAINER_FIELDS));
+        }
+        healthy.path("volumes")
+                .forEach(volume -> volume.asObject().retain("name", "persistentVolumeClaim", "ephemeral"));
+        return healthy;
+    }
+}
