@@ -58,7 +58,7 @@ final class CommandOutput extends OutputStream {
 
     private void endLine() {
         lines.add(new Written(
-                new LogLine(sandbox.time.instant(), Placeholder.strip(line.toString(StandardCharsets.UTF_8))),
+                new LogLine(sandbox.time().instant(), Placeholder.strip(line.toString(StandardCharsets.UTF_8))),
                 sandbox.job()));
         line.reset();
     }
@@ -67,7 +67,7 @@ final class CommandOutput extends OutputStream {
     @SuppressWarnings("ReferenceEquality") // a job is identified by its instance
     void discardLater(Object job) {
         sandbox.budget.spend(lines.size() / LINE_BYTES);
-        Instant now = sandbox.time.instant();
+        Instant now = sandbox.time().instant();
         lines.removeIf(written -> written.job == job && written.line.time().isAfter(now));
     }
 

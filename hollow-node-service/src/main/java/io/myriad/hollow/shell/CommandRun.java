@@ -32,12 +32,17 @@ record CommandRun(Ending ending, boolean needsPod, CommandOutput output) {
         }
     };
 
-    /** @param init whether the command is the container's process 1, rather than a probe or hook */
-    static CommandRun of(Sandbox sandbox, List<String> words, boolean init, boolean keepsLines) {
+    /**
+     * Runs a command.
+     *
+     * @param init whether the command is the container's process 1, rather than a probe or hook
+     * @param hasStdin whether its stdin is open
+     */
+    static CommandRun of(Sandbox sandbox, List<String> words, boolean init, boolean hasStdin, boolean keepsLines) {
         CommandOutput output = new CommandOutput(sandbox, keepsLines);
-        sandbox.jobs.onKill = output::discardLater;
-        Instant started = sandbox.time.instant();
-        InputStream in = init && sandbox.container.hasStdin() ? OPEN_STDIN : InputStream.nullInputStream();
+        sandbox.jobs.onKill(output::discardLater);
+        Instant started = sandbox.time().instant();
+        InputStream in = hasStdin ? OPEN_STDIN : InputStream.nullInputStream();
         int code;
         try {
             int status = Launcher.run(Invocation.of(sandbox, words, in, output, output, init));
@@ -61,7 +66,7 @@ record CommandRun(Ending ending, boolean needsPod, CommandOutput output) {
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException("a prediction neither blocks nor has a client", e);
         }
-        return new CommandRun(new Ending.Exit(Duration.between(started, sandbox.time.instant()).toMillis(), code, ""),
+        return new CommandRun(new Ending.Exit(Duration.between(started, sandbox.time().instant()).toMillis(), code, ""),
                 false, output);
     }
 

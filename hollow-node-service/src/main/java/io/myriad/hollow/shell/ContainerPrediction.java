@@ -125,7 +125,7 @@ final class ContainerPrediction {
             if (words.isEmpty()) {
                 sandbox.files.markUnknownWrites();
             } else {
-                CommandRun run = CommandRun.of(sandbox, words, true, keepsLines);
+                CommandRun run = CommandRun.of(sandbox, words, true, start.view.hasStdin(), keepsLines);
                 command = run;
                 pod.needsPod |= run.needsPod();
                 assumedEnding = run.ending() instanceof Ending.Exit exit
@@ -258,7 +258,7 @@ final class ContainerPrediction {
         if (refusal != null) {
             return new HandlerResult(new Ending.StartError(refusal), process.files.untilChange());
         }
-        CommandRun run = CommandRun.of(process, expanded, false, false);
+        CommandRun run = CommandRun.of(process, expanded, false, false, false);
         pod.needsPod |= run.needsPod();
         if (!discardsWrites) {
             noteSharedAccess(process);

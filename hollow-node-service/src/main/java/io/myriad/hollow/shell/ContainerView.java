@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -18,6 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.hollow.file.FilePaths;
+import io.myriad.hollow.preflight.Busybox;
 import io.myriad.hollow.preflight.Image;
 import io.myriad.hollow.program.Budget;
 import io.myriad.model.simulation.Imported;
@@ -26,7 +28,7 @@ import io.myriad.model.simulation.Imported;
  * A container as seen by a program inside it: its command, environment and user. API objects are read lazily and
  * charged to the budget. Not thread-safe.
  */
-final class ContainerView {
+final class ContainerView implements ContainerInfo {
     /** The entrypoint of the pause image. */
     static final String PAUSE = "pause";
 
@@ -63,7 +65,8 @@ final class ContainerView {
         this.image = Image.of(container);
     }
 
-    boolean isShared() { return objects == null; }
+    @Override
+    public boolean isShared() { return objects == null; }
 
     String name() {
         return spec.path("name").asString("");
@@ -73,27 +76,43 @@ final class ContainerView {
         return pod.path("metadata").path("namespace").asString("");
     }
 
-    String hostname() {
+    @Override
+    public String hostname() {
         String set = pod.path("spec").path("hostname").asString("");
         return isShared() ? Placeholder.PER_POD : set.isEmpty() ? pod.path("metadata").path("name").asString("") : set;
     }
 
-    String workingDirectory() {
+    @Override
+    public String workingDirectory() {
         return FilePaths.absolute("/", spec.path("workingDir").asString(""));
     }
 
-    /** Whether processes start in a directory that only the image names. */
-    boolean hasUnknownWorkingDirectory() {
+    @Override
+    public boolean hasUnknownWorkingDirectory() {
         return image == Image.UNKNOWN && !spec.has("workingDir");
     }
 
-    boolean hasReadOnlyRoot() {
+    @Override
+    public boolean hasReadOnlyRoot() {
         return spec.path("securityContext").path("readOnlyRootFilesystem").asBoolean(false);
     }
 
-    /** Whether the image is busybox, whose files and user are known. */
-    boolean isBusybox() {
-        return image == Image.BUSYBOX;
+    @Override
+    public boolean isBusybox() { return image == Image.BUSYBOX; }
+
+    @Override
+    public boolean isOfficialBusybox() { return Image.isOfficialBusybox(spec); }
+
+    @Override
+    public boolean hasUnknownImage() {
+        return image == Image.UNKNOWN;
+    }
+
+    @Override
+    public boolean lacksProgram(String name, Supplier<@Nullable String> searchPath) {
+        return isBusybox() && !Busybox.has(name) && !spec.has("envFrom") && Image.PATH.equals(searchPath.get())
+                && spec.path("volumeMounts").valueStream()
+                        .noneMatch(mount -> mount.path("mountPath").asString("").matches("/(usr|s?bin)(/.*)?"));
     }
 
     boolean hasStdin() {
@@ -144,26 +163,36 @@ final class ContainerView {
         return texts.stream().map(text -> keep(references.expand(text, variables))).toList();
     }
 
+    @Override
+    public long userId() {
+        return securityId("runAsUser");
+    }
+
+    @Override
+    public long groupId() {
+        return securityId("runAsGroup");
+    }
+
     /** Returns {@code runAsUser} or {@code runAsGroup}, or -1 if it is not set. */
     long securityId(String field) {
         return spec.path("securityContext").path(field)
                 .asLong(pod.path("spec").path("securityContext").path(field).asLong(-1));
     }
 
-    /** Returns the IDs of the user's groups, starting with the primary one. */
-    List<Long> groups() {
+    @Override
+    public List<Long> groups() {
         JsonNode context = pod.path("spec").path("securityContext");
         budget.spend(context.path("supplementalGroups").size());
         Stream<Long> others = Stream
                 .concat(Stream.of(context.path("fsGroup")), context.path("supplementalGroups").valueStream())
                 .filter(JsonNode::isNumber).map(JsonNode::asLong);
-        return Stream.concat(Stream.of(Math.max(0, securityId("runAsGroup"))), others).distinct().toList();
+        return Stream.concat(Stream.of(Math.max(0, groupId())), others).distinct().toList();
     }
 
     // ---- environment
 
-    /** Returns a copy of the variables in order of definition, without the {@linkplain #serviceVariables Services}. */
-    Map<String, String> environment() {
+    @Override
+    public Map<String, String> environment() {
         String doubt = image == Image.UNKNOWN ? Placeholder.UNKNOWN : "";
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put("PATH", Image.PATH + doubt);
@@ -209,17 +238,16 @@ final class ContainerView {
         return defined.containsKey(name) ? defined.get(name) : ScriptText.isName(name) ? implicitVariable(name) : null;
     }
 
-    /** Returns the value of a variable that {@link #environment} lacks, or null if it is unset. */
-    @Nullable
-    String implicitVariable(String name) {
+    @Override
+    public @Nullable String implicitVariable(String name) {
         if (isShared()) {
             return spec.has("envFrom") || ServiceVariables.isPossible(name) ? Placeholder.PER_POD : null;
         }
         return ServiceVariables.isPossible(name) ? serviceVariables().get(name) : null;
     }
 
-    /** Whether a real container may have variables that this view lacks. */
-    boolean mayHaveOtherVariables() {
+    @Override
+    public boolean mayHaveOtherVariables() {
         return image == Image.UNKNOWN || hasUnknownVariables();
     }
 
@@ -229,8 +257,8 @@ final class ContainerView {
         return hasUnknownVariables;
     }
 
-    /** Returns the variables for Services, which are read only when a command asks for them. */
-    Map<String, String> serviceVariables() {
+    @Override
+    public Map<String, String> serviceVariables() {
         Map<String, String> known = serviceVariables;
         if (known == null) {
             Map<String, String> variables = new TreeMap<>();

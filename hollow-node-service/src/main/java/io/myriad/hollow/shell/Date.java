@@ -41,7 +41,7 @@ final class Date {
         if (!(invocation.out() instanceof CommandOutput)) {
             invocation.sandbox().changed(); // a loop may be waiting for a time
         }
-        ZonedDateTime time = invocation.sandbox().time.instant().atZone(ZoneOffset.UTC);
+        ZonedDateTime time = invocation.sandbox().time().instant().atZone(ZoneOffset.UTC);
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < format.length(); i++) {
             char c = format.charAt(i);

@@ -16,7 +16,6 @@ import io.myriad.hollow.file.FileException;
 import io.myriad.hollow.file.FilePaths;
 import io.myriad.hollow.file.FileSystem;
 import io.myriad.hollow.file.Mount;
-import io.myriad.hollow.preflight.Image;
 import io.myriad.hollow.program.Budget;
 
 /**
@@ -128,7 +127,7 @@ final class FileAccess {
 
     /** Returns the text of a script. */
     String script(String path) throws FileException {
-        if (sandbox.container.image == Image.UNKNOWN && peek(path) == null && system().kind(path) == Mount.Kind.IMAGE) {
+        if (sandbox.container.hasUnknownImage() && peek(path) == null && system().kind(path) == Mount.Kind.IMAGE) {
             sandbox.unsupported("file \"" + path + "\""); // also in /tmp, which is otherwise taken to be empty
         }
         FileEntry file = load(path);
@@ -224,7 +223,7 @@ final class FileAccess {
 
     /** Abandons a write to a read-only root where the image may have a volume of its own, or a link to one. */
     private void requireKnownMount(String path) {
-        if (sandbox.container.image == Image.UNKNOWN && sandbox.container.hasReadOnlyRoot()
+        if (sandbox.container.hasUnknownImage() && sandbox.container.hasReadOnlyRoot()
                 && system().kind(path) == Mount.Kind.IMAGE && peek(path) == null
                 && Stream.of("/tmp/", "/etc/", "/dev/").noneMatch(path::startsWith)) {
             sandbox.unsupported("file \"" + path + "\"");

@@ -19,13 +19,13 @@ final class IdleDetector {
 
     /** Called before each iteration. Does not return if the loop never ends. */
     void iterate() throws InterruptedException {
-        if (!(sandbox.time instanceof VirtualTime)) {
+        if (!(sandbox.time() instanceof VirtualTime)) {
             return;
         }
         idle = sandbox.changes() == changes ? idle + 1 : 0;
-        boolean busy = sandbox.time.instant().equals(time);
+        boolean busy = sandbox.time().instant().equals(time);
         changes = sandbox.changes();
-        time = sandbox.time.instant();
+        time = sandbox.time().instant();
         if (idle == IDLE_ITERATIONS && busy && sandbox.job() == null
                 && sandbox.signals.blocks(time, Duration.ZERO, true)) {
             return; // the next iteration runs the signal's trap

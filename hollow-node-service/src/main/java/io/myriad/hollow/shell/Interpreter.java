@@ -18,7 +18,7 @@ import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.shell.JumpException.Target;
 
 /** Executes shell commands. Subshells run in a copy, so they cannot change the parent's state. Not thread-safe. */
-final class Interpreter {
+final class Interpreter implements ShellProcess {
 
     /** The fixed work charged per command, in addition to the characters that it produces. */
     private static final int COMMAND_WORK = 10;
@@ -59,8 +59,7 @@ final class Interpreter {
     final Sandbox sandbox;
     final Budget budget;
     final Variables variables;
-    /** Stands for this shell where a reference to it would retain its memory. */
-    final Object identity = new Object();
+    private final Object identity = new Object();
     final Parameters parameters = new Parameters(this);
     private final ControlFlow flow = new ControlFlow(this);
     final Set<Option> options = EnumSet.noneOf(Option.class);
@@ -140,9 +139,13 @@ final class Interpreter {
         arguments = List.copyOf(words);
     }
 
-    /** Returns the commands of a trap; empty if the signal is ignored, and null if there is no trap. */
-    @Nullable
-    String trap(String signal) {
+    @Override
+    public Object identity() {
+        return identity;
+    }
+
+    @Override
+    public @Nullable String trap(String signal) {
         return traps.get(signal);
     }
 
@@ -254,8 +257,8 @@ final class Interpreter {
         return Invocation.USAGE_ERROR;
     }
 
-    /** Runs commands as the whole body of this shell, and returns its exit code. */
-    int subshell(Command commands) throws IOException, InterruptedException {
+    @Override
+    public int subshell(Command commands) throws IOException, InterruptedException {
         return toEnd(() -> run(commands));
     }
 
@@ -489,7 +492,7 @@ final class Interpreter {
     /** Runs a program in place of this shell, whose traps no longer apply. */
     @SuppressWarnings("ReferenceEquality") // subshells are copies of the shell
     int replace(List<String> words, Map<String, String> assigned) throws IOException, InterruptedException {
-        boolean isInit = sandbox.signals.init == this;
+        boolean isInit = sandbox.signals.isInit(this);
         traps.clear();
         return launch(words, assigned, isInit);
     }

@@ -40,8 +40,7 @@ final class Jobs {
         }
     }
 
-    /** Is told of each job that is killed. */
-    Consumer<Object> onKill = job -> {};
+    private Consumer<Object> onKill = job -> {};
     private final Sandbox sandbox;
     private final LinkedHashMap<String, Job> jobs = new LinkedHashMap<>();
     private @Nullable Job running;
@@ -49,6 +48,11 @@ final class Jobs {
 
     Jobs(Sandbox sandbox) {
         this.sandbox = sandbox;
+    }
+
+    /** Sets the listener that is told of each job that is killed. */
+    void onKill(Consumer<Object> listener) {
+        onKill = listener;
     }
 
     @Nullable
@@ -64,12 +68,12 @@ final class Jobs {
     }
 
     /** Runs a command in a subshell as a background job, and returns its process ID. */
-    String start(Interpreter parent, Interpreter subshell, Command command) throws IOException, InterruptedException {
+    String start(ShellProcess parent, ShellProcess subshell, Command command) throws IOException, InterruptedException {
         sandbox.budget.spend(START_WORK);
         Job outer = running;
         ProgramTime time = sandbox.time;
         Instant deadline = sandbox.deadline;
-        Job job = new Job(parent.identity, outer == null ? sandbox.budget.spent() + JOB_WORK_MAX : outer.workLimit);
+        Job job = new Job(parent.identity(), outer == null ? sandbox.budget.spent() + JOB_WORK_MAX : outer.workLimit);
         running = job;
         sandbox.time = new VirtualTime(time.instant());
         sandbox.deadline = Instant.MAX;
@@ -100,13 +104,13 @@ final class Jobs {
 
     /** Implements {@code wait}. */
     @SuppressWarnings("ReferenceEquality") // subshells are copies of the shell
-    int await(Interpreter shell, List<String> words) throws InterruptedException {
+    int await(ShellProcess shell, List<String> words) throws InterruptedException {
         sandbox.budget.spend(jobs.size());
         boolean any = words.size() > 1 && words.get(1).equals("-n");
         List<String> pids = words.subList(any ? 2 : 1, words.size());
         List<Job> awaited = (pids.isEmpty()
                 ? jobs.values().stream()
-                : pids.stream().filter(jobs::containsKey).map(jobs::get)).filter(job -> job.parent == shell.identity)
+                : pids.stream().filter(jobs::containsKey).map(jobs::get)).filter(job -> job.parent == shell.identity())
                 .toList();
         if (awaited.isEmpty()) {
             return words.size() == 1 ? 0 : NO_SUCH_JOB;
@@ -120,7 +124,7 @@ final class Jobs {
             Duration length = decisive.end.equals(Instant.MAX)
                     ? ProgramTime.FOREVER
                     : Duration.between(now, decisive.end);
-            boolean interruptible = shell == sandbox.signals.init;
+            boolean interruptible = sandbox.signals.isInit(shell);
             if (running == null && sandbox.signals.blocks(now, length, interruptible) && interruptible) {
                 return ExitStatus.TERMINATED;
             }
@@ -131,7 +135,7 @@ final class Jobs {
             return decisive.status;
         }
         if (pids.isEmpty()) {
-            jobs.values().removeIf(job -> job.parent == shell.identity);
+            jobs.values().removeIf(job -> job.parent == shell.identity());
             return 0;
         }
         return awaited.getLast().status;

@@ -13,8 +13,6 @@ import io.myriad.hollow.file.FileEntry;
 import io.myriad.hollow.file.FileException;
 import io.myriad.hollow.file.FilePaths;
 import io.myriad.hollow.file.Mount;
-import io.myriad.hollow.preflight.Busybox;
-import io.myriad.hollow.preflight.Image;
 
 /** Finds and runs a program. In a prediction, one that is not simulated is assumed to succeed at once. */
 final class Launcher {
@@ -38,6 +36,17 @@ final class Launcher {
 
     private Launcher() {}
 
+    /** Runs the first program of a session, and returns its exit code. */
+    static int runSession(Invocation invocation) throws IOException, InterruptedException {
+        try {
+            return run(invocation);
+        } catch (JumpException e) {
+            return e.value();
+        } catch (ShellException | FileException e) {
+            return 1;
+        }
+    }
+
     /** Runs a program and returns its {@link ExitStatus}. */
     static int run(Invocation invocation) throws IOException, InterruptedException {
         Sandbox sandbox = invocation.sandbox();
@@ -48,7 +57,7 @@ final class Launcher {
         sandbox.enter(1);
         try {
             sandbox.require(path);
-            if (sandbox.predicts() && Image.isOfficialBusybox(sandbox.container.spec)
+            if (sandbox.predicts() && sandbox.container.isOfficialBusybox()
                     && busyboxLacks(invocation, name)) {
                 return invocation.fail(NOT_FOUND, "not found");
             }
@@ -113,12 +122,9 @@ final class Launcher {
 
     /** Whether the image is busybox, and neither it nor a volume nor an earlier command can have the program. */
     private static boolean busyboxLacks(Invocation invocation, String name) {
-        ContainerView container = invocation.sandbox().container;
-        return container.isBusybox() && !name.isEmpty() && !Busybox.has(name)
-                && invocation.sandbox().assumption().isEmpty() && !container.spec.has("envFrom")
-                && Image.PATH.equals(invocation.environment().get().get("PATH"))
-                && container.spec.path("volumeMounts").valueStream()
-                        .noneMatch(mount -> mount.path("mountPath").asString("").matches("/(usr|s?bin)(/.*)?"))
+        Sandbox sandbox = invocation.sandbox();
+        return sandbox.container.isBusybox() && !name.isEmpty() && sandbox.assumption().isEmpty()
+                && sandbox.container.lacksProgram(name, () -> invocation.environment().get().get("PATH"))
                 && invocation.files().peek(FilePaths.absolute("/bin", invocation.name())) == null;
     }
 

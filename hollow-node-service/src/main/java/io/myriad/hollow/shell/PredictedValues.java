@@ -16,7 +16,7 @@ import io.myriad.hollow.preflight.FileInfo;
 record PredictedValues(ContainerPrediction run, Sandbox process) implements ContainerValues {
     @Override
     public @Nullable String expand(String text) {
-        ContainerView view = process.container;
+        ContainerView view = run.start.view();
         String expanded = view.expand(List.of(text)).getFirst();
         return expanded.contains("$(") && view.hasUnknownVariables() ? null : known(expanded);
     }
@@ -41,7 +41,7 @@ record PredictedValues(ContainerPrediction run, Sandbox process) implements Cont
 
     @Override
     public Map<String, String> variables() {
-        return process.container.declared();
+        return run.start.view().declared();
     }
 
     private @Nullable String known(String text) {

@@ -10,8 +10,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.myriad.hollow.preflight.Image;
-
 /** Programs that show or control a process: its environment, its user and its time. */
 final class ProcessPrograms {
     private static final Pattern INTERVAL = Pattern.compile("([0-9]+\\.?[0-9]*+|\\.[0-9]+)([smhd]?)");
@@ -44,7 +42,7 @@ final class ProcessPrograms {
     }
 
     private static int printAll(Invocation invocation, Map<String, String> environment) throws IOException {
-        ContainerView container = invocation.sandbox().container;
+        ContainerInfo container = invocation.sandbox().container;
         container.serviceVariables().forEach(environment::putIfAbsent);
         for (Map.Entry<String, String> variable : environment.entrySet()) {
             invocation.print(variable.getKey() + "=" + variable.getValue() + "\n");
@@ -79,11 +77,11 @@ final class ProcessPrograms {
     }
 
     private static long user(Invocation invocation) {
-        ContainerView container = invocation.sandbox().container;
-        if (container.securityId("runAsUser") < 0 && !container.isBusybox()) {
+        ContainerInfo container = invocation.sandbox().container;
+        if (container.userId() < 0 && !container.isBusybox()) {
             invocation.sandbox().unsupported("the image's user");
         }
-        return Math.max(0, container.securityId("runAsUser"));
+        return Math.max(0, container.userId());
     }
 
     static int whoAmI(Invocation invocation) throws IOException {
@@ -104,9 +102,9 @@ final class ProcessPrograms {
             throw invocation.unknown(options.operands().getFirst());
         }
         long user = user(invocation);
-        ContainerView container = invocation.sandbox().container;
-        if (container.image == Image.UNKNOWN && !options.has('u')
-                && !(options.has('g') && container.securityId("runAsGroup") >= 0)) {
+        ContainerInfo container = invocation.sandbox().container;
+        if (container.hasUnknownImage() && !options.has('u')
+                && !(options.has('g') && container.groupId() >= 0)) {
             // The image's /etc/passwd and /etc/group give the user names and further groups.
             invocation.print(invocation.sandbox().predicts() ? Placeholder.UNKNOWN : "");
         }
@@ -164,7 +162,9 @@ final class ProcessPrograms {
 
     /** Implements the entrypoint of the pause image. */
     static int pause(Invocation invocation) throws InterruptedException {
-        invocation.sandbox().signals.exitsOnTerm |= invocation.init();
+        if (invocation.init()) {
+            invocation.sandbox().signals.exitOnTerm();
+        }
         invocation.sandbox().sleep(ProgramTime.FOREVER);
         return 0;
     }
@@ -181,12 +181,12 @@ final class ProcessPrograms {
         boolean replaces = sandbox.container.isBusybox();
         Invocation program = invocation.replacedWith(words.subList(1, words.size()), invocation.environment(),
                 replaces && invocation.init());
-        Instant outer = sandbox.deadline;
-        Instant own = sandbox.time.instant().plus(limit);
+        Instant outer = sandbox.deadline();
+        Instant own = sandbox.time().instant().plus(limit);
         if (limit.isZero() || program.init() || own.isAfter(outer)) {
             return Launcher.run(program); // process 1 ignores the signal
         }
-        sandbox.deadline = own;
+        sandbox.setDeadline(own);
         try {
             return Launcher.run(program);
         } catch (HaltException e) {
@@ -195,7 +195,7 @@ final class ProcessPrograms {
             }
             return replaces ? ExitStatus.TERMINATED : TIMED_OUT;
         } finally {
-            sandbox.deadline = outer;
+            sandbox.setDeadline(outer);
         }
     }
 }

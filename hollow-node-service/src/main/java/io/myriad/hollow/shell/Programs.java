@@ -1,98 +1,31 @@
 package io.myriad.hollow.shell;
 
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
-/** The programs of simulated containers, by name. */
+/** The programs of simulated containers, by name: the {@link Tools}, the shells, and those about processes. */
 final class Programs {
-    static final Map<String, Program> TABLE = Map.ofEntries(
-            Map.entry("sh", ShellProgram::run),
-            Map.entry("bash", ShellProgram::run),
-            Map.entry("ash", ShellProgram::run),
-            Map.entry("dash", ShellProgram::run),
-            Map.entry("true", invocation -> 0),
-            Map.entry("false", invocation -> 1),
-            Map.entry("test", Conditions::test),
-            Map.entry("[", Conditions::test),
-            Map.entry("[[", Conditions::test),
-            Map.entry("echo", Programs::echo),
-            Map.entry("printf", Printf::run),
-            Map.entry("seq", Programs::sequence),
-            Map.entry("expr", Expr::run),
-            Map.entry("date", Date::run),
+    static final Map<String, Program> TABLE = withTools(Map.ofEntries(
+            Map.entry("sh", ShellProgram::run), Map.entry("bash", ShellProgram::run),
+            Map.entry("ash", ShellProgram::run), Map.entry("dash", ShellProgram::run),
             Map.entry("pwd",
                     invocation -> invocation.print(invocation.sandbox().nameOf(invocation.directory()) + "\n")),
-            Map.entry("env", ProcessPrograms::env),
-            Map.entry("printenv", ProcessPrograms::printEnvironment),
-            Map.entry("hostname", ProcessPrograms::hostname),
-            Map.entry("whoami", ProcessPrograms::whoAmI),
-            Map.entry("id", ProcessPrograms::id),
-            Map.entry("sleep", ProcessPrograms::sleep),
-            Map.entry(ContainerView.PAUSE, ProcessPrograms::pause),
-            Map.entry("timeout", ProcessPrograms::timeout),
-            Map.entry("kill", invocation -> invocation.sandbox().jobs.kill(invocation)),
-            Map.entry("cat", TextPrograms::cat),
-            Map.entry("head", TextPrograms::head),
-            Map.entry("tail", TextPrograms::tail),
-            Map.entry("wc", TextPrograms::count),
-            Map.entry("base64", TextPrograms::base64),
-            Map.entry("grep", Grep::run),
-            Map.entry("ls", FilePrograms::list),
-            Map.entry("touch", FilePrograms::touch),
-            Map.entry("mkdir", FilePrograms::makeDirectories),
-            Map.entry("rm", FilePrograms::remove),
-            Map.entry("cp", FilePrograms::copy),
-            Map.entry("mv", FilePrograms::move),
-            Map.entry("tar", Tar::run));
-
-    private static final Pattern ECHO_OPTIONS = Pattern.compile("-[neE]+");
+            Map.entry("env", ProcessPrograms::env), Map.entry("printenv", ProcessPrograms::printEnvironment),
+            Map.entry("hostname", ProcessPrograms::hostname), Map.entry("whoami", ProcessPrograms::whoAmI),
+            Map.entry("id", ProcessPrograms::id), Map.entry("sleep", ProcessPrograms::sleep),
+            Map.entry("pause", ProcessPrograms::pause), Map.entry("timeout", ProcessPrograms::timeout),
+            Map.entry("kill", invocation -> invocation.sandbox().jobs.kill(invocation))));
 
     private Programs() {}
 
+    private static Map<String, Program> withTools(Map<String, Program> programs) {
+        Map<String, Program> all = new HashMap<>(Tools.TABLE);
+        all.putAll(programs);
+        return Map.copyOf(all);
+    }
+
     static TreeSet<String> names() {
         return new TreeSet<>(TABLE.keySet());
-    }
-
-    /** Implements {@code echo}: {@code -n} omits the newline, and {@code -e} interprets escapes. */
-    private static int echo(Invocation invocation) throws IOException {
-        List<String> words = invocation.arguments();
-        boolean newLine = true;
-        boolean escapes = false;
-        while (!words.isEmpty() && ECHO_OPTIONS.matcher(words.getFirst()).matches()) {
-            newLine &= !words.getFirst().contains("n");
-            escapes |= words.getFirst().contains("e");
-            words = words.subList(1, words.size());
-        }
-        String text = String.join(" ", words);
-        return invocation.print((escapes ? Printf.unescape(text) : text) + (newLine ? "\n" : ""));
-    }
-
-    private static int sequence(Invocation invocation) throws IOException {
-        List<Long> numbers = new ArrayList<>();
-        try {
-            invocation.arguments().forEach(word -> numbers.add(Long.valueOf(word)));
-        } catch (NumberFormatException e) {
-            throw invocation.unknown(String.join(" ", invocation.arguments()));
-        }
-        if (numbers.isEmpty() || numbers.size() > 3) {
-            return invocation.fail(1, "missing operand");
-        }
-        long step = numbers.size() == 3 ? numbers.get(1) : 1;
-        if (step == 0) {
-            return invocation.fail(1, "zero increment");
-        }
-        for (long i = numbers.size() == 1 ? 1 : numbers.getFirst(); step > 0
-                ? i <= numbers.getLast()
-                : i >= numbers.getLast(); i += step) {
-            invocation.print(i + "\n");
-            if (step > 0 ? i > Long.MAX_VALUE - step : i < Long.MIN_VALUE - step) {
-                break; // overflow
-            }
-        }
-        return 0;
     }
 }

@@ -44,15 +44,14 @@ final class Sandbox implements FileSystem.Caller {
         }
     }
 
-    final ContainerView container;
+    final ContainerInfo container;
     final Budget budget;
     final Mode mode;
     final FileAccess files;
     final Signals signals;
     final Jobs jobs = new Jobs(this);
-    /** The clock of the running process. */
+    /** A background job replaces the clock and the deadline while it runs. */
     ProgramTime time;
-    /** The time at which {@code timeout} stops the running process. */
     Instant deadline = Instant.MAX;
     private final RandomGenerator random;
     private boolean usedRandom;
@@ -63,7 +62,7 @@ final class Sandbox implements FileSystem.Caller {
     private String unknownValue = "a value that the command depends on";
 
     /** @param files creates the file system when it is first used */
-    Sandbox(ContainerView container, Function<Sandbox, FileSystem> files, ProgramTime time, RandomGenerator random,
+    Sandbox(ContainerInfo container, Function<Sandbox, FileSystem> files, ProgramTime time, RandomGenerator random,
             Budget budget, Mode mode) {
         this.container = container;
         this.files = new FileAccess(this, files);
@@ -171,6 +170,18 @@ final class Sandbox implements FileSystem.Caller {
     }
 
     // ---- time and state
+
+    /** Returns the clock of the running process. */
+    ProgramTime time() {
+        return time;
+    }
+
+    /** Returns the time at which {@code timeout} stops the running process. */
+    Instant deadline() {
+        return deadline;
+    }
+
+    void setDeadline(Instant deadline) { this.deadline = deadline; }
 
     /** Returns the next value of {@code $RANDOM}. */
     String random() {

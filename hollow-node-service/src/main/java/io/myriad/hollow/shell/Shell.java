@@ -6,7 +6,6 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.SplittableRandom;
 
-import io.myriad.hollow.file.FileException;
 import io.myriad.hollow.program.Budget;
 
 /**
@@ -41,7 +40,7 @@ public final class Shell {
      * @throws io.myriad.hollow.program.LimitException if the budget is used up
      */
     public int exec(List<String> words, Runnable terminateContainer) throws IOException, InterruptedException {
-        sandbox.signals.terminateContainer = terminateContainer;
+        sandbox.signals.onTerminate(terminateContainer);
         return run(words, false);
     }
 
@@ -58,12 +57,6 @@ public final class Shell {
 
     private int run(List<String> words, boolean init) throws IOException, InterruptedException {
         container.view().environment(); // a container whose variables cannot be expanded starts no process
-        try {
-            return Launcher.run(Invocation.of(sandbox, words, streams.in, streams.out, streams.err, init));
-        } catch (JumpException e) {
-            return e.value();
-        } catch (ShellException | FileException e) {
-            return 1;
-        }
+        return Launcher.runSession(Invocation.of(sandbox, words, streams.in, streams.out, streams.err, init));
     }
 }

@@ -27,7 +27,7 @@ final class ShellProgram {
         shell.directory = invocation.directory();
         if (invocation.init()) {
             shell.pid = "1";
-            invocation.sandbox().signals.init = shell;
+            invocation.sandbox().signals.setInit(shell);
         }
         return shell.toEnd(() -> start(shell, invocation));
     }

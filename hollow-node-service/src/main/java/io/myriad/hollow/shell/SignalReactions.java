@@ -49,7 +49,7 @@ record SignalReactions(NavigableMap<Long, Reaction> reactions) implements Contai
         if (run.ending() instanceof Ending.Unknown) {
             return run.ending();
         }
-        if (run.signals().exitsOnTerm) {
+        if (run.signals().exitsOnTerm()) {
             return new Ending.Exit(0, 0, "");
         }
         boolean isProcessOne = !spec.path("shareProcessNamespace").asBoolean(false)

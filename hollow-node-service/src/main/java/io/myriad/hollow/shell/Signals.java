@@ -37,12 +37,9 @@ final class Signals {
     record Period(Instant from, long number, Wait blocking) {}
 
     /** The shell that is process 1, if that is a shell. */
-    @Nullable
-    Interpreter init;
-    /** Whether process 1 is a program that exits with 0 on SIGTERM. */
-    boolean exitsOnTerm;
-    /** Receives SIGTERM for process 1 if that is not part of this run. */
-    Runnable terminateContainer = () -> {};
+    private @Nullable ShellProcess init;
+    private boolean exitsOnTerm;
+    private Runnable terminateContainer = () -> {};
     private final List<Period> periods = new ArrayList<>();
     private final boolean recordsPeriods;
     private long waits;
@@ -57,6 +54,29 @@ final class Signals {
     static String name(String signal) {
         String upper = signal.toUpperCase(Locale.ROOT);
         return NAMES.getOrDefault(upper, upper.startsWith("SIG") ? upper.substring(3) : upper);
+    }
+
+    /** Makes a shell process 1. */
+    void setInit(ShellProcess shell) { init = shell; }
+
+    /** Whether a shell is process 1. */
+    @SuppressWarnings("ReferenceEquality") // subshells are copies of the shell
+    boolean isInit(ShellProcess shell) {
+        return shell == init;
+    }
+
+    /** Notes that process 1 is a program that exits with 0 on SIGTERM. */
+    void exitOnTerm() {
+        exitsOnTerm = true;
+    }
+
+    boolean exitsOnTerm() {
+        return exitsOnTerm;
+    }
+
+    /** Sets the receiver of SIGTERM for a process 1 that is not part of this run. */
+    void onTerminate(Runnable receiver) {
+        terminateContainer = receiver;
     }
 
     /** Arranges for SIGTERM to arrive at the start of the wait with this number. */
@@ -97,10 +117,9 @@ final class Signals {
     }
 
     /** Returns the trap that a shell must run now, if any. */
-    @SuppressWarnings("ReferenceEquality") // subshells are copies of the shell
     @Nullable
-    String take(Interpreter shell) {
-        String trap = shell == init ? pending : null;
+    String take(ShellProcess shell) {
+        String trap = isInit(shell) ? pending : null;
         if (trap != null) {
             pending = null;
         }

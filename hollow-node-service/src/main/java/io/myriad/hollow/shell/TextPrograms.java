@@ -160,7 +160,7 @@ final class TextPrograms {
             return invocation.fail(1, "no files");
         }
         if (sandbox.job() == null) {
-            sandbox.signals.blocks(sandbox.time.instant(), ProgramTime.FOREVER, false);
+            sandbox.signals.blocks(sandbox.time().instant(), ProgramTime.FOREVER, false);
         }
         IdleDetector detector = new IdleDetector(sandbox);
         while (true) {

@@ -17,7 +17,7 @@ import io.myriad.api.tree.JsonNodes;
 import static io.myriad.hollow.stage.TemplateFunctions.argument;
 import static java.util.Map.entry;
 
-/** The functions of the Sprig library for integers, strings and conditions that stage templates can call. */
+/** The functions of the Sprig library for integers, strings and conditions that templates can call. */
 final class SprigFunctions {
     static final Map<String, Function<List<JsonNode>, JsonNode>> ALL = Map.ofEntries(
             entry("add", integers(Long::sum)), entry("sub", integers((a, b) -> a - b)),

@@ -347,9 +347,9 @@ final class StagePlayer implements AutoCloseable {
         announceIf(handedOver, tracked);
     }
 
-    private TemplateFunctions functions(Tracked tracked, ObjectNode object) {
+    private StageFunctions functions(Tracked tracked, ObjectNode object) {
         String node = node(object);
-        return new TemplateFunctions(clock, node, new TemplateFunctions.Network() {
+        return new StageFunctions(clock, node, new StageFunctions.Network() {
             @Override
             public List<String> ofNode(String name) {
                 return host.addresses(name);

@@ -183,7 +183,7 @@ public final class StageReader {
 
     private static GoTemplate template(@Nullable JsonNode template, String at) {
         try {
-            return GoTemplate.parse(template == null ? "" : template.asString(""), TemplateFunctions.NAMES);
+            return GoTemplate.parse(template == null ? "" : template.asString(""), StageFunctions.NAMES);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(at + ": " + e.getMessage(), e);
         }

@@ -1,6 +1,5 @@
 package io.myriad.hollow.stage;
 
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,96 +7,21 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 import io.myriad.api.tree.JsonNodes;
-import io.myriad.api.value.Timestamps;
 import io.myriad.hollow.program.Budget;
 import io.myriad.hollow.program.JsonCost;
 
-/** The functions available in stage templates: Go's built-ins, some of Sprig's, and KWOK's additions. */
+/** The functions available in templates: Go's built-ins, some of Sprig's, and KWOK's {@code Quote} and {@code YAML}. */
 final class TemplateFunctions implements GoTemplate.Functions {
-    private static final JsonNode CONDITIONS = JsonMapper.shared().readTree("""
-            [{"type": "Ready", "status": "True", "reason": "KubeletReady",
-              "message": "kubelet is posting ready status"},
-             {"type": "MemoryPressure", "status": "False", "reason": "KubeletHasSufficientMemory",
-              "message": "kubelet has sufficient memory available"},
-             {"type": "DiskPressure", "status": "False", "reason": "KubeletHasNoDiskPressure",
-              "message": "kubelet has no disk pressure"},
-             {"type": "PIDPressure", "status": "False", "reason": "KubeletHasSufficientPID",
-              "message": "kubelet has sufficient PID available"},
-             {"type": "NetworkUnavailable", "status": "False", "reason": "RouteCreated",
-              "message": "RouteController created a route"}]""");
-
-    /** The simulated network addresses of the object being rendered. */
-    interface Network {
-        /** Returns a node's IPs, primary first. */
-        List<String> ofNode(String node);
-
-        /** Returns the IPs of the pod being rendered. */
-        List<String> ofPod();
-
-        /** Returns the port of the kubelet API. */
-        int kubeletPort();
-    }
-
-    /** An instance that only validates function names during parsing. */
-    static final TemplateFunctions NAMES = new TemplateFunctions(InstantSource.system(), "", new Network() {
-        @Override
-        public List<String> ofNode(String node) {
-            return List.of();
-        }
-
-        @Override
-        public List<String> ofPod() {
-            return List.of();
-        }
-
-        @Override
-        public int kubeletPort() {
-            return 0;
-        }
-    });
-
     private final Map<String, GoTemplate.Function> functions = new HashMap<>();
 
-    /** @param node the node being rendered, or the node of the pod being rendered */
-    TemplateFunctions(InstantSource clock, String node, Network network) {
-        addGeneral();
+    TemplateFunctions() {
         SprigFunctions.ALL.forEach(this::deep);
-        add("Now", arguments -> text(Timestamps.formatMicro(clock.instant())));
-        add("Version", arguments -> text("myriad"));
-        add("NodeConditions", arguments -> CONDITIONS);
-        add("NodeName", arguments -> text(node));
-        add("NodePort", arguments -> JsonNodes.FACTORY.numberNode(network.kubeletPort()));
-        add("NodeIP", arguments -> first(network.ofNode(node)));
-        add("NodeIPWith", arguments -> first(network.ofNode(argument(arguments, 0).asString(""))));
-        add("NodeIPsWith", arguments -> all(network.ofNode(argument(arguments, 0).asString(""))));
-        add("PodIP", arguments -> first(network.ofPod()));
-        add("PodIPWith", arguments -> first(podAddresses(arguments, network)));
-        add("PodIPsWith", arguments -> all(podAddresses(arguments, network)));
-    }
-
-    private static JsonNode first(List<String> addresses) {
-        return text(addresses.isEmpty() ? "" : addresses.getFirst());
-    }
-
-    private static JsonNode all(List<String> addresses) {
-        return JsonNodes.FACTORY.arrayNode().addAll(addresses.stream().map(TemplateFunctions::text).toList());
-    }
-
-    /** Returns pod IPs. The arguments are the node name and whether the pod uses the host network. */
-    private static List<String> podAddresses(List<JsonNode> arguments, Network network) {
-        return GoTemplate.isTrue(argument(arguments, 1))
-                ? network.ofNode(argument(arguments, 0).asString(""))
-                : network.ofPod();
-    }
-
-    private void addGeneral() {
         add("or", arguments -> arguments.stream().filter(GoTemplate::isTrue).findFirst()
                 .orElseGet(() -> argument(arguments, arguments.size() - 1)));
         add("and", arguments -> arguments.stream().filter(one -> !GoTemplate.isTrue(one)).findFirst()
@@ -123,7 +47,7 @@ final class TemplateFunctions implements GoTemplate.Functions {
     }
 
     /** Registers a function that does not traverse nested values in its arguments. */
-    private void add(String name, Function<List<JsonNode>, JsonNode> function) {
+    void add(String name, Function<List<JsonNode>, JsonNode> function) {
         functions.put(name, (arguments, budget) -> {
             arguments.forEach(argument -> budget.spend(argument.stringValue("").length() / 16));
             return function.apply(arguments);
@@ -149,6 +73,7 @@ final class TemplateFunctions implements GoTemplate.Functions {
         return StringNode.valueOf(text);
     }
 
+    /** Returns an argument of a call, or a missing node. */
     static JsonNode argument(List<JsonNode> arguments, int index) {
         return index >= 0 && index < arguments.size() ? arguments.get(index) : MissingNode.getInstance();
     }

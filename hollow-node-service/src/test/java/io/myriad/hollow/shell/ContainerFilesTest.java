@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 import org.junit.jupiter.api.Test;
@@ -126,12 +127,8 @@ class ContainerFilesTest {
                 """);
     }
 
-    private static byte[] archive(String name, byte[] content) throws Exception {
-        ByteArrayOutputStream archive = new ByteArrayOutputStream();
-        TarWriter writer = new TarWriter(archive);
-        writer.add(name, FileEntry.file(content, 0755, 0));
-        writer.end();
-        return archive.toByteArray();
+    private static byte[] archive(String name, byte[] content) {
+        return TarArchives.of(List.of(Map.entry(name, FileEntry.file(content, 0755, 0))));
     }
 
     /** The commands of kubectl, of the official Java client and of fabric8's. */

@@ -1,9 +1,7 @@
 package io.myriad.hollow.shell;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,41 +20,30 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code -Dmyriad.shell=/bin/sh} compares it with that of this machine.
  */
 class ScriptsTest {
-    /** A script, and what becomes of it. */
-    record Case(String script, int exitCode, String prints) {}
-
-    static Stream<Case> cases() throws IOException {
-        try (InputStream file = ScriptsTest.class.getResourceAsStream("scripts.cases")) {
-            String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
-            return Arrays.stream(text.split("(?m)^#### exit code ")).skip(1).map(one -> {
-                String[] parts = one.split("\n#### prints\n", 2);
-                String[] begin = parts[0].split("\n", 2);
-                return new Case(begin[1], Integer.parseInt(begin[0]),
-                        parts[1].replace("\n#### without a new line\n", ""));
-            });
-        }
+    static Stream<ScriptCase> cases() throws IOException {
+        return ScriptCase.all();
     }
 
     @ParameterizedTest
     @MethodSource("cases")
-    void runsLikeARealShell(Case expected) throws Exception {
-        TestContainer.Result result = new TestContainer().exec(expected.script());
+    void runsLikeARealShell(ScriptCase expected) throws Exception {
+        TestShell.Result result = TestShell.exec(expected.script());
 
-        assertThat(new Case(expected.script(), result.exitCode(), result.out())).as("errors: %s", result.err())
+        assertThat(new ScriptCase(expected.script(), result.exitCode(), result.out())).as("errors: %s", result.err())
                 .isEqualTo(expected);
     }
 
     @ParameterizedTest
     @MethodSource("cases")
     @EnabledIfSystemProperty(named = "myriad.shell", matches = ".+", disabledReason = "needs a real shell to compare with")
-    void theExpectedValuesAreTrue(Case expected) throws Exception {
+    void theExpectedValuesAreTrue(ScriptCase expected) throws Exception {
         ProcessBuilder program = new ProcessBuilder(System.getProperty("myriad.shell"), "-c", expected.script())
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         program.environment().keySet().retainAll(List.of("PATH"));
         Process process = program.start();
         process.getOutputStream().close();
         String prints = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(new Case(expected.script(), process.waitFor(), prints)).isEqualTo(expected);
+        assertThat(new ScriptCase(expected.script(), process.waitFor(), prints)).isEqualTo(expected);
     }
 
     /** Whatever a script does, it comes to an end, and it does not need much memory. */
@@ -69,7 +56,7 @@ class ScriptsTest {
             "echo $(($(printf '(%.0s' $(seq 1 5000))))", "cat /dev/zero", "printf '%9999s' $(seq 1 100000)"})
     void comesToAnEnd(String script) throws Exception {
         try {
-            new TestContainer().exec(new Budget(1_000_000), script);
+            TestShell.exec(new Budget(1_000_000), script);
         } catch (LimitException e) {
             assertThat(e).hasMessageContaining("limit");
         }

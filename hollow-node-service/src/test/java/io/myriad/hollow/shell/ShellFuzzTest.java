@@ -51,7 +51,7 @@ class ShellFuzzTest extends FuzzTarget {
         Stream<String> nested = Stream.of("! ".repeat(30_000) + "true", "$(".repeat(30_000) + ")",
                 "if :; then :; " + "elif :; then :; ".repeat(4_000) + "fi", "\\\n", "$(PATH)".repeat(9_000));
         try {
-            return Stream.of(ScriptsTest.cases().map(ScriptsTest.Case::script), costly, nested)
+            return Stream.of(ScriptCase.all().map(ScriptCase::script), costly, nested)
                     .flatMap(scripts -> scripts).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,7 +1,5 @@
 package io.myriad.hollow.shell;
 
-import java.util.Map;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,8 +18,8 @@ class ShellLimitsTest {
     private long reserved;
 
     private int run(String script) throws Exception {
-        Budget budget = new Budget(Shell.SESSION_WORK_MAX, () -> {}, bytes -> (reserved += bytes) > 0);
-        return new TestContainer().exec(budget, script);
+        Budget budget = new Budget(TestShell.WORK_MAX, () -> {}, bytes -> (reserved += bytes) > 0);
+        return TestShell.exec(budget, script);
     }
 
     @ParameterizedTest
@@ -43,13 +41,5 @@ class ShellLimitsTest {
                   export z=1; unset z; trap 'echo' EXIT
                 done""")).isZero();
         assertThat(reserved).isLessThanOrEqualTo(32 << 10);
-    }
-
-    @Test
-    void referencesAreExpandedAsByAKubelet() {
-        assertThat(
-                new VariableReferences(new Budget(100)).expand("$(A) $$(A) $(B) $(echo $$) $A $( $",
-                        Map.of("A", "a")::get))
-                .isEqualTo("a $(A) $(B) $(echo $$) $A $( $");
     }
 }

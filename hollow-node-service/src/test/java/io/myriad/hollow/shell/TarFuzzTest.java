@@ -1,11 +1,9 @@
 package io.myriad.hollow.shell;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 
 import io.myriad.hollow.file.FileEntry;
 import io.myriad.hollow.program.Budget;
@@ -20,8 +18,7 @@ class TarFuzzTest extends FuzzTarget {
     protected void accept(byte[] input) {
         for (String script : List.of("tar -xmf - -C /tmp; tar cf - /tmp", "tar xz", "base64 -d")) {
             try {
-                assertThat(new TestContainer().exec("c", new Budget(CommandRun.WORK_MAX), input,
-                        OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), script)).isBetween(0, 1);
+                assertThat(TestShell.exec(new Budget(2_000_000), input, script)).isBetween(0, 1);
             } catch (LimitException e) {
                 assertThat(e).hasMessageContaining("limit");
             } catch (IOException | InterruptedException e) {
@@ -37,15 +34,7 @@ class TarFuzzTest extends FuzzTarget {
     }
 
     private static String archive(String name) {
-        ByteArrayOutputStream archive = new ByteArrayOutputStream();
-        try {
-            TarWriter writer = new TarWriter(archive);
-            writer.add("d", FileEntry.directory(0));
-            writer.add(name, FileEntry.file("content", 0));
-            writer.end();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return archive.toString(StandardCharsets.US_ASCII);
+        return new String(TarArchives.of(List.of(Map.entry("d", FileEntry.directory(0)),
+                Map.entry(name, FileEntry.file("content", 0)))), StandardCharsets.US_ASCII);
     }
 }

@@ -20,7 +20,8 @@ class GoTemplateTest {
                     + "\"labels\": {\"z\": \"1\", \"app/x\": \"2\"}}");
 
     static String render(String template) {
-        return GoTemplate.parse(template, TemplateFunctions.NAMES).render(DATA, TemplateFunctions.NAMES);
+        TemplateFunctions functions = new TemplateFunctions();
+        return GoTemplate.parse(template, functions).render(DATA, functions);
     }
 
     @ParameterizedTest

@@ -104,7 +104,7 @@ class StageTest {
                 """);
         assertThat(stage.steps()).hasSize(4);
         assertThat(stage.steps().getFirst()).isEqualTo(new Stage.RecordEvent(true, "Failed", "gone"));
-        assertThat(((Stage.Patch) stage.steps().get(2)).body(pod("", ""), TemplateFunctions.NAMES))
+        assertThat(((Stage.Patch) stage.steps().get(2)).body(pod("", ""), StageFunctions.NAMES))
                 .hasToString("[{\"op\":\"add\",\"path\":\"/metadata/labels/x\",\"value\":\"1\"}]");
         assertThat(stage.steps().getLast()).isEqualTo(new Stage.Delete());
     }
@@ -115,7 +115,7 @@ class StageTest {
         Stage.Patch patch = (Stage.Patch) stage.steps().getFirst();
 
         assertThat(patch.subresource()).isEqualTo("status");
-        assertThat(patch.body(pod("", ""), TemplateFunctions.NAMES))
+        assertThat(patch.body(pod("", ""), StageFunctions.NAMES))
                 .hasToString("{\"status\":{\"phase\":\"Running\"}}");
     }
 
@@ -139,7 +139,7 @@ class StageTest {
                     podIP: {{ printf "10.0.%d.%d" (mod .index 256) (mod (add "255" 3) 256) }}
                     reason: {{ .spec.nodeName | hasPrefix "node" | ternary "a" "b" | upper | quote }}
                 """);
-        assertThat(((Stage.Patch) stage.steps().getFirst()).body(pod("", ""), TemplateFunctions.NAMES))
+        assertThat(((Stage.Patch) stage.steps().getFirst()).body(pod("", ""), StageFunctions.NAMES))
                 .hasToString("{\"status\":{\"podIP\":\"10.0.0.2\",\"reason\":\"A\"}}");
     }
 
