@@ -21,6 +21,7 @@
     <module>libs/api-machinery</module>
     <module>libs/api-model</module>
     <module>libs/cel</module>
+    <module>libs/interpreters</module>
     <module>libs/flags</module>
     <module>libs/files</module>
     <module>libs/process</module>
@@ -159,6 +160,17 @@
         <groupId>io.myriad</groupId>
         <artifactId>cel</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.myriad</groupId>
+        <artifactId>interpreters</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.myriad</groupId>
+        <artifactId>interpreters</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.myriad</groupId>

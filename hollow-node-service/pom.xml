@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
+      <artifactId>interpreters</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
       <artifactId>service-starter</artifactId>
     </dependency>
     <dependency>
@@ -43,6 +47,12 @@
     <dependency>
       <groupId>io.myriad</groupId>
       <artifactId>api-machinery</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>interpreters</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

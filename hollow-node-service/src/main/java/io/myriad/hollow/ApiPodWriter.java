@@ -22,13 +22,13 @@ import io.myriad.control.client.Resources;
 import io.myriad.hollow.api.EventType;
 import io.myriad.hollow.api.NodeInput;
 import io.myriad.hollow.api.PodApi;
+import io.myriad.hollow.command.PodInterpreter;
+import io.myriad.hollow.command.PodOutcome;
 import io.myriad.hollow.model.ObjectName;
 import io.myriad.hollow.model.PodCommands;
 import io.myriad.hollow.model.PodView;
 import io.myriad.hollow.node.NodeLoop;
-import io.myriad.hollow.program.ProgramExecutor;
-import io.myriad.hollow.shell.PodInterpreter;
-import io.myriad.hollow.shell.PodOutcome;
+import io.myriad.interpreter.limit.ProgramExecutor;
 
 /** Sends the requests for the pods of simulated nodes, with a concurrency limit for each kind. Thread-safe. */
 @SuppressWarnings("FutureReturnValueIgnored") // results and failures reach the loop as messages

@@ -9,7 +9,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.codec.YamlReader;
 import io.myriad.hollow.model.PodViewReader;
-import io.myriad.hollow.program.LimitException;
+import io.myriad.interpreter.limit.LimitException;
 import io.myriad.testing.FuzzTarget;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -6,13 +6,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.hollow.command.PodOutcome;
 import io.myriad.hollow.model.NodeAddresses;
 import io.myriad.hollow.model.NodeState;
 import io.myriad.hollow.model.ObjectName;
 import io.myriad.hollow.model.PodCommands;
 import io.myriad.hollow.model.PodView;
 import io.myriad.hollow.preflight.ObjectKeys;
-import io.myriad.hollow.shell.PodOutcome;
 
 /**
  * A message to the simulated kubelets: a response or a watch event. Codes are HTTP status codes, or 0 if there was no

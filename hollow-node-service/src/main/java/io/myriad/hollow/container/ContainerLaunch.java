@@ -2,13 +2,13 @@ package io.myriad.hollow.container;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.hollow.command.ContainerOutcome;
+import io.myriad.hollow.command.Ending;
 import io.myriad.hollow.model.Behavior;
 import io.myriad.hollow.model.BehaviorReader;
 import io.myriad.hollow.model.Container;
 import io.myriad.hollow.model.ContainerState;
 import io.myriad.hollow.preflight.Refusal;
-import io.myriad.hollow.shell.ContainerOutcome;
-import io.myriad.hollow.shell.Ending;
 
 /** The kubelet's steps up to the start of a container, with their events: getting the image and creating it. */
 record ContainerLaunch(Container container, SyncPass sync) {

@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.value.GoDuration;
 import io.myriad.api.wait.Backoff;
+import io.myriad.hollow.command.ContainerOutcome;
+import io.myriad.hollow.command.Ending;
 import io.myriad.hollow.model.Container;
 import io.myriad.hollow.model.ContainerState;
 import io.myriad.hollow.model.PodSpec;
 import io.myriad.hollow.model.ReportedStatus;
 import io.myriad.hollow.model.RestartRules;
 import io.myriad.hollow.preflight.Refusal;
-import io.myriad.hollow.shell.ContainerOutcome;
-import io.myriad.hollow.shell.Ending;
 import io.myriad.hollow.time.Millis;
 
 /**

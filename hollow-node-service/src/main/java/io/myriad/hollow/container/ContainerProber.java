@@ -2,12 +2,12 @@ package io.myriad.hollow.container;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.hollow.command.ContainerOutcome;
+import io.myriad.hollow.command.Ending;
 import io.myriad.hollow.model.Behavior;
 import io.myriad.hollow.model.Container;
 import io.myriad.hollow.model.Probe;
 import io.myriad.hollow.preflight.Refusal;
-import io.myriad.hollow.shell.ContainerOutcome;
-import io.myriad.hollow.shell.Ending;
 import io.myriad.hollow.time.Millis;
 
 /**

@@ -6,14 +6,14 @@ import java.util.Locale;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.hollow.command.ContainerOutcome;
+import io.myriad.hollow.command.ContainerOutcome.Handler;
+import io.myriad.hollow.command.Ending;
 import io.myriad.hollow.model.Container;
 import io.myriad.hollow.model.Hook;
 import io.myriad.hollow.model.PodSpec;
 import io.myriad.hollow.model.Probe;
 import io.myriad.hollow.model.RestartRules;
-import io.myriad.hollow.shell.ContainerOutcome;
-import io.myriad.hollow.shell.ContainerOutcome.Handler;
-import io.myriad.hollow.shell.Ending;
 import io.myriad.hollow.time.Millis;
 import io.myriad.model.simulation.Assumption;
 

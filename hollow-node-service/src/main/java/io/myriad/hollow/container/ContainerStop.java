@@ -2,11 +2,11 @@ package io.myriad.hollow.container;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.hollow.command.ContainerOutcome;
+import io.myriad.hollow.command.ContainerOutcome.Handler;
+import io.myriad.hollow.command.Ending;
 import io.myriad.hollow.model.Container;
 import io.myriad.hollow.model.Hook;
-import io.myriad.hollow.shell.ContainerOutcome;
-import io.myriad.hollow.shell.ContainerOutcome.Handler;
-import io.myriad.hollow.shell.Ending;
 import io.myriad.hollow.time.Millis;
 
 /**

@@ -5,13 +5,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.value.GoDuration;
+import io.myriad.hollow.command.Ending;
 import io.myriad.hollow.model.Behavior;
 import io.myriad.hollow.model.BehaviorReader;
 import io.myriad.hollow.model.Container;
 import io.myriad.hollow.model.PodSpec;
 import io.myriad.hollow.model.RestartRules;
 import io.myriad.hollow.preflight.Refusal;
-import io.myriad.hollow.shell.Ending;
 import io.myriad.hollow.time.Millis;
 import io.myriad.model.simulation.QuantityWave;
 

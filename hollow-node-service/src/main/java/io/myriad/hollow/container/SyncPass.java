@@ -4,12 +4,12 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.hollow.command.ContainerOutcome;
 import io.myriad.hollow.model.Container;
 import io.myriad.hollow.model.PodSpec;
 import io.myriad.hollow.model.PodView;
 import io.myriad.hollow.model.Reference;
 import io.myriad.hollow.preflight.Refusal;
-import io.myriad.hollow.shell.ContainerOutcome;
 
 /**
  * One pass over a pod as its containers see it. The pass gives them their inputs, and collects whether the status has

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.hollow.command.ContainerOutcome.Handler;
 import io.myriad.hollow.preflight.ContainerChecks;
-import io.myriad.hollow.shell.ContainerOutcome.Handler;
 
 /**
  * A container of a pod.

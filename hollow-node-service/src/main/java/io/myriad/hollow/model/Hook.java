@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.hollow.shell.ContainerOutcome;
-import io.myriad.hollow.shell.ContainerOutcome.Handler;
-import io.myriad.hollow.shell.Ending;
+import io.myriad.hollow.command.ContainerOutcome;
+import io.myriad.hollow.command.ContainerOutcome.Handler;
+import io.myriad.hollow.command.Ending;
 import io.myriad.hollow.time.Millis;
 
 /**

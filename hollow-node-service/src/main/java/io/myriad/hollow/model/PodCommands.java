@@ -3,7 +3,7 @@ package io.myriad.hollow.model;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.hollow.shell.PodInputs;
+import io.myriad.hollow.command.PodInputs;
 
 /**
  * The commands, exec probes and hooks of a pod, with all inputs that determine their outcome. Creating an instance runs

@@ -12,8 +12,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 import io.myriad.api.value.GoDuration;
-import io.myriad.hollow.shell.ContainerOutcome.Handler;
-import io.myriad.hollow.shell.Ending;
+import io.myriad.hollow.command.ContainerOutcome.Handler;
+import io.myriad.hollow.command.Ending;
 import io.myriad.hollow.time.Millis;
 
 /**

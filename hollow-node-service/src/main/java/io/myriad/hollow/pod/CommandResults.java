@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.cache.Caches;
 import io.myriad.hollow.api.NodeInput;
 import io.myriad.hollow.api.PodApi;
+import io.myriad.hollow.command.PodOutcome;
 import io.myriad.hollow.model.PodCommands;
-import io.myriad.hollow.shell.PodOutcome;
 
 /**
  * Caches the outcomes of pod commands. Each command runs once, on another thread, for all pods that share it. Confined

@@ -2,9 +2,9 @@ package io.myriad.hollow.pod;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.hollow.command.PodOutcome;
 import io.myriad.hollow.container.SyncPass;
 import io.myriad.hollow.model.PodCommands;
-import io.myriad.hollow.shell.PodOutcome;
 
 /** Tracks the interpretation of one version of a pod's commands. Confined to the {@code NodeLoop} thread. */
 final class PodCommandState {

@@ -5,6 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.hollow.api.EventType;
+import io.myriad.hollow.command.ContainerOutcome;
+import io.myriad.hollow.command.PodOutcome;
 import io.myriad.hollow.container.SyncPass;
 import io.myriad.hollow.model.Container;
 import io.myriad.hollow.model.Digest;
@@ -12,8 +14,6 @@ import io.myriad.hollow.model.PodSpec;
 import io.myriad.hollow.model.PodView;
 import io.myriad.hollow.model.Reference;
 import io.myriad.hollow.preflight.Refusal;
-import io.myriad.hollow.shell.ContainerOutcome;
-import io.myriad.hollow.shell.PodOutcome;
 import io.myriad.hollow.time.Millis;
 
 /** One pass over a pod, which brings its sandbox and containers up to date with the current time. */

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.hollow.file.FilePaths;
+import io.myriad.interpreter.shell.file.FilePaths;
 
 /** The devices, variables and sub-paths from which a kubelet cannot generate a container's configuration. */
 record ConfigurationChecks(PodLayout pod, JsonNode container, ContainerValues values) {

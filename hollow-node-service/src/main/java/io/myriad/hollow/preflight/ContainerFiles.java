@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.hollow.file.FilePaths;
+import io.myriad.interpreter.shell.file.FilePaths;
 
 /** The files of a container before it starts, as far as its mounts and the name of its image tell. */
 final class ContainerFiles {

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.hollow.file.FilePaths;
+import io.myriad.interpreter.shell.file.FilePaths;
 
 /** The mounts and working directories that runc cannot set up. */
 record MountChecks(ContainerFiles files) {

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.hollow.file.FilePaths;
+import io.myriad.interpreter.shell.file.FilePaths;
 
 /** The programs that runc does not find, or that the kernel does not execute. */
 record ProgramChecks(ContainerFiles files, ContainerValues values) {

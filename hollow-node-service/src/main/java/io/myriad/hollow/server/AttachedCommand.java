@@ -10,7 +10,7 @@ import java.util.Arrays;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.hollow.shell.ProgramTime;
+import io.myriad.interpreter.shell.process.ProgramTime;
 
 /**
  * The clock and streams of a container's own command, which an attached client supplies with input. The command is run

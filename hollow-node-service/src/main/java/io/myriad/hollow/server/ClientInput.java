@@ -8,8 +8,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import io.netty.channel.Channel;
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.hollow.program.MemoryPool;
-import io.myriad.hollow.program.Slot;
+import io.myriad.interpreter.limit.MemoryPool;
+import io.myriad.interpreter.limit.Slot;
 
 /**
  * Buffers a client's stdin for a program. Applies backpressure: reading from the client pauses while the program does

@@ -17,8 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.StatusException;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.TransportException;
-import io.myriad.hollow.program.LimitException;
-import io.myriad.hollow.program.Slot;
+import io.myriad.interpreter.limit.LimitException;
+import io.myriad.interpreter.limit.Slot;
 
 /**
  * Runs a program for an exec or attach client. Output blocks while the client is slow, and a client that stops reading

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.hollow.program.Slot;
-import io.myriad.hollow.shell.ContainerReplay;
-import io.myriad.hollow.shell.Ending;
+import io.myriad.hollow.command.ContainerReplay;
+import io.myriad.hollow.command.Ending;
+import io.myriad.interpreter.limit.Slot;
 
 /** Reports the exits of containers that sessions cause, and that a node therefore cannot predict. Thread-safe. */
 final class ContainerExits {

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 import io.myriad.api.value.GoDuration;
-import io.myriad.hollow.shell.LogLine;
+import io.myriad.interpreter.shell.process.LogLine;
 
 /**
  * The log of one run of a container, computed on demand. It contains the text of the pod's log annotation, or the

@@ -6,14 +6,14 @@ import java.util.function.Function;
 
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.hollow.program.LimitException;
-import io.myriad.hollow.program.ProgramExecutor;
-import io.myriad.hollow.program.Slot;
-import io.myriad.hollow.shell.ContainerOutcome;
-import io.myriad.hollow.shell.ContainerReplay;
-import io.myriad.hollow.shell.ContainerReplay.Result;
-import io.myriad.hollow.shell.Ending;
-import io.myriad.hollow.shell.LogLine;
+import io.myriad.hollow.command.ContainerOutcome;
+import io.myriad.hollow.command.ContainerReplay;
+import io.myriad.hollow.command.ContainerReplay.Result;
+import io.myriad.hollow.command.Ending;
+import io.myriad.interpreter.limit.LimitException;
+import io.myriad.interpreter.limit.ProgramExecutor;
+import io.myriad.interpreter.limit.Slot;
+import io.myriad.interpreter.shell.process.LogLine;
 
 /** Creates container logs. Thread-safe. */
 record ContainerLogs(PodReader objects, ProgramExecutor programs, LiveContainers containers) {

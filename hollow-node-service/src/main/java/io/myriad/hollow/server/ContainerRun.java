@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.value.Timestamps;
-import io.myriad.hollow.shell.ContainerReplay;
+import io.myriad.hollow.command.ContainerReplay;
 
 /**
  * One run of a container, from its start until it exits or restarts.

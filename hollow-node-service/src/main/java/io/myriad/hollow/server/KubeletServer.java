@@ -10,9 +10,9 @@ import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
 import io.myriad.control.serving.SecurePort;
 import io.myriad.control.serving.Serving;
-import io.myriad.hollow.program.MemoryPool;
-import io.myriad.hollow.program.ProgramExecutor;
 import io.myriad.hollow.stats.NodePages;
+import io.myriad.interpreter.limit.MemoryPool;
+import io.myriad.interpreter.limit.ProgramExecutor;
 import io.myriad.process.HeapShare;
 
 /**

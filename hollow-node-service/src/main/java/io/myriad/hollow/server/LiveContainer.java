@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.hollow.program.MemoryPool;
-import io.myriad.hollow.shell.ContainerReplay;
+import io.myriad.hollow.command.ContainerReplay;
+import io.myriad.interpreter.limit.MemoryPool;
 
 /** The state that sessions have left in one run of a container. Thread-safe. */
 final class LiveContainer {

@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.control.client.TransportException;
-import io.myriad.hollow.program.MemoryPool;
+import io.myriad.interpreter.limit.MemoryPool;
 
 /**
  * The state that sessions leave in containers. A pod has an entry from its first session until it is deleted, and its

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.StatusException;
 import io.myriad.control.client.TransportException;
 import io.myriad.control.serving.ServerExchange;
-import io.myriad.hollow.program.MemoryPool;
+import io.myriad.interpreter.limit.MemoryPool;
 
 /**
  * Sends new lines to all clients that follow a log, using a single timer. A client that is not reading is skipped; its

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.hollow.shell.ObjectSource;
+import io.myriad.hollow.command.ObjectSource;
 
 /** The API reads that the kubelet server needs. Calls block. Thread-safe. */
 public interface PodReader extends ObjectSource {

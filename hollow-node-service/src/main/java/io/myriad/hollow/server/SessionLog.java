@@ -7,8 +7,8 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.myriad.hollow.program.MemoryPool;
-import io.myriad.hollow.shell.LogLine;
+import io.myriad.interpreter.limit.MemoryPool;
+import io.myriad.interpreter.shell.process.LogLine;
 
 /** The part of a container's log that its command writes after a client has attached to its stdin. Thread-safe. */
 final class SessionLog implements AutoCloseable {

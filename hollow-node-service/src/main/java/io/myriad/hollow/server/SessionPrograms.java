@@ -9,13 +9,13 @@ import java.util.concurrent.CompletableFuture;
 
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.hollow.program.Budget;
-import io.myriad.hollow.program.MemoryPool;
-import io.myriad.hollow.program.ProgramExecutor;
-import io.myriad.hollow.program.Slot;
-import io.myriad.hollow.shell.ContainerReplay;
-import io.myriad.hollow.shell.ProgramTime;
-import io.myriad.hollow.shell.Shell;
+import io.myriad.hollow.command.ContainerReplay;
+import io.myriad.hollow.command.Shell;
+import io.myriad.interpreter.limit.Budget;
+import io.myriad.interpreter.limit.MemoryPool;
+import io.myriad.interpreter.limit.ProgramExecutor;
+import io.myriad.interpreter.limit.Slot;
+import io.myriad.interpreter.shell.process.ProgramTime;
 
 /** Runs the programs of exec and attach sessions. Each ends with its container at the latest. Thread-safe. */
 record SessionPrograms(PodReader objects, ContainerExits exits, InstantSource clock, ProgramExecutor programs,

@@ -21,9 +21,9 @@ import io.netty.channel.ChannelHandler;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.control.serving.ServerExchange;
-import io.myriad.hollow.program.MemoryPool;
-import io.myriad.hollow.shell.ContainerReplay;
-import io.myriad.hollow.shell.Ending;
+import io.myriad.hollow.command.ContainerReplay;
+import io.myriad.hollow.command.Ending;
+import io.myriad.interpreter.limit.MemoryPool;
 
 /** Serves exec, attach and port-forward sessions. Thread-safe. */
 final class Sessions {

@@ -1,7 +1,7 @@
 package io.myriad.hollow.server;
 
-import io.myriad.hollow.file.Volume;
-import io.myriad.hollow.program.MemoryPool;
+import io.myriad.interpreter.limit.MemoryPool;
+import io.myriad.interpreter.shell.file.Volume;
 
 /** The files that sessions have written to one container or volume. Thread-safe. */
 final class WrittenFiles implements AutoCloseable {

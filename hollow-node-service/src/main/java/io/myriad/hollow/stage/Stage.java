@@ -17,6 +17,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.codec.YamlReader;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.PatchType;
+import io.myriad.interpreter.template.GoTemplate;
 
 /**
  * A KWOK Stage: one step in the lifecycle of pods, nodes or other objects.

@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.cel.ObjectExpression;
-import io.myriad.hollow.jq.JsonQuery;
 import io.myriad.hollow.model.KnownFields;
+import io.myriad.interpreter.jq.JsonQuery;
 
 /**
  * Parses the selector of a Stage and its other jq and CEL expressions. Errors are {@link IllegalArgumentException}s

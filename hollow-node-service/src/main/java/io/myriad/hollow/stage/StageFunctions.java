@@ -10,8 +10,10 @@ import tools.jackson.databind.node.StringNode;
 
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
+import io.myriad.interpreter.template.GoTemplate;
+import io.myriad.interpreter.template.TemplateFunctions;
 
-import static io.myriad.hollow.stage.TemplateFunctions.argument;
+import static io.myriad.interpreter.template.TemplateFunctions.argument;
 
 /** The functions available in stage templates: the general ones, and KWOK's for the time, nodes and addresses. */
 final class StageFunctions implements GoTemplate.Functions {

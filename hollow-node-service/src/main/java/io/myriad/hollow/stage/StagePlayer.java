@@ -29,7 +29,7 @@ import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.TransportException;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.hollow.program.LimitException;
+import io.myriad.interpreter.limit.LimitException;
 import io.myriad.process.LogMarkers;
 
 /**

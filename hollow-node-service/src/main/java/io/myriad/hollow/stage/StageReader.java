@@ -12,6 +12,7 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.control.client.PatchType;
 import io.myriad.hollow.model.KnownFields;
+import io.myriad.interpreter.template.GoTemplate;
 
 /** Parses a {@link Stage} as KWOK defines it. Unsupported fields are rejected. */
 public final class StageReader {

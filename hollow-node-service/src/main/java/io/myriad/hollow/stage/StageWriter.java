@@ -19,6 +19,7 @@ import io.myriad.control.client.PatchType;
 import io.myriad.control.events.Event;
 import io.myriad.control.events.EventRecorder;
 import io.myriad.control.events.ObjectReference;
+import io.myriad.interpreter.template.GoTemplate;
 
 /** Performs the steps of stages through the API. Calls block. Thread-safe. */
 record StageWriter(ApiClient client, Discovery discovery, EventRecorder events) {

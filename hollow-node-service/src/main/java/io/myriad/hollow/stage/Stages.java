@@ -14,7 +14,7 @@ import tools.jackson.databind.node.MissingNode;
 
 import io.myriad.api.value.GoDuration;
 import io.myriad.api.value.Timestamps;
-import io.myriad.hollow.program.LimitException;
+import io.myriad.interpreter.limit.LimitException;
 
 /**
  * The stages for one kind of object. Selects an object's next stage and its delay.

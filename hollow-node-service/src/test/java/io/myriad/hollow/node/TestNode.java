@@ -15,15 +15,15 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.testing.Encodings;
 import io.myriad.hollow.api.FakeNodeApi;
 import io.myriad.hollow.api.NodeInput;
+import io.myriad.hollow.command.ObjectSource;
+import io.myriad.hollow.command.PodInterpreter;
+import io.myriad.hollow.command.PodOutcome;
 import io.myriad.hollow.model.BehaviorRules;
 import io.myriad.hollow.model.NodeProfile;
 import io.myriad.hollow.model.PodCommands;
 import io.myriad.hollow.model.PodView;
 import io.myriad.hollow.model.PodViewReader;
 import io.myriad.hollow.model.Shard;
-import io.myriad.hollow.shell.ObjectSource;
-import io.myriad.hollow.shell.PodInterpreter;
-import io.myriad.hollow.shell.PodOutcome;
 
 /** One registered node whose API answers every write at once, and the time that passes for it. */
 public final class TestNode {

@@ -27,7 +27,10 @@ import io.myriad.api.schema.Schema;
 import io.myriad.api.testing.Encodings;
 import io.myriad.hollow.api.FakeNodeApi;
 import io.myriad.hollow.api.NodeInput;
-import io.myriad.hollow.file.Volume;
+import io.myriad.hollow.command.ContainerReplay;
+import io.myriad.hollow.command.ObjectSource;
+import io.myriad.hollow.command.PodInterpreter;
+import io.myriad.hollow.command.Shell;
 import io.myriad.hollow.model.BehaviorRules;
 import io.myriad.hollow.model.NodeProfile;
 import io.myriad.hollow.model.ObjectName;
@@ -37,12 +40,9 @@ import io.myriad.hollow.model.PodViewReader;
 import io.myriad.hollow.model.Shard;
 import io.myriad.hollow.node.NodeLoop;
 import io.myriad.hollow.node.NodeLoopFixture;
-import io.myriad.hollow.program.Budget;
-import io.myriad.hollow.shell.ContainerReplay;
-import io.myriad.hollow.shell.ObjectSource;
-import io.myriad.hollow.shell.PodInterpreter;
-import io.myriad.hollow.shell.ProgramTime;
-import io.myriad.hollow.shell.Shell;
+import io.myriad.interpreter.limit.Budget;
+import io.myriad.interpreter.shell.file.Volume;
+import io.myriad.interpreter.shell.process.ProgramTime;
 
 /**
  * Runs one case of {@code kubelet/inputs.jsonl} on a simulated node in virtual time. It stands in for the API server:

@@ -10,9 +10,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.hollow.shell.Ending;
-import io.myriad.hollow.shell.ObjectSource;
-import io.myriad.hollow.shell.PodInterpreter;
+import io.myriad.hollow.command.Ending;
+import io.myriad.hollow.command.ObjectSource;
+import io.myriad.hollow.command.PodInterpreter;
 import io.myriad.model.simulation.Imported;
 
 import static org.assertj.core.api.Assertions.assertThat;

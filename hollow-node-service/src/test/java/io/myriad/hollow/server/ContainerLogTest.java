@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.myriad.hollow.program.MemoryPool;
-import io.myriad.hollow.program.ProgramExecutor;
+import io.myriad.interpreter.limit.MemoryPool;
+import io.myriad.interpreter.limit.ProgramExecutor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -25,8 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
 import io.myriad.control.serving.SecurePort;
-import io.myriad.hollow.program.MemoryPool;
-import io.myriad.hollow.program.ProgramExecutor;
+import io.myriad.interpreter.limit.MemoryPool;
+import io.myriad.interpreter.limit.ProgramExecutor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,6 @@
 package io.myriad.hollow.server;
 
-import io.myriad.hollow.program.Slot;
+import io.myriad.interpreter.limit.Slot;
 
 /** The slot of a program that runs on the test's thread. */
 final class OwnSlot implements Slot {

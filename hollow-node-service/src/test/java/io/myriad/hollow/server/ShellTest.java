@@ -15,11 +15,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.hollow.file.Volume;
-import io.myriad.hollow.program.Budget;
-import io.myriad.hollow.shell.ContainerReplay;
-import io.myriad.hollow.shell.ProgramTime;
-import io.myriad.hollow.shell.Shell;
+import io.myriad.hollow.command.ContainerReplay;
+import io.myriad.hollow.command.Shell;
+import io.myriad.interpreter.limit.Budget;
+import io.myriad.interpreter.shell.file.Volume;
+import io.myriad.interpreter.shell.process.ProgramTime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -33,7 +33,7 @@ import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
 import io.myriad.control.serving.Serving;
-import io.myriad.hollow.program.ProgramExecutor;
+import io.myriad.interpreter.limit.ProgramExecutor;
 
 /** A server with pods that tests make, and its client. */
 final class TestKubelets implements PodReader, AutoCloseable {

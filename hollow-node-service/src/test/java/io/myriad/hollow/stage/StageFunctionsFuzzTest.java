@@ -3,7 +3,8 @@ package io.myriad.hollow.stage;
 import java.util.List;
 
 import io.myriad.api.tree.JsonNodes;
-import io.myriad.hollow.program.LimitException;
+import io.myriad.interpreter.limit.LimitException;
+import io.myriad.interpreter.template.GoTemplate;
 import io.myriad.testing.FuzzTarget;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,5 +1,0 @@
-/** The in-memory files of simulated containers. Nothing here touches the host's file system. */
-@NullMarked
-package io.myriad.hollow.file;
-
-import org.jspecify.annotations.NullMarked;
