@@ -103,7 +103,7 @@ public final class AdmissionExpression {
         if (program == null) {
             throw new IllegalStateException(error);
         }
-        return evaluate(program, isPatch ? plain(variables) : variables, budget);
+        return Environment.evaluateOrFail(program, isPatch ? plain(variables) : variables, budget);
     }
 
     /**
@@ -114,29 +114,5 @@ public final class AdmissionExpression {
         Map<String, Object> plain = new HashMap<>(variables);
         plain.replaceAll((name, value) -> NoObject.plain(value));
         return plain;
-    }
-
-    static Object evaluate(Program program, Map<String, Object> variables, CostBudget budget) {
-        try {
-            return Environment.evaluate(program, variables, budget);
-        } catch (CostBudget.ExceededException e) {
-            throw new IllegalStateException(budget.isSpent()
-                    ? "validation failed due to running out of cost budget, no further validation rules will be run"
-                    : e.getMessage(), e);
-        } catch (CelEvaluationException e) {
-            throw new IllegalStateException(reason(e), e);
-        }
-    }
-
-    /** Returns the message of an evaluation error, translated to cel-go's wording where that is known. */
-    static String reason(CelEvaluationException failure) {
-        if (failure.getCause() instanceof IllegalStateException cause) {
-            return String.valueOf(cause.getMessage());
-        }
-        String bare = String.valueOf(failure.getMessage())
-                .replaceFirst("^evaluation error(?: at <input>:\\d+)?: ", "");
-        return bare.equals("/ by zero")
-                ? "division by zero"
-                : bare.replaceFirst("^key '(.*)' is not present in map\\.$", "no such key: $1");
     }
 }

@@ -123,7 +123,7 @@ public final class DeviceSelector {
         if (program == null) {
             throw new IllegalStateException(error);
         }
-        Object result = AdmissionExpression.evaluate(program, device.variables(), CostBudget.ofRequest());
+        Object result = Environment.evaluateOrFail(program, device.variables(), CostBudget.ofRequest());
         if (result instanceof Boolean answer) {
             return answer;
         }

@@ -155,4 +155,29 @@ final class Environment {
             budget.spend(tracker.cost(), work.steps());
         }
     }
+
+    /** Like {@link #evaluate}, but reports any failure as an IllegalStateException with the message for a client. */
+    static Object evaluateOrFail(Program program, Map<String, Object> variables, CostBudget budget) {
+        try {
+            return evaluate(program, variables, budget);
+        } catch (CostBudget.ExceededException e) {
+            throw new IllegalStateException(budget.isSpent()
+                    ? "validation failed due to running out of cost budget, no further validation rules will be run"
+                    : e.getMessage(), e);
+        } catch (CelEvaluationException e) {
+            throw new IllegalStateException(reason(e), e);
+        }
+    }
+
+    /** Returns the message of an evaluation error, translated to cel-go's wording where that is known. */
+    static String reason(CelEvaluationException failure) {
+        if (failure.getCause() instanceof IllegalStateException cause) {
+            return String.valueOf(cause.getMessage());
+        }
+        String bare = String.valueOf(failure.getMessage())
+                .replaceFirst("^evaluation error(?: at <input>:\\d+)?: ", "");
+        return bare.equals("/ by zero")
+                ? "division by zero"
+                : bare.replaceFirst("^key '(.*)' is not present in map\\.$", "no such key: $1");
+    }
 }

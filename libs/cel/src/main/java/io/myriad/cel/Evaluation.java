@@ -137,7 +137,7 @@ final class Evaluation {
                             + "exceeds limit for rule: " + described);
             return;
         } catch (CelEvaluationException e) {
-            add(path, schema.type(), AdmissionExpression.reason(e) + " evaluating rule: " + described);
+            add(path, schema.type(), Environment.reason(e) + " evaluating rule: " + described);
             return;
         }
         boolean forgiven = !compiled.usesOldSelf() && change != null && change.isUnchanged();
