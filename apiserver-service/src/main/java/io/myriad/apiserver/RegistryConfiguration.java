@@ -48,7 +48,7 @@ import io.myriad.apiserver.registry.WriteHooks;
 import io.myriad.apiserver.registry.hooks.DeviceAccessHooks;
 import io.myriad.apiserver.registry.hooks.NamespaceHooks;
 import io.myriad.apiserver.storage.ObjectLookup;
-import io.myriad.cel.CelEngine;
+import io.myriad.cel.validation.CelEngine;
 import io.myriad.certificates.ReloadingKeyManager;
 
 /** Wires admission, the registry, and the controllers for custom resources and extension API servers. */

@@ -20,7 +20,7 @@ import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.apiserver.registry.StorageProvider;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.storage.StorageKeys;
-import io.myriad.cel.CelEngine;
+import io.myriad.cel.validation.CelEngine;
 
 /** Wires the connection to the store, the watch caches, and the catalog of served resources. */
 @Configuration(proxyBeanMethods = false)

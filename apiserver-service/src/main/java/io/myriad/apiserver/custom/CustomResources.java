@@ -32,7 +32,7 @@ import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.table.Columns;
-import io.myriad.cel.CelEngine;
+import io.myriad.cel.validation.CelEngine;
 
 /**
  * Watches CustomResourceDefinitions and serves the resources that they define. Every API server does this

@@ -18,7 +18,7 @@ import io.myriad.api.custom.Structural;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.JsonValues;
 import io.myriad.apiserver.kind.strategy.Strategy;
-import io.myriad.cel.RuleEvaluator;
+import io.myriad.cel.validation.RuleEvaluator;
 
 /** The strategy of one version of a custom resource. */
 final class CustomStrategy implements Strategy {

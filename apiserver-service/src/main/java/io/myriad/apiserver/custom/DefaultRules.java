@@ -19,8 +19,8 @@ import io.myriad.api.custom.SchemaValidator;
 import io.myriad.api.custom.Structural;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.JsonValues;
-import io.myriad.cel.CelEngine;
-import io.myriad.cel.RuleEvaluator;
+import io.myriad.cel.validation.CelEngine;
+import io.myriad.cel.validation.RuleEvaluator;
 
 /**
  * Validates the defaults in a schema: each must be valid for its own schema, including CEL rules, and defaults in

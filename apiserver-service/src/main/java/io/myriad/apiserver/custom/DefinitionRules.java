@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.value.JsonValues;
 import io.myriad.api.value.Names;
-import io.myriad.cel.CelEngine;
+import io.myriad.cel.validation.CelEngine;
 
 /**
  * Validates CustomResourceDefinitions. Upstream validates the internal version, in which fields common to all

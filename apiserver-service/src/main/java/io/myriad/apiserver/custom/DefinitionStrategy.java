@@ -15,7 +15,7 @@ import io.myriad.api.FieldError;
 import io.myriad.api.custom.Formats;
 import io.myriad.api.value.JsonValues;
 import io.myriad.apiserver.kind.strategy.Strategy;
-import io.myriad.cel.CelEngine;
+import io.myriad.cel.validation.CelEngine;
 
 /** The strategy of CustomResourceDefinitions themselves. */
 public final class DefinitionStrategy implements Strategy {

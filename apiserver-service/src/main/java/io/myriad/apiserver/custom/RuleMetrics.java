@@ -8,7 +8,7 @@ import java.util.stream.LongStream;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 
-import io.myriad.cel.CelEngine;
+import io.myriad.cel.validation.CelEngine;
 
 /** Metrics for compiling and evaluating CEL validation rules, with kube-apiserver's names. */
 public final class RuleMetrics {

@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.custom.Structural;
-import io.myriad.cel.CelEngine;
+import io.myriad.cel.validation.CelEngine;
 
 /** Validates the schema of a version: structure, extensions, defaults, and CEL rules. */
 final class SchemaRules {

@@ -25,8 +25,8 @@ import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.StoredKind;
 import io.myriad.apiserver.table.Columns;
 import io.myriad.apiserver.table.CustomColumns;
-import io.myriad.cel.CelEngine;
-import io.myriad.cel.RuleEvaluator;
+import io.myriad.cel.validation.CelEngine;
+import io.myriad.cel.validation.RuleEvaluator;
 
 /**
  * A CustomResourceDefinition compiled to the resources that the catalog serves. Immutable.

@@ -9,7 +9,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
-import io.myriad.cel.CelEngine;
+import io.myriad.cel.validation.CelEngine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -62,7 +62,7 @@ import io.myriad.apiserver.storage.StorageKeys;
 import io.myriad.apiserver.storage.StoredKind;
 import io.myriad.apiserver.storage.testing.InMemoryKeyValueStore;
 import io.myriad.apiserver.storage.testing.InMemoryStore;
-import io.myriad.cel.CelEngine;
+import io.myriad.cel.validation.CelEngine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -16,7 +16,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.custom.Structural;
 import io.myriad.api.tree.JsonNodes;
-import io.myriad.cel.PolicyTypeCheck;
+import io.myriad.cel.admission.PolicyTypeCheck;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.Discovery;

@@ -14,8 +14,8 @@ import dev.cel.runtime.CelFunctionBinding;
  * service account: {@code authorizer.group("apps").resource("deployments").namespace("a").check("create").allowed()}
  */
 public final class AuthorizerFunctions {
-    static final CelType AUTHORIZER = OpaqueType.create("kubernetes.authorization.Authorizer");
-    static final CelType RESOURCE_CHECK = OpaqueType.create("kubernetes.authorization.ResourceCheck");
+    public static final CelType AUTHORIZER = OpaqueType.create("kubernetes.authorization.Authorizer");
+    public static final CelType RESOURCE_CHECK = OpaqueType.create("kubernetes.authorization.ResourceCheck");
     private static final CelType PATH_CHECK = OpaqueType.create("kubernetes.authorization.PathCheck");
     private static final CelType GROUP_CHECK = OpaqueType.create("kubernetes.authorization.GroupCheck");
     private static final CelType DECISION = OpaqueType.create("kubernetes.authorization.Decision");

@@ -28,7 +28,7 @@ public final class CostBudget {
         return new CostBudget(MATCH_CONDITIONS_BUDGET);
     }
 
-    boolean isSpent() { return left <= 0 || stepsLeft <= 0; }
+    public boolean isSpent() { return left <= 0 || stepsLeft <= 0; }
 
     long nextCallLimit() {
         return Math.min(PER_CALL_LIMIT, left);
@@ -44,7 +44,7 @@ public final class CostBudget {
     }
 
     /** Thrown when an evaluation exceeds its cost limit or the remaining budget. */
-    static final class ExceededException extends RuntimeException {
+    public static final class ExceededException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         ExceededException() {

@@ -25,7 +25,7 @@ import io.myriad.api.custom.Structural;
  * Estimates the maximum cost of an expression, in upstream's cost units, to decide whether a CustomResourceDefinition
  * may contain it. An instance estimates one expression.
  */
-final class CostEstimate {
+public final class CostEstimate {
     /** The estimated sizes of the keys and values in a list or map. */
     private record Elements(boolean inList, EstimateRange keys, EstimateRange values) {}
 
@@ -56,7 +56,7 @@ final class CostEstimate {
     }
 
     /** Estimates the maximum cost of one evaluation, with input sizes taken from a schema. */
-    static double of(CelAbstractSyntaxTree tree, Structural schema) {
+    public static double of(CelAbstractSyntaxTree tree, Structural schema) {
         return of(tree, path -> SchemaSizes.at(schema, path.subList(1, path.size())));
     }
 

@@ -42,7 +42,7 @@ import static dev.cel.extensions.CelStringExtensions.Function.UPPER_ASCII;
  * The CEL environment of Kubernetes 1.37: its function libraries and the validation of literals. All expressions are
  * compiled and evaluated in it, so that an expression accepted in one place is accepted everywhere.
  */
-final class Environment {
+public final class Environment {
     static final CelOptions OPTIONS = CelOptions.current().evaluateCanonicalTypesToNativeValues(true)
             .enableHeterogeneousNumericComparisons(true).build();
     /**
@@ -73,7 +73,7 @@ final class Environment {
     }
 
     /** Returns a compiler without variable declarations. */
-    static CelCompilerBuilder compiler() {
+    public static CelCompilerBuilder compiler() {
         return CelCompilerFactory.standardCelCompilerBuilder().setOptions(OPTIONS)
                 .setStandardMacros(CelStandardMacro.STANDARD_MACROS).addMacros(SortBy.MACRO)
                 .addLibraries(STRINGS, CelExtensions.sets(OPTIONS),
@@ -86,18 +86,19 @@ final class Environment {
      * Returns the compiler for stored rules. It also has functions that earlier versions of Myriad accepted beyond
      * Kubernetes' environment, so that objects of such definitions can still be written.
      */
-    static CelCompilerBuilder storedRuleCompiler() {
+    public static CelCompilerBuilder storedRuleCompiler() {
         return compiler().addLibraries(REVERSE_STRING, CelExtensions.encoders(OPTIONS), CelExtensions.math(OPTIONS),
                 CelExtensions.bindings());
     }
 
     /** Returns the compiler for mutation expressions. */
-    static CelCompilerBuilder mutationCompiler() {
+    public static CelCompilerBuilder mutationCompiler() {
         return compiler().addFunctionDeclarations(PatchFunctions.declarations());
     }
 
     /** Parses an expression and checks its types. */
-    static CelAbstractSyntaxTree checkTypes(CelCompiler compiler, String expression) throws CelValidationException {
+    public static CelAbstractSyntaxTree checkTypes(CelCompiler compiler, String expression)
+            throws CelValidationException {
         CelAbstractSyntaxTree parsed = compiler.parse(expression).getAst();
         if (TypeSize.isTooLarge(parsed.getExpr())) {
             throw new CelValidationException(parsed.getSource(), List.of(CelIssue.formatError(1, 0,
@@ -107,7 +108,7 @@ final class Environment {
     }
 
     /** Parses an expression and checks its types and literals. */
-    static CelAbstractSyntaxTree check(CelCompiler compiler, String expression) throws CelValidationException {
+    public static CelAbstractSyntaxTree check(CelCompiler compiler, String expression) throws CelValidationException {
         CelAbstractSyntaxTree tree = checkTypes(compiler, expression);
         CelValidationResult literals = CelValidatorFactory.standardCelValidatorBuilder(compiler, RUNTIME)
                 .addAstValidators(List.of(DurationLiteralValidator.INSTANCE, TimestampLiteralValidator.INSTANCE,
@@ -117,12 +118,12 @@ final class Environment {
         return literals.getAst();
     }
 
-    static Program program(CelAbstractSyntaxTree tree) throws CelEvaluationException {
+    public static Program program(CelAbstractSyntaxTree tree) throws CelEvaluationException {
         return new Program(RUNTIME, tree);
     }
 
     /** Creates the program of a mutation expression. */
-    static Program mutationProgram(CelAbstractSyntaxTree tree) throws CelEvaluationException {
+    public static Program mutationProgram(CelAbstractSyntaxTree tree) throws CelEvaluationException {
         return new Program(MUTATION_RUNTIME, tree);
     }
 
@@ -131,7 +132,7 @@ final class Environment {
      *
      * @throws CostBudget.ExceededException if it exceeds the per-call limit or the remaining budget
      */
-    static Object evaluate(Program program, Map<String, Object> variables, CostBudget budget)
+    public static Object evaluate(Program program, Map<String, Object> variables, CostBudget budget)
             throws CelEvaluationException {
         long limit = budget.nextCallLimit();
         WorkTracker work = new WorkTracker(budget.nextCallStepLimit());
@@ -157,7 +158,7 @@ final class Environment {
     }
 
     /** Like {@link #evaluate}, but reports any failure as an IllegalStateException with the message for a client. */
-    static Object evaluateOrFail(Program program, Map<String, Object> variables, CostBudget budget) {
+    public static Object evaluateOrFail(Program program, Map<String, Object> variables, CostBudget budget) {
         try {
             return evaluate(program, variables, budget);
         } catch (CostBudget.ExceededException e) {
@@ -170,7 +171,7 @@ final class Environment {
     }
 
     /** Returns the message of an evaluation error, translated to cel-go's wording where that is known. */
-    static String reason(CelEvaluationException failure) {
+    public static String reason(CelEvaluationException failure) {
         if (failure.getCause() instanceof IllegalStateException cause) {
             return String.valueOf(cause.getMessage());
         }

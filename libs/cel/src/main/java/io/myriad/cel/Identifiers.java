@@ -3,7 +3,7 @@ package io.myriad.cel;
 import java.util.Set;
 
 /** Escapes field names that are not valid CEL identifiers. */
-final class Identifiers {
+public final class Identifiers {
     private static final Set<String> KEYWORDS = Set.of("true", "false", "null", "in", "as", "break", "const",
             "continue", "else", "for", "function", "if", "import", "let", "loop", "package", "namespace", "return",
             "var", "void", "while");
@@ -21,7 +21,7 @@ final class Identifiers {
     }
 
     /** Escapes a field name to a CEL identifier; returns an empty string if that is not possible. */
-    static String escape(String name) {
+    public static String escape(String name) {
         if (KEYWORDS.contains(name)) {
             return "__" + name + "__";
         }

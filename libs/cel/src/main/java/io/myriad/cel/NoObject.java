@@ -10,13 +10,13 @@ import dev.cel.common.values.NullValue;
  * The {@code null} of an absent object, such as {@code object} in a DELETE request. Unlike {@link NullValue} it
  * supports presence tests: as in cel-go, {@code has(object.metadata)} is false.
  */
-final class NoObject extends AbstractMap<String, Object> {
-    static final NoObject INSTANCE = new NoObject();
+public final class NoObject extends AbstractMap<String, Object> {
+    public static final NoObject INSTANCE = new NoObject();
 
     private NoObject() {}
 
     /** Converts this marker to CEL's {@code null}, and returns other values unchanged. */
-    static Object plain(Object value) {
+    public static Object plain(Object value) {
         return value == INSTANCE ? NullValue.NULL_VALUE : value;
     }
 

@@ -17,9 +17,9 @@ import dev.cel.common.types.StructType;
  * The types of mutation expressions: {@code Object{spec: Object.spec{replicas: 1}}}, whose types are named after their
  * field path and may have any field, and {@code JSONPatch{op: "add", path: "/a", value: 1}}.
  */
-final class PatchTypes implements CelTypeProvider {
-    static final String OBJECT = "Object";
-    static final String OPERATION = "JSONPatch";
+public final class PatchTypes implements CelTypeProvider {
+    public static final String OBJECT = "Object";
+    public static final String OPERATION = "JSONPatch";
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*|`[^`]+`");
     private static final Map<String, CelType> OPERATION_FIELDS = Map.of("op", SimpleType.STRING, "path",
             SimpleType.STRING, "from", SimpleType.STRING, "value", SimpleType.DYN);
@@ -30,7 +30,7 @@ final class PatchTypes implements CelTypeProvider {
      * @param expression the source text. Every identifier in it is declared as a field, because struct types must list
      *         their fields
      */
-    PatchTypes(String expression) {
+    public PatchTypes(String expression) {
         ImmutableSet.Builder<String> names = ImmutableSet.builder();
         Matcher matcher = NAME.matcher(expression);
         while (matcher.find()) {

@@ -21,7 +21,7 @@ import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 
 @SuppressWarnings("Immutable") // CEL values are immutable
-/** An object in a mutation expression: a value of one of the {@link PatchTypes}. Immutable. */
+public /** An object in a mutation expression: a value of one of the {@link PatchTypes}. Immutable. */
 final class PatchValue extends StructValue<String, PatchValue> {
     private static final JsonNodeFactory NODES = JsonNodes.FACTORY;
 
@@ -76,7 +76,7 @@ final class PatchValue extends StructValue<String, PatchValue> {
      *
      * @throws IllegalStateException if the type name of a nested object does not match its path
      */
-    static JsonNode json(Object value) {
+    public static JsonNode json(Object value) {
         return json(value, value instanceof PatchValue object ? object.type : "");
     }
 

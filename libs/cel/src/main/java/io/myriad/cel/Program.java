@@ -12,7 +12,7 @@ import dev.cel.runtime.CelRuntime;
 import org.jspecify.annotations.Nullable;
 
 /** An expression that is ready to be evaluated. Immutable and thread-safe. */
-final class Program {
+public final class Program {
     private final CelRuntime.Program executable;
     /**
      * Function calls, indexed by the expression ID of their last argument, so that their cost can be charged before

@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.custom.Structural;
 
 /** Estimates the maximum size of values from the limits in their schema, or from the maximum size of a request. */
-final class SchemaSizes {
+public final class SchemaSizes {
     private static final long REQUEST_BYTES = 3 * 1024 * 1024;
     private static final int MAX_TIME_BYTES = 32;
     private static final int DATE_BYTES = 12;
@@ -19,7 +19,7 @@ final class SchemaSizes {
     private SchemaSizes() {}
 
     /** Returns the maximum number of values of a schema that fit into a request. */
-    static double occurrences(Structural schema) {
+    public static double occurrences(Structural schema) {
         return REQUEST_BYTES / (smallest(schema) + 1);
     }
 

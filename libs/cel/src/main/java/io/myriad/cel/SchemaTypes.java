@@ -22,22 +22,21 @@ import io.myriad.api.custom.Structural;
  * schema does not specify have no type and are not accessible to expressions.
  */
 @SuppressWarnings("Immutable") // not modified after it is passed to a compiler
-final class SchemaTypes implements CelTypeProvider {
+public final class SchemaTypes implements CelTypeProvider {
     private static final String PREFIX = "schema.object";
 
     private final Map<String, CelType> types = new LinkedHashMap<>();
     private final boolean unknown;
 
     /** @param unknown whether fields without a type are accessible too, as dynamically typed values */
-    SchemaTypes(boolean unknown) {
+    public SchemaTypes(boolean unknown) {
         this.unknown = unknown;
     }
 
     /**
      * Returns the CEL type of a schema, or null if it has none. Nested struct types are registered in this provider.
      */
-    @Nullable
-    CelType of(Structural schema) {
+    public @Nullable CelType of(Structural schema) {
         if (schema.intOrString()) {
             return SimpleType.DYN;
         }

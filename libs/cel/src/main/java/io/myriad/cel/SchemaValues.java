@@ -22,7 +22,7 @@ import io.myriad.api.custom.Structural;
 import io.myriad.api.value.Timestamps;
 
 /** Converts JSON values to CEL values according to their schema. */
-final class SchemaValues {
+public final class SchemaValues {
     private SchemaValues() {}
 
     /**
@@ -30,7 +30,7 @@ final class SchemaValues {
      *
      * @param schema the value's schema, or null if it is untyped
      */
-    static Object of(JsonNode value, @Nullable Structural schema) {
+    public static Object of(JsonNode value, @Nullable Structural schema) {
         return switch (value.getNodeType()) {
             case OBJECT -> object(value, schema);
             case ARRAY -> {

@@ -7,6 +7,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import io.myriad.cel.admission.AdmissionExpression;
+import io.myriad.cel.admission.ExpressionResult;
+import io.myriad.cel.admission.ExpressionScope;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

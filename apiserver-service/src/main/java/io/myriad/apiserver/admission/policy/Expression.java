@@ -4,10 +4,10 @@ import java.util.Map;
 
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.cel.AdmissionExpression;
 import io.myriad.cel.CostBudget;
-import io.myriad.cel.ExpressionResult;
-import io.myriad.cel.ExpressionScope;
+import io.myriad.cel.admission.AdmissionExpression;
+import io.myriad.cel.admission.ExpressionResult;
+import io.myriad.cel.admission.ExpressionScope;
 
 /**
  * A CEL expression of a policy.

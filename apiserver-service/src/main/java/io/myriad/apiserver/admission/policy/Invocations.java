@@ -20,8 +20,8 @@ import io.myriad.apiserver.admission.webhook.Review;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.authorization.UserAccess;
 import io.myriad.apiserver.storage.ObjectLookup;
-import io.myriad.cel.AdmissionExpression;
 import io.myriad.cel.AuthorizerFunctions;
+import io.myriad.cel.admission.AdmissionExpression;
 
 /**
  * Finds the policies and bindings that match a request, and prepares the variables of their expressions. Thread-safe.

@@ -9,8 +9,8 @@ import io.myriad.api.StatusException;
 import io.myriad.api.patch.JsonPatch;
 import io.myriad.apiserver.admission.AdmittedObjects;
 import io.myriad.cel.CostBudget;
-import io.myriad.cel.ExpressionResult;
-import io.myriad.cel.ExpressionScope;
+import io.myriad.cel.admission.ExpressionResult;
+import io.myriad.cel.admission.ExpressionScope;
 
 /**
  * A mutation of a MutatingAdmissionPolicy.

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.cel.CostBudget;
-import io.myriad.cel.ExpressionScope;
+import io.myriad.cel.admission.ExpressionScope;
 
 /**
  * The compiled expressions of a policy.

@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.StatusReason;
 import io.myriad.cel.CostBudget;
-import io.myriad.cel.ExpressionScope;
+import io.myriad.cel.admission.ExpressionScope;
 
 /** A validation of a policy: an expression and the message for its violation. Immutable. */
 record Validation(Expression condition, String message, @Nullable Expression messageExpression, StatusReason reason) {

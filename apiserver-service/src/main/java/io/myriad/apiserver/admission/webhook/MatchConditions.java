@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.cel.AdmissionExpression;
 import io.myriad.cel.CostBudget;
-import io.myriad.cel.ExpressionResult;
-import io.myriad.cel.ExpressionScope;
+import io.myriad.cel.admission.AdmissionExpression;
+import io.myriad.cel.admission.ExpressionResult;
+import io.myriad.cel.admission.ExpressionScope;
 
 /** The {@code matchConditions} of a webhook. Immutable; compiled when the first request matches the webhook's rules. */
 final class MatchConditions {

@@ -8,8 +8,8 @@ import dev.cel.common.values.NullValue;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.cel.AdmissionExpression;
-import io.myriad.cel.ClaimValues;
+import io.myriad.cel.admission.AdmissionExpression;
+import io.myriad.cel.admission.ClaimValues;
 
 /**
  * Maps a claim with an optional prefix, or a CEL expression, to an attribute of the user.

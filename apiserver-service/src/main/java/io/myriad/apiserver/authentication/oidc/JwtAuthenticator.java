@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.apiserver.authentication.CertificateAuthenticator;
 import io.myriad.apiserver.authentication.User;
-import io.myriad.cel.ClaimValues;
+import io.myriad.cel.admission.ClaimValues;
 import io.myriad.process.LogMarkers;
 
 import static io.myriad.apiserver.authentication.oidc.InvalidTokenException.require;

@@ -8,7 +8,7 @@ import javax.net.ssl.SSLContext;
 import com.nimbusds.jose.JWSAlgorithm;
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.cel.AdmissionExpression;
+import io.myriad.cel.admission.AdmissionExpression;
 
 /**
  * How the tokens of one issuer are verified and mapped to users.

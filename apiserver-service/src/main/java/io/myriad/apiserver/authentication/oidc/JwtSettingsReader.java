@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.config.ConfigNode;
-import io.myriad.cel.AdmissionExpression;
-import io.myriad.cel.ExpressionResult;
-import io.myriad.cel.ExpressionScope;
+import io.myriad.cel.admission.AdmissionExpression;
+import io.myriad.cel.admission.ExpressionResult;
+import io.myriad.cel.admission.ExpressionScope;
 import io.myriad.certificates.PemKeys;
 import io.myriad.certificates.TrustedAuthorities;
 

@@ -16,8 +16,8 @@ import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.ConditionValidation;
 import io.myriad.apiserver.kind.validation.Expressions;
 import io.myriad.apiserver.kind.validation.LabelValidation;
-import io.myriad.cel.ExpressionResult;
-import io.myriad.cel.ExpressionScope;
+import io.myriad.cel.admission.ExpressionResult;
+import io.myriad.cel.admission.ExpressionScope;
 
 /** The strategies of admission policies and their bindings. */
 public final class AdmissionPolicyStrategies {

@@ -14,7 +14,7 @@ import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.ClientConfigValidation;
 import io.myriad.apiserver.kind.validation.LabelValidation;
-import io.myriad.cel.ExpressionScope;
+import io.myriad.cel.admission.ExpressionScope;
 
 /** The strategies of mutating and validating webhook configurations. */
 public final class WebhookStrategies {

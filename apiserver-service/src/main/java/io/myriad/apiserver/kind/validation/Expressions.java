@@ -1,10 +1,10 @@
 package io.myriad.apiserver.kind.validation;
 
 import io.myriad.api.FieldError;
-import io.myriad.cel.AdmissionExpression;
 import io.myriad.cel.DeviceSelector;
-import io.myriad.cel.ExpressionResult;
-import io.myriad.cel.ExpressionScope;
+import io.myriad.cel.admission.AdmissionExpression;
+import io.myriad.cel.admission.ExpressionResult;
+import io.myriad.cel.admission.ExpressionScope;
 
 /** Reports errors in CEL expressions as field errors. */
 public final class Expressions {

@@ -1,4 +1,4 @@
-package io.myriad.cel;
+package io.myriad.cel.admission;
 
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +14,8 @@ import dev.cel.common.types.MapType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.common.types.StructType;
 import org.jspecify.annotations.Nullable;
+
+import io.myriad.cel.PatchTypes;
 
 /** The CEL types of {@code request}, {@code namespaceObject} and {@code variables}. */
 final class AdmissionTypes implements CelTypeProvider {

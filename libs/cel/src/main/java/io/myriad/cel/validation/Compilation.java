@@ -1,4 +1,4 @@
-package io.myriad.cel;
+package io.myriad.cel.validation;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +16,9 @@ import dev.cel.compiler.CelCompilerBuilder;
 import dev.cel.runtime.CelEvaluationException;
 
 import io.myriad.api.custom.Structural;
+import io.myriad.cel.CostEstimate;
+import io.myriad.cel.Environment;
+import io.myriad.cel.SchemaTypes;
 
 /** Compiles the rules of one schema. */
 final class Compilation {

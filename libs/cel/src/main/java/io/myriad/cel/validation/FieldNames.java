@@ -1,4 +1,4 @@
-package io.myriad.cel;
+package io.myriad.cel.validation;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

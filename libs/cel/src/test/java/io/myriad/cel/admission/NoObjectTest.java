@@ -1,10 +1,12 @@
-package io.myriad.cel;
+package io.myriad.cel.admission;
 
 import java.util.Map;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.MissingNode;
+
+import io.myriad.cel.CostBudget;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

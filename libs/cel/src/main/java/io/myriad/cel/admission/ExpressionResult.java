@@ -1,4 +1,4 @@
-package io.myriad.cel;
+package io.myriad.cel.admission;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -8,6 +8,8 @@ import dev.cel.common.types.CelTypes;
 import dev.cel.common.types.ListType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.common.types.StructTypeReference;
+
+import io.myriad.cel.PatchTypes;
 
 /** The result type that an expression must have. */
 public enum ExpressionResult {

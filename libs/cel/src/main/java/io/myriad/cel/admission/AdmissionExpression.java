@@ -1,4 +1,4 @@
-package io.myriad.cel;
+package io.myriad.cel.admission;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -11,6 +11,14 @@ import dev.cel.compiler.CelCompiler;
 import dev.cel.runtime.CelEvaluationException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+
+import io.myriad.cel.CostBudget;
+import io.myriad.cel.Environment;
+import io.myriad.cel.NoObject;
+import io.myriad.cel.PatchTypes;
+import io.myriad.cel.PatchValue;
+import io.myriad.cel.Program;
+import io.myriad.cel.SchemaValues;
 
 /**
  * An expression over an admission request and its objects, which are dynamically typed. Compiled on construction,

@@ -1,4 +1,4 @@
-package io.myriad.cel;
+package io.myriad.cel.admission;
 
 import java.util.AbstractMap;
 import java.util.HashMap;
@@ -8,6 +8,9 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+
+import io.myriad.cel.Identifiers;
+import io.myriad.cel.SchemaValues;
 
 /**
  * Converts the claims of a token to CEL values as kube-apiserver does: all numbers are doubles, and the fields of

@@ -1,4 +1,4 @@
-package io.myriad.cel;
+package io.myriad.cel.admission;
 
 import java.util.regex.Pattern;
 
@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.custom.Structural;
+import io.myriad.cel.Environment;
 
 /** Type-checks the expressions of an admission policy against the schema of one matched kind. */
 public final class PolicyTypeCheck {

@@ -1,4 +1,4 @@
-package io.myriad.cel;
+package io.myriad.cel.admission;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,6 +18,10 @@ import dev.cel.compiler.CelCompilerBuilder;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.custom.Structural;
+import io.myriad.cel.AuthorizerFunctions;
+import io.myriad.cel.Environment;
+import io.myriad.cel.PatchTypes;
+import io.myriad.cel.SchemaTypes;
 
 /** The variables available to an expression, with their types. Immutable. */
 public final class ExpressionScope {

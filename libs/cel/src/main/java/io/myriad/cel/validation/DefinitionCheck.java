@@ -1,4 +1,4 @@
-package io.myriad.cel;
+package io.myriad.cel.validation;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -7,6 +7,7 @@ import java.util.Locale;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.custom.Structural;
+import io.myriad.cel.SchemaSizes;
 
 /**
  * Validates the rules of a CustomResourceDefinition's schema: they must compile, and their estimated cost must be

@@ -1,4 +1,4 @@
-package io.myriad.cel;
+package io.myriad.cel.validation;
 
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,9 @@
-package io.myriad.cel;
+package io.myriad.cel.validation;
 
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.custom.Structural;
+import io.myriad.cel.Program;
 
 /**
  * A compiled validation rule.

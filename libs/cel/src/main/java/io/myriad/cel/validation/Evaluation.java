@@ -1,4 +1,4 @@
-package io.myriad.cel;
+package io.myriad.cel.validation;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +16,10 @@ import io.myriad.api.custom.CorrelatedObject;
 import io.myriad.api.custom.Structural;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.JsonValues;
+import io.myriad.cel.CostBudget;
+import io.myriad.cel.Environment;
+import io.myriad.cel.Program;
+import io.myriad.cel.SchemaValues;
 
 /**
  * Evaluates the rules of a schema on an object, with cost limits for each rule and for the whole object. An instance
