@@ -145,7 +145,7 @@ public final class Heartbeat {
         List<String> renewed = new ArrayList<>(patchedConditions.size());
         ArrayNode types = patchedConditions.arrayNode();
         List<String> met = new ArrayList<>(patchedConditions.size());
-        long place = WireReader.find(object, 0, object.length, path[0]);
+        long place = WireReader.locate(object, 0, object.length, path[0]);
         WireReader wire = new WireReader(object, place < 0 ? 0 : (int) (place >>> 32), place < 0 ? 0 : (int) place);
         while (wire.next()) {
             if (wire.fieldNumber() != path[1]) {
@@ -159,7 +159,7 @@ public final class Heartbeat {
                 continue;
             }
             met.add(name);
-            long old = WireReader.find(object, wire.offset(), wire.length(), time);
+            long old = WireReader.locate(object, wire.offset(), wire.length(), time);
             TimeMessage now = time(patchedCondition);
             if (old < 0 || now == null || !changesOnlyHeartbeat(patchedCondition, before)) {
                 return List.of();
@@ -200,7 +200,7 @@ public final class Heartbeat {
      */
     private static boolean renewManager(byte[] object, List<String> types, String manager, String apiVersion,
             Instant now) {
-        long metadata = WireReader.find(object, 0, object.length, ObjectBytes.METADATA);
+        long metadata = WireReader.locate(object, 0, object.length, ObjectBytes.METADATA);
         if (metadata < 0) {
             return false;
         }

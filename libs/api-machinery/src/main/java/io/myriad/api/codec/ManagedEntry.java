@@ -61,7 +61,7 @@ final class ManagedEntry {
      * @param path the keys in {@code fieldsV1}, JSON-escaped and without quotes
      */
     boolean owns(byte[]... path) {
-        long place = WireReader.find(data, offset(FIELDS), length(FIELDS), 1);
+        long place = WireReader.locate(data, offset(FIELDS), length(FIELDS), 1);
         for (int i = 0; i < path.length && place >= 0; i++) {
             place = JsonScanner.find(data, (int) (place >>> 32), (int) place, path[i]);
         }

@@ -195,7 +195,7 @@ public final class ObjectBytes {
             long place = metadataPlace("deletionTimestamp");
             return place >= 0 && data[(int) (place >>> 32)] == '"';
         }
-        return WireReader.find(data, metadataOffset, metadataLength, DELETION_TIMESTAMP) >= 0;
+        return WireReader.locate(data, metadataOffset, metadataLength, DELETION_TIMESTAMP) >= 0;
     }
 
     private long seconds(int number, String name) {
@@ -211,7 +211,7 @@ public final class ObjectBytes {
                 throw new MalformedException(String.valueOf(e.getMessage()));
             }
         }
-        long place = WireReader.find(data, metadataOffset, metadataLength, number);
+        long place = WireReader.locate(data, metadataOffset, metadataLength, number);
         if (place < 0) {
             return 0;
         }
@@ -347,7 +347,7 @@ public final class ObjectBytes {
         for (int i = 0; i < steps; i++) {
             long place = json
                     ? JsonScanner.find(data, offset, length, path.names()[i])
-                    : WireReader.find(data, offset, length, path.numbers()[i]);
+                    : WireReader.locate(data, offset, length, path.numbers()[i]);
             if (place < 0) {
                 return -1;
             }
@@ -389,7 +389,7 @@ public final class ObjectBytes {
         if (json) {
             return jsonText(metadataOffset, metadataLength, ascii(name));
         }
-        long place = WireReader.find(data, metadataOffset, metadataLength, number);
+        long place = WireReader.locate(data, metadataOffset, metadataLength, number);
         return place < 0 ? "" : text((int) (place >>> 32), (int) place);
     }
 
@@ -410,8 +410,8 @@ public final class ObjectBytes {
         while (wire.next()) {
             if (wire.fieldNumber() == number) {
                 wire.require(WireReader.LENGTH_DELIMITED);
-                long key = WireReader.find(data, wire.offset(), wire.length(), 1);
-                long value = WireReader.find(data, wire.offset(), wire.length(), 2);
+                long key = WireReader.locate(data, wire.offset(), wire.length(), 1);
+                long value = WireReader.locate(data, wire.offset(), wire.length(), 2);
                 visitor.accept(key < 0 ? "" : text((int) (key >>> 32), (int) key),
                         value < 0 ? "" : text((int) (value >>> 32), (int) value));
             }

@@ -296,7 +296,7 @@ public final class ProtobufReader {
                 if (lastVarint(offset, length, 1) == 0) {
                     yield NODES.numberNode((int) lastVarint(offset, length, 2));
                 }
-                long place = WireReader.find(data, offset, length, 3);
+                long place = WireReader.locate(data, offset, length, 3);
                 yield NODES.stringNode(place < 0 ? "" : text(place));
             }
             case RAW_JSON, RAW_OBJECT -> raw(offset, length);
@@ -332,7 +332,7 @@ public final class ProtobufReader {
     }
 
     private JsonNode quantity(int offset, int length) {
-        long place = WireReader.find(data, offset, length, 1);
+        long place = WireReader.locate(data, offset, length, 1);
         if (place < 0) {
             return NODES.stringNode("0");
         }
@@ -360,7 +360,7 @@ public final class ProtobufReader {
     }
 
     private JsonNode raw(int offset, int length) {
-        long place = WireReader.find(data, offset, length, 1);
+        long place = WireReader.locate(data, offset, length, 1);
         if (place < 0 || (int) place == 0) {
             return NODES.nullNode();
         }
@@ -423,7 +423,7 @@ public final class ProtobufReader {
     }
 
     private JsonNode schemaOrNull(ObjectType type, int offset, int length, int number, int depth) {
-        long place = WireReader.find(data, offset, length, number);
+        long place = WireReader.locate(data, offset, length, number);
         return place < 0
                 ? NODES.nullNode()
                 : message(type.schema(), (int) (place >>> 32), (int) place, depth + 1);

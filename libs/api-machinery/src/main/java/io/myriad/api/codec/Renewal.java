@@ -89,7 +89,7 @@ public final class Renewal {
      * timestamp.
      */
     private boolean isManagedBy(byte[] object, String manager, String apiVersion) {
-        long metadata = WireReader.find(object, 0, object.length, ObjectBytes.METADATA);
+        long metadata = WireReader.locate(object, 0, object.length, ObjectBytes.METADATA);
         if (metadata < 0) {
             return false;
         }

@@ -53,7 +53,7 @@ final class WireListView extends ObjectView {
     }
 
     private String key(WireReader entry) {
-        long place = WireReader.find(data, entry.offset(), entry.length(), KEY);
+        long place = WireReader.locate(data, entry.offset(), entry.length(), KEY);
         return place < 0 ? "" : JsonText.decode(data, (int) (place >>> 32), (int) place);
     }
 

@@ -229,7 +229,7 @@ public final class WireReader {
         int from = offset;
         int size = length;
         for (int number : path) {
-            long found = find(data, from, size, number);
+            long found = locate(data, from, size, number);
             if (found < 0) {
                 return null;
             }
@@ -243,7 +243,7 @@ public final class WireReader {
      * Returns the location of the last length-delimited field with this number, with the offset in the high and the
      * length in the low 32 bits; -1 if it is absent.
      */
-    static long find(byte[] data, int offset, int length, int number) {
+    static long locate(byte[] data, int offset, int length, int number) {
         WireReader reader = new WireReader(data, offset, length);
         long found = -1;
         while (reader.next()) {

@@ -44,7 +44,7 @@ final class WireView extends ObjectView {
         int from = known[2 * index];
         int size = known[2 * index + 1] - from;
         for (int embedded : via) {
-            long place = WireReader.find(data, from, size, embedded);
+            long place = WireReader.locate(data, from, size, embedded);
             from = place < 0 ? 0 : (int) (place >>> 32);
             size = place < 0 ? 0 : (int) place;
             layout = layout.slot(layout.index(embedded)).inlineLayout();
