@@ -7,8 +7,8 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
 import io.myriad.api.codec.JsonReader;
-import io.myriad.api.codec.PrettyJson;
-import io.myriad.api.codec.YamlText;
+import io.myriad.api.codec.output.PrettyJson;
+import io.myriad.api.codec.output.YamlText;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

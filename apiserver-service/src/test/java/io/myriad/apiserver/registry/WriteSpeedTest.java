@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.codec.Envelope;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.ProtobufReader;
-import io.myriad.api.codec.Renewal;
+import io.myriad.api.codec.timestamp.Renewal;
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.kind.strategy.Strategy;

@@ -13,10 +13,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.cache.Caches;
-import io.myriad.api.codec.FieldMask;
 import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.codec.ObjectView;
-import io.myriad.api.codec.SharedParts;
+import io.myriad.api.codec.projection.FieldMask;
+import io.myriad.api.codec.projection.SharedParts;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.value.Names;

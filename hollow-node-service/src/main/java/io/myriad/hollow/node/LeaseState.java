@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.api.codec.ProtobufReader;
 import io.myriad.api.codec.ProtobufWriter;
-import io.myriad.api.codec.Renewal;
+import io.myriad.api.codec.timestamp.Renewal;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.tree.JsonNodes;

@@ -1,8 +1,8 @@
 package io.myriad.apiserver.http.encoding;
 
 import io.myriad.api.codec.JsonReader;
-import io.myriad.api.codec.PrettyJson;
-import io.myriad.api.codec.YamlText;
+import io.myriad.api.codec.output.PrettyJson;
+import io.myriad.api.codec.output.YamlText;
 import io.myriad.apiserver.http.call.HttpCall;
 
 /** Responses with a buffered body: applies pretty-printing, YAML and compression as negotiated. */

@@ -10,7 +10,7 @@ import java.util.function.ToIntFunction;
 
 import io.myriad.api.codec.ByteArraySink;
 import io.myriad.api.codec.ByteSink;
-import io.myriad.api.codec.ConvertingSink;
+import io.myriad.api.codec.output.ConvertingSink;
 
 /**
  * Writes the items of a JSON array. Those of a long list are encoded, and converted for a {@link ConvertingSink}, in

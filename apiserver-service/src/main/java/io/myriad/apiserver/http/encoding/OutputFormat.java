@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.codec.MediaType;
+import io.myriad.api.codec.output.MediaType;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.StatusTree;
 

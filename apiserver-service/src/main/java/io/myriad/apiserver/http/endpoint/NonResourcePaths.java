@@ -12,8 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
-import io.myriad.api.codec.MediaType;
-import io.myriad.api.codec.PrettyJson;
+import io.myriad.api.codec.output.MediaType;
+import io.myriad.api.codec.output.PrettyJson;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.tree.JsonNodes;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.codec.MediaType;
+import io.myriad.api.codec.output.MediaType;
 import io.myriad.apiserver.aggregation.Extension;
 import io.myriad.apiserver.aggregation.Extensions;
 import io.myriad.apiserver.http.call.HttpCall;

@@ -3,8 +3,8 @@ package io.myriad.api.apply;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.cache.DirectMappedCache;
 import io.myriad.api.codec.ByteArraySink;
-import io.myriad.api.codec.DirectMappedCache;
 import io.myriad.api.codec.EncodedJson;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.tree.JsonNodes;

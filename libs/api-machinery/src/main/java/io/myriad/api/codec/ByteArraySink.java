@@ -41,7 +41,7 @@ public final class ByteArraySink implements ByteSink {
      * Appends the first {@code length} bytes of an array that is padded to a multiple of eight. For short arrays this
      * is faster than a copy.
      */
-    void writePadded(byte[] padded, int length) {
+    public void writePadded(byte[] padded, int length) {
         reserve(padded.length);
         for (int i = 0; i < padded.length; i += 8) {
             LONGS.set(bytes, size + i, (long) LONGS.get(padded, i));

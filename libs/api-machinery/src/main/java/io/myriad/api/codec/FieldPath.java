@@ -63,7 +63,7 @@ public final class FieldPath {
         return field;
     }
 
-    int[] numbers() {
+    public int[] numbers() {
         return numbers;
     }
 

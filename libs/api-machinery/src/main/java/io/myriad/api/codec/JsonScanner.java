@@ -11,7 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Finds values in JSON bytes without allocating. It assumes JSON written by an encoder: it never reads outside the
  * array, but does not validate the text. Not thread-safe.
  */
-final class JsonScanner {
+public final class JsonScanner {
     private final byte[] data;
     private final int limit;
     private int at;
@@ -93,7 +93,7 @@ final class JsonScanner {
      * Returns the location of a member's value, with the offset in the high and the length in the low 32 bits; -1 if
      * the member is absent.
      */
-    static long find(byte[] data, int offset, int length, byte[] name) {
+    public static long find(byte[] data, int offset, int length, byte[] name) {
         long[] found = {-1};
         new JsonScanner(data, offset, length).members((key, keyLength, value, valueLength) -> {
             if (keyLength == name.length && Arrays.equals(data, key, key + keyLength, name, 0, keyLength)) {

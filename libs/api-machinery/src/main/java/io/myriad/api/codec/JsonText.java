@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
  * Writes JSON scalars as Go's encoder does. Strings are UTF-8 with {@code < > &}, the line separators and control
  * characters escaped; invalid UTF-8 and unpaired surrogates become U+FFFD.
  */
-final class JsonText {
+public final class JsonText {
     private static final byte[] HEX = {'0', '1', '2', '3', '4', '5', '6', '7', '8', '9', 'a', 'b', 'c', 'd', 'e', 'f'};
     /** Lookup table by byte: 0 if it is copied as it is, 1 if it needs escaping or UTF-8 validation. */
     private static final byte[] SPECIAL = new byte[256];
@@ -32,7 +32,7 @@ final class JsonText {
 
     private JsonText() {}
 
-    static void writeAscii(String text, ByteArraySink out) {
+    public static void writeAscii(String text, ByteArraySink out) {
         int length = text.length();
         out.reserve(length);
         byte[] bytes = out.array();
@@ -43,7 +43,7 @@ final class JsonText {
         out.size(at + length);
     }
 
-    static void writeLong(long value, ByteArraySink out) {
+    public static void writeLong(long value, ByteArraySink out) {
         out.reserve(MAX_LONG_BYTES);
         byte[] bytes = out.array();
         int at = out.size();
@@ -72,7 +72,7 @@ final class JsonText {
      * Writes the shortest digits that parse back to the same double. Like Go and ECMAScript, it uses an exponent only
      * outside of 1e-6 to 1e21.
      */
-    static void writeDouble(double value, ByteArraySink out) {
+    public static void writeDouble(double value, ByteArraySink out) {
         if (Double.isNaN(value) || Double.isInfinite(value)) {
             throw new MalformedException("json: unsupported value: " + value);
         }
@@ -105,7 +105,7 @@ final class JsonText {
         return shortest;
     }
 
-    static void writeString(String text, ByteArraySink out) {
+    public static void writeString(String text, ByteArraySink out) {
         int length = text.length();
         out.reserve(length + 2);
         byte[] bytes = out.array();
@@ -182,7 +182,7 @@ final class JsonText {
     }
 
     /** Writes a JSON string from UTF-8 bytes, which may be invalid. */
-    static void writeString(byte[] source, int offset, int length, ByteArraySink out) {
+    public static void writeString(byte[] source, int offset, int length, ByteArraySink out) {
         out.write('"');
         int end = offset + length;
         int i = copyPlain(source, offset, end, out);
@@ -198,7 +198,7 @@ final class JsonText {
      * copies eight bytes at a time: the last word may extend past the string, and only the bytes before a word's first
      * special byte count.
      */
-    static int copyPlain(byte[] source, int from, int end, ByteArraySink out) {
+    public static int copyPlain(byte[] source, int from, int end, ByteArraySink out) {
         out.reserve(end - from + 8);
         byte[] bytes = out.array();
         int at = out.size();
@@ -237,7 +237,7 @@ final class JsonText {
     }
 
     /** Writes the special byte or multi-byte character at {@code i}; returns the offset after it. */
-    static int writeSpecial(byte[] source, int i, int end, ByteArraySink out) {
+    public static int writeSpecial(byte[] source, int i, int end, ByteArraySink out) {
         int b = source[i];
         if (b >= 0) {
             writeAsciiChar(b, out);
@@ -257,7 +257,7 @@ final class JsonText {
     }
 
     /** Writes bytes as a quoted base64 string (RFC 4648, section 4). */
-    static void writeBase64(byte[] source, int offset, int length, ByteArraySink out) {
+    public static void writeBase64(byte[] source, int offset, int length, ByteArraySink out) {
         out.reserve((length + 2) / 3 * 4 + 2);
         byte[] bytes = out.array();
         int at = out.size();

@@ -49,7 +49,7 @@ public final class JsonWriter {
         out.write(':');
     }
 
-    static void writeNode(JsonNode node, ByteArraySink out, int depth) {
+    public static void writeNode(JsonNode node, ByteArraySink out, int depth) {
         switch (node.getNodeType()) {
             case OBJECT -> writeObject((ObjectNode) node, out, depth);
             case ARRAY -> writeArray((ArrayNode) node, out, depth);

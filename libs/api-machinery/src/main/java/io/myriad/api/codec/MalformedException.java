@@ -8,11 +8,11 @@ public final class MalformedException extends RuntimeException {
         super(message, null, false, false);
     }
 
-    static MalformedException truncated() {
+    public static MalformedException truncated() {
         return new MalformedException("unexpected EOF");
     }
 
-    static MalformedException tooDeep() {
+    public static MalformedException tooDeep() {
         return new MalformedException("exceeded max depth of " + CodecLimits.MAX_DEPTH);
     }
 }

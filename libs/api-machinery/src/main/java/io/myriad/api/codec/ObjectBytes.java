@@ -12,6 +12,7 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.cache.DirectMappedCache;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.value.Timestamps;
 
@@ -24,7 +25,7 @@ public final class ObjectBytes {
             boolean blockOwnerDeletion) {}
 
     /** Field numbers of {@code ObjectMeta}, which is field 1 of every kind. */
-    static final int METADATA = 1;
+    public static final int METADATA = 1;
     private static final int NAME = 1;
     private static final int GENERATE_NAME = 2;
     private static final int NAMESPACE = 3;
@@ -32,7 +33,7 @@ public final class ObjectBytes {
     static final int RESOURCE_VERSION = 6;
     private static final int GENERATION = 7;
     private static final int CREATION_TIMESTAMP = 8;
-    static final int DELETION_TIMESTAMP = 9;
+    public static final int DELETION_TIMESTAMP = 9;
     private static final int LABELS = 11;
     private static final int ANNOTATIONS = 12;
     private static final int OWNER_REFERENCES = 13;

@@ -94,7 +94,7 @@ public final class ProtobufReader {
     }
 
     /** Decodes a message to its JSON value, which is not an object for special forms such as quantities. */
-    static JsonNode readValue(byte[] data, int offset, int length, ObjectType type) {
+    public static JsonNode readValue(byte[] data, int offset, int length, ObjectType type) {
         return new ProtobufReader(data, length, null).message(type, offset, length, 0);
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A buffer that writes protobuf back to front, like gogo's encoder. A message's content is written before its length
  * prefix, so no sizes need to be computed in advance. Not thread-safe.
  */
-final class ReverseBuffer {
+public final class ReverseBuffer {
     private static final int POOL_SIZE = 8;
     private static final int MAX_POOLED_BYTES = 64 << 10;
     /** Idle buffers. Thread-local ones would not be reused, since each request has its own virtual thread. */
@@ -19,7 +19,7 @@ final class ReverseBuffer {
     private byte[] bytes;
     private int start;
 
-    ReverseBuffer(int capacity) {
+    public ReverseBuffer(int capacity) {
         bytes = new byte[capacity];
         start = capacity;
     }
@@ -52,11 +52,11 @@ final class ReverseBuffer {
     /**
      * Returns the written bytes, without a copy if the buffer is exactly full. The buffer must not be used afterwards.
      */
-    byte[] finish() {
+    public byte[] finish() {
         return start == 0 ? bytes : Arrays.copyOfRange(bytes, start, bytes.length);
     }
 
-    void tag(int number, int wireType) {
+    public void tag(int number, int wireType) {
         varint((long) number << 3 | wireType);
     }
 
@@ -66,7 +66,7 @@ final class ReverseBuffer {
         tag(number, WireReader.LENGTH_DELIMITED);
     }
 
-    void varint(long value) {
+    public void varint(long value) {
         int length = Varints.size(value);
         reserve(length);
         start -= length;

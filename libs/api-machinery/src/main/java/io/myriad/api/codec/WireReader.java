@@ -243,7 +243,7 @@ public final class WireReader {
      * Returns the location of the last length-delimited field with this number, with the offset in the high and the
      * length in the low 32 bits; -1 if it is absent.
      */
-    static long locate(byte[] data, int offset, int length, int number) {
+    public static long locate(byte[] data, int offset, int length, int number) {
         WireReader reader = new WireReader(data, offset, length);
         long found = -1;
         while (reader.next()) {

@@ -13,7 +13,7 @@ import io.myriad.api.schema.WireLayout.Cardinality;
 import io.myriad.api.schema.WireLayout.Slot;
 
 /** A view of a protobuf message. The first access locates all fields; only accessed fields are decoded. */
-final class WireView extends ObjectView {
+public final class WireView extends ObjectView {
     private final byte[] data;
     private final int offset;
     private final int length;
@@ -23,7 +23,7 @@ final class WireView extends ObjectView {
      */
     private int @Nullable [] spans;
 
-    WireView(byte[] data, int offset, int length, ObjectType type) {
+    public WireView(byte[] data, int offset, int length, ObjectType type) {
         this.data = data;
         this.offset = offset;
         this.length = length;

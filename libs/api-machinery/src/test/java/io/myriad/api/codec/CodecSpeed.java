@@ -7,6 +7,7 @@ import java.util.Locale;
 
 import com.sun.management.ThreadMXBean;
 
+import io.myriad.api.codec.output.ProtobufToJson;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.codec.output.ProtobufToJson;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.testing.RandomObjects;

@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.codec.output.ProtobufToJson;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 

@@ -11,6 +11,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
+import io.myriad.api.codec.output.ProtobufToJson;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;

@@ -1,4 +1,4 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.output;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

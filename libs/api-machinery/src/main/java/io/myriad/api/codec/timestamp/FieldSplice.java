@@ -1,4 +1,9 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.timestamp;
+
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.MalformedException;
+import io.myriad.api.codec.Varints;
+import io.myriad.api.codec.WireReader;
 
 /** Sets one field of an encoded protobuf message, and copies everything else as it is. */
 final class FieldSplice {

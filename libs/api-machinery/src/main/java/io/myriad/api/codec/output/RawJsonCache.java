@@ -1,6 +1,8 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.output;
 
 import java.util.Arrays;
+
+import io.myriad.api.cache.DirectMappedCache;
 
 /**
  * A cache of raw JSON values that were recently validated and need no changes. Adjacent list items often come from one

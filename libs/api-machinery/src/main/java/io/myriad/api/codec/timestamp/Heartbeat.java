@@ -1,4 +1,4 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.timestamp;
 
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -13,6 +13,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.codec.FieldPath;
+import io.myriad.api.codec.ObjectBytes;
+import io.myriad.api.codec.ObjectView;
+import io.myriad.api.codec.ResourceVersionSplice;
+import io.myriad.api.codec.WireReader;
+import io.myriad.api.codec.WireView;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;

@@ -1,4 +1,6 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.output;
+
+import io.myriad.api.codec.ByteSink;
 
 /** Converts compact JSON to another text format. The elements of a long array can be converted in parallel. */
 public interface ConvertingSink extends ByteSink {

@@ -1,8 +1,14 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.output;
 
 import java.util.Arrays;
 import java.util.List;
 
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.CodecLimits;
+import io.myriad.api.codec.JsonText;
+import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.codec.ProtobufReader;
+import io.myriad.api.codec.WireReader;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.WireLayout;

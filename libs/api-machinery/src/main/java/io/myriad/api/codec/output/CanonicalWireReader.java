@@ -1,4 +1,6 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.output;
+
+import io.myriad.api.codec.WireReader;
 
 /**
  * Reads protobuf messages in the canonical encoding that upstream's encoders write. Any other input throws a

@@ -1,9 +1,14 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.output;
 
 import java.util.Objects;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.ByteSink;
+import io.myriad.api.codec.JsonText;
+import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.codec.ProtobufReader;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.tree.JsonNodes;
 

@@ -1,4 +1,4 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.timestamp;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -6,6 +6,10 @@ import java.util.Arrays;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.codec.FieldPath;
+import io.myriad.api.codec.ObjectBytes;
+import io.myriad.api.codec.ResourceVersionSplice;
+import io.myriad.api.codec.WireReader;
 import io.myriad.api.schema.ObjectType;
 
 /**

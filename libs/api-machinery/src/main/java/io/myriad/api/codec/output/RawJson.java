@@ -1,4 +1,9 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.output;
+
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.CodecLimits;
+import io.myriad.api.codec.JsonText;
+import io.myriad.api.codec.MalformedException;
 
 /**
  * Validates and compacts raw JSON, like Go's {@code json.Compact} with HTML escaping. Numbers and escapes keep their

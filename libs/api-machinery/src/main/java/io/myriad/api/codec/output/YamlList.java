@@ -1,10 +1,13 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.output;
 
 import java.util.Arrays;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.ByteSink;
+import io.myriad.api.codec.JsonReader;
 import io.myriad.api.tree.JsonNodes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;

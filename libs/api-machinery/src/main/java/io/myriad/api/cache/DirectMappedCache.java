@@ -1,4 +1,4 @@
-package io.myriad.api.codec;
+package io.myriad.api.cache;
 
 import java.util.Arrays;
 import java.util.function.Function;
@@ -21,8 +21,7 @@ public final class DirectMappedCache<T> {
     }
 
     /** Returns the cached value for these bytes, or null. */
-    @Nullable
-    T find(int place, byte[] source, int start, int end) {
+    public @Nullable T find(int place, byte[] source, int start, int end) {
         Entry<T> known = entries[place];
         return known != null && Arrays.equals(known.bytes, 0, known.bytes.length, source, start, end)
                 ? known.value
@@ -30,7 +29,7 @@ public final class DirectMappedCache<T> {
     }
 
     /** Caches a value, with a copy of the bytes as its key. */
-    void keep(int place, byte[] source, int start, int end, T value) {
+    public void keep(int place, byte[] source, int start, int end, T value) {
         entries[place] = new Entry<>(Arrays.copyOfRange(source, start, end), value);
     }
 

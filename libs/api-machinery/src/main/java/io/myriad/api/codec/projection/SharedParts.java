@@ -1,4 +1,4 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.projection;
 
 import java.util.Arrays;
 import java.util.function.Function;
@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.cache.Caches;
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.ObjectBytes;
+import io.myriad.api.codec.ProtobufReader;
 import io.myriad.api.schema.ObjectType;
 
 /**

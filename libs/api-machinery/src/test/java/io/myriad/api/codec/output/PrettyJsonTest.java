@@ -1,6 +1,9 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.output;
 
 import org.junit.jupiter.api.Test;
+
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.ByteSink;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,7 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.timestamp;
+
+import io.myriad.api.codec.ReverseBuffer;
+import io.myriad.api.codec.WireReader;
 
 /** The protobuf message of a {@code Time} or {@code MicroTime}. */
 record TimeMessage(long seconds, int nanos) {

@@ -1,8 +1,11 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.timestamp;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
+
+import io.myriad.api.codec.JsonScanner;
+import io.myriad.api.codec.WireReader;
 
 /** A {@code ManagedFieldsEntry} in a protobuf-encoded object, read in place. */
 final class ManagedEntry {

@@ -1,4 +1,4 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.projection;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -7,6 +7,10 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.ObjectBytes;
+import io.myriad.api.codec.Varints;
+import io.myriad.api.codec.WireReader;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.WireLayout;

@@ -1,8 +1,11 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.output;
 
 import java.nio.charset.StandardCharsets;
 
 import org.junit.jupiter.api.Test;
+
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.MalformedException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,7 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.output;
+
+import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.ByteSink;
 
 /** Indents compact JSON by two spaces, as Go does: empty objects and arrays stay on one line. */
 public final class PrettyJson implements ConvertingSink {
