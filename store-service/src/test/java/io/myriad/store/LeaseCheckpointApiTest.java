@@ -26,9 +26,9 @@ import io.myriad.store.api.LeaseTimeToLiveRequest;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.lease.LeaseTable;
 import io.myriad.store.lease.RemainingTime;
+import io.myriad.store.operation.ResponseHeader;
 import io.myriad.store.state.EtcdExport;
 import io.myriad.store.state.Membership;
-import io.myriad.store.state.ResponseHeader;
 import io.myriad.store.state.StoreMachine;
 import io.myriad.testing.Await;
 

@@ -18,7 +18,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.store.state.Command;
+import io.myriad.store.operation.Command;
 
 /**
  * Rewrites the log of a member for {@code --force-new-cluster}. It appends, in one write, the entries that make this

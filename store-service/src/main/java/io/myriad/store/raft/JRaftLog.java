@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 import io.myriad.store.disk.OwnerOnly;
 import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.mvcc.CompactedException;
-import io.myriad.store.state.StoreError;
+import io.myriad.store.operation.StoreError;
 
 /**
  * The Raft log, based on SOFAJRaft. Entries, term and vote are synced to disk before they are acknowledged; JRaft does

@@ -2,9 +2,9 @@ package io.myriad.store.raft;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.store.state.Command;
-import io.myriad.store.state.Operation;
-import io.myriad.store.state.Reply;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.Operation;
+import io.myriad.store.operation.Reply;
 
 /** The state machine that committed operations are applied to. */
 @FunctionalInterface

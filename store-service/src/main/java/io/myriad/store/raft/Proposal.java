@@ -6,9 +6,9 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.store.state.Command;
-import io.myriad.store.state.Operation;
-import io.myriad.store.state.Reply;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.Operation;
+import io.myriad.store.operation.Reply;
 
 /**
  * An operation to be replicated.

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.myriad.store.state.Command;
-import io.myriad.store.state.Reply;
-import io.myriad.store.state.StoreError;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.Reply;
+import io.myriad.store.operation.StoreError;
 
 /**
  * Batches proposals into log entries and completes them when their entry is applied.

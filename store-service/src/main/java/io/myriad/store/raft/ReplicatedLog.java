@@ -4,7 +4,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.store.state.StoreError;
+import io.myriad.store.operation.StoreError;
 
 /**
  * A replicated log. An entry is <em>committed</em> when a quorum has synced it to disk. Committed entries are applied

@@ -10,6 +10,8 @@ import io.myriad.store.api.AlarmMember;
 import io.myriad.store.api.AlarmRequest;
 import io.myriad.store.api.AlarmResponse;
 import io.myriad.store.api.AlarmType;
+import io.myriad.store.operation.Reply;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.wire.WireMessage;
 
 /**

@@ -23,6 +23,8 @@ import io.myriad.store.api.AuthUserRevokeRoleRequest;
 import io.myriad.store.api.auth.Permission;
 import io.myriad.store.api.auth.Role;
 import io.myriad.store.api.auth.User;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.StoreError;
 
 /**
  * Applies requests on users and roles: a pure function from one {@link AuthState} to the next. Rules, errors and the

@@ -7,6 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.store.lease.LeaseTable;
 import io.myriad.store.mvcc.KeyRange;
+import io.myriad.store.operation.Authorized;
+import io.myriad.store.operation.Caller;
+import io.myriad.store.operation.LeaseRequest;
+import io.myriad.store.operation.Operation;
+import io.myriad.store.operation.StoreError;
 
 /**
  * Authorizes requests with etcd's rules. Permissions are checked per key. Revoking or renewing a lease affects its keys

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.store.api.auth.Permission;
 import io.myriad.store.api.auth.Role;
 import io.myriad.store.api.auth.User;
+import io.myriad.store.operation.Caller;
+import io.myriad.store.operation.StoreError;
 
 /**
  * Users, roles and permissions at one auth revision. Immutable; the {@link StoreMachine} holds the current one. As in

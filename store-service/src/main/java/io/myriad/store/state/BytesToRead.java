@@ -5,6 +5,7 @@ import java.util.List;
 import io.myriad.store.mvcc.KeyRange;
 import io.myriad.store.mvcc.RangeQuery;
 import io.myriad.store.mvcc.StoreView;
+import io.myriad.store.operation.Operation;
 
 /** Estimates from the index alone how many bytes of evicted values a response needs. */
 final class BytesToRead {

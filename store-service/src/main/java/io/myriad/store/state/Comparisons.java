@@ -6,6 +6,7 @@ import io.myriad.store.mvcc.KeyVersion;
 import io.myriad.store.mvcc.RangeQuery;
 import io.myriad.store.mvcc.RangeResult;
 import io.myriad.store.mvcc.ReadView;
+import io.myriad.store.operation.Operation;
 
 /** Evaluates the comparisons of transactions. */
 final class Comparisons {

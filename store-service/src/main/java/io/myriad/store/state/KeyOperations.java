@@ -14,6 +14,10 @@ import io.myriad.store.mvcc.RangeResult;
 import io.myriad.store.mvcc.ReadView;
 import io.myriad.store.mvcc.RevisionStatus;
 import io.myriad.store.mvcc.WriteView;
+import io.myriad.store.operation.Operation;
+import io.myriad.store.operation.ResponseHeader;
+import io.myriad.store.operation.Responses;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.wire.WireMessage;
 
 /**

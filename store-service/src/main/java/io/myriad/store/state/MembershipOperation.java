@@ -13,6 +13,8 @@ import io.myriad.store.api.MemberListResponse;
 import io.myriad.store.api.MemberPromoteRequest;
 import io.myriad.store.api.MemberRemoveRequest;
 import io.myriad.store.api.MemberUpdateRequest;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.StoreError;
 
 /**
  * Applies membership changes: a pure function from one {@link Membership} to the next. Rules, errors and the order of

@@ -23,6 +23,16 @@ import io.myriad.store.mvcc.ValueBudget;
 import io.myriad.store.mvcc.ValueCacheStats;
 import io.myriad.store.mvcc.ValueSource;
 import io.myriad.store.mvcc.WriteView;
+import io.myriad.store.operation.Authorized;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.LeaseCheckpoint;
+import io.myriad.store.operation.LeaseRequest;
+import io.myriad.store.operation.Operation;
+import io.myriad.store.operation.OperationDecoder;
+import io.myriad.store.operation.Reply;
+import io.myriad.store.operation.ResponseHeader;
+import io.myriad.store.operation.Responses;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.value.ValueStoreUnavailableException;
 
 /**

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.myriad.store.mvcc.ReadView;
+import io.myriad.store.operation.Operation;
 
 /**
  * A transaction with all comparisons evaluated, including nested ones: they all see the state before the transaction.

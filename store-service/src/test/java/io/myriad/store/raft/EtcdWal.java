@@ -21,7 +21,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.google.protobuf.CodedOutputStream;
 
 import io.myriad.store.api.LeaseRevokeRequest;
-import io.myriad.store.state.Command;
+import io.myriad.store.operation.Command;
 
 /**
  * Writes what the members of a cluster have in their logs as a write-ahead log of etcd's, because etcd's robustness tests read there which requests were made and in which order. An entry here holds many

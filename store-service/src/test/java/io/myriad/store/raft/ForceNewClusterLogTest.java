@@ -16,7 +16,7 @@ import com.alipay.sofa.jraft.option.LogStorageOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.myriad.store.state.Command;
+import io.myriad.store.operation.Command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

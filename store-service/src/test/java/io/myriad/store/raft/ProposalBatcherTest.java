@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-import io.myriad.store.state.Command;
-import io.myriad.store.state.Reply;
-import io.myriad.store.state.StoreError;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.Reply;
+import io.myriad.store.operation.StoreError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

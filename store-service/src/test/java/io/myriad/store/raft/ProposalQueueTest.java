@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
-import io.myriad.store.state.Command;
+import io.myriad.store.operation.Command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

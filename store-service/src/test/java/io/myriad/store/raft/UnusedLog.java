@@ -4,7 +4,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.store.state.StoreError;
+import io.myriad.store.operation.StoreError;
 
 /** A log that nobody is to use. Tests override what they need. */
 public class UnusedLog implements ReplicatedLog {

@@ -17,11 +17,11 @@ import io.myriad.store.mvcc.KeyVersion;
 import io.myriad.store.mvcc.WatchAgent;
 import io.myriad.store.mvcc.WatchSink;
 import io.myriad.store.mvcc.Watcher;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.Reply;
+import io.myriad.store.operation.ResponseHeader;
 import io.myriad.store.raft.ProposalBatcher;
 import io.myriad.store.raft.UnusedLog;
-import io.myriad.store.state.Command;
-import io.myriad.store.state.Reply;
-import io.myriad.store.state.ResponseHeader;
 import io.myriad.store.state.StoreMachine;
 
 /** What the committed log leads to, applied by one machine to which nothing happens, and the whole history of it. */

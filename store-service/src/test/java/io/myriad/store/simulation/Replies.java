@@ -8,8 +8,8 @@ import io.myriad.store.api.PutResponse;
 import io.myriad.store.api.RangeResponse;
 import io.myriad.store.api.TxnResponse;
 import io.myriad.store.api.mvcc.KeyValue;
-import io.myriad.store.state.Reply;
-import io.myriad.store.state.StoreError;
+import io.myriad.store.operation.Reply;
+import io.myriad.store.operation.StoreError;
 
 /** What a client makes of a reply. */
 final class Replies {

@@ -11,7 +11,7 @@ import io.myriad.store.api.PutRequest;
 import io.myriad.store.api.RangeRequest;
 import io.myriad.store.api.RequestOp;
 import io.myriad.store.api.TxnRequest;
-import io.myriad.store.state.Command;
+import io.myriad.store.operation.Command;
 
 /** Calls as they go over the wire. */
 final class Requests {

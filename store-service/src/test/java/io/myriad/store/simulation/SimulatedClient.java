@@ -5,10 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.myriad.store.operation.Operation;
+import io.myriad.store.operation.OperationDecoder;
+import io.myriad.store.operation.Reply;
 import io.myriad.store.server.member.DrivenMember;
-import io.myriad.store.state.Operation;
-import io.myriad.store.state.OperationDecoder;
-import io.myriad.store.state.Reply;
 
 /** Asks a member for one thing after the other, and another member when it gets no answer. */
 final class SimulatedClient {

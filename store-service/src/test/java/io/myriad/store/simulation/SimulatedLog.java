@@ -10,9 +10,9 @@ import java.util.function.LongConsumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.raft.ReplicatedLog;
 import io.myriad.store.raft.ReplicatedState;
-import io.myriad.store.state.StoreError;
 
 /**
  * A replicated log that may do all that {@link ReplicatedLog} allows: a small Raft (Ongaro and Ousterhout: In Search of an Understandable Consensus Algorithm, 2014) whose messages get lost, late and twice. Elections are

@@ -12,6 +12,12 @@ import io.myriad.store.api.AuthUserGrantRoleRequest;
 import io.myriad.store.api.PutRequest;
 import io.myriad.store.api.auth.Permission;
 import io.myriad.store.lease.LeaseClock;
+import io.myriad.store.operation.Authorized;
+import io.myriad.store.operation.Caller;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.Reply;
+import io.myriad.store.operation.ResponseHeader;
+import io.myriad.store.operation.StoreError;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

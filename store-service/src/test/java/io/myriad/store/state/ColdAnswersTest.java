@@ -19,6 +19,12 @@ import io.myriad.store.api.TxnRequest;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.mvcc.RevisionHash;
 import io.myriad.store.mvcc.ValueBudget;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.Operation;
+import io.myriad.store.operation.OperationDecoder;
+import io.myriad.store.operation.Reply;
+import io.myriad.store.operation.ResponseHeader;
+import io.myriad.store.operation.StoreError;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -16,6 +16,11 @@ import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.lease.LeaseTable;
 import io.myriad.store.lease.RemainingTime;
 import io.myriad.store.mvcc.ValueBudget;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.LeaseCheckpoint;
+import io.myriad.store.operation.Reply;
+import io.myriad.store.operation.ResponseHeader;
+import io.myriad.store.operation.StoreError;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -10,6 +10,8 @@ import io.myriad.store.api.MemberListResponse;
 import io.myriad.store.api.MemberPromoteRequest;
 import io.myriad.store.api.MemberRemoveRequest;
 import io.myriad.store.api.MemberUpdateRequest;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.StoreError;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

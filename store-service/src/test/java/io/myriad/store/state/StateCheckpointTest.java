@@ -27,6 +27,8 @@ import io.myriad.store.mvcc.Slice;
 import io.myriad.store.mvcc.SnapshotSource;
 import io.myriad.store.mvcc.ValueBudget;
 import io.myriad.store.mvcc.WriteView;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.ResponseHeader;
 import io.myriad.store.value.InMemoryValues;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -15,6 +15,8 @@ import io.myriad.store.api.AuthUserAddRequest;
 import io.myriad.store.api.AuthUserGrantRoleRequest;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.mvcc.ValueBudget;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.ResponseHeader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -30,6 +30,8 @@ import io.myriad.store.api.AuthUserListResponse;
 import io.myriad.store.api.AuthenticateRequest;
 import io.myriad.store.api.AuthenticateResponse;
 import io.myriad.store.api.auth.Permission;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.auth.PasswordHashing;
 import io.myriad.store.server.auth.Tokens;
 import io.myriad.store.server.member.StoreMember;
@@ -38,8 +40,6 @@ import io.myriad.store.server.rpc.Methods;
 import io.myriad.store.server.rpc.Responder;
 import io.myriad.store.server.rpc.Statuses;
 import io.myriad.store.state.AuthState;
-import io.myriad.store.state.Command;
-import io.myriad.store.state.StoreError;
 
 /**
  * Implements {@code etcdserverpb.Auth}. Passwords are hashed here, so none is written to the log, and checked on a

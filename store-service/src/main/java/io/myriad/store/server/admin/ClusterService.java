@@ -16,13 +16,13 @@ import io.myriad.store.api.MemberRemoveResponse;
 import io.myriad.store.api.MemberUpdateRequest;
 import io.myriad.store.api.MemberUpdateResponse;
 import io.myriad.store.api.ResponseHeader;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.cluster.MembershipRules;
 import io.myriad.store.server.member.StoreMember;
 import io.myriad.store.server.rpc.Headers;
 import io.myriad.store.server.rpc.Methods;
 import io.myriad.store.server.rpc.Responder;
-import io.myriad.store.state.Command;
-import io.myriad.store.state.StoreError;
 
 /** Implements {@code etcdserverpb.Cluster}. */
 public final class ClusterService {

@@ -27,6 +27,9 @@ import io.myriad.store.api.MoveLeaderRequest;
 import io.myriad.store.api.MoveLeaderResponse;
 import io.myriad.store.api.StatusResponse;
 import io.myriad.store.mvcc.RevisionHash;
+import io.myriad.store.operation.Caller;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.raft.ReplicatedLog;
 import io.myriad.store.server.member.StoreMember;
 import io.myriad.store.server.options.Versions;
@@ -36,10 +39,7 @@ import io.myriad.store.server.rpc.Responder;
 import io.myriad.store.server.rpc.Statuses;
 import io.myriad.store.state.AlarmOperation;
 import io.myriad.store.state.Alarms;
-import io.myriad.store.state.Caller;
-import io.myriad.store.state.Command;
 import io.myriad.store.state.DatabaseSize;
-import io.myriad.store.state.StoreError;
 import io.myriad.store.state.StoreMachine;
 
 /** Implements {@code etcdserverpb.Maintenance}. */

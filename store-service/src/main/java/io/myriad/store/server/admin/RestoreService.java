@@ -16,11 +16,11 @@ import io.myriad.store.api.restore.RestoreGrpc;
 import io.myriad.store.api.restore.RestoreRequest;
 import io.myriad.store.api.restore.RestoreResponse;
 import io.myriad.store.api.restore.UploadRequest;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.member.StoreMember;
 import io.myriad.store.server.rpc.Methods;
 import io.myriad.store.server.rpc.Responder;
 import io.myriad.store.server.rpc.Statuses;
-import io.myriad.store.state.StoreError;
 
 /** Implements {@code myriadpb.Restore}. While authentication is enabled, it requires the role {@code root}. */
 public final class RestoreService {

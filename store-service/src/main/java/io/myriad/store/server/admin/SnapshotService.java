@@ -14,11 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.store.disk.OwnerOnly;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.member.StoreMember;
 import io.myriad.store.server.rpc.Identities;
 import io.myriad.store.server.rpc.Statuses;
 import io.myriad.store.state.EtcdExport;
-import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
 
 /**

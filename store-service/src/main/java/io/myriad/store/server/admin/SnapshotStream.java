@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.store.api.SnapshotResponse;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.options.Versions;
 import io.myriad.store.server.rpc.Statuses;
-import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
 
 /**

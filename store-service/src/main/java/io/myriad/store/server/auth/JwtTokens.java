@@ -29,9 +29,9 @@ import com.nimbusds.jwt.SignedJWT;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.certificates.PemKeys;
+import io.myriad.store.operation.Caller;
 import io.myriad.store.server.options.TokenSettings;
 import io.myriad.store.state.AuthState;
-import io.myriad.store.state.Caller;
 
 /**
  * JSON Web Tokens with etcd's claims {@code username}, {@code revision} and {@code exp}. A token is valid only for the

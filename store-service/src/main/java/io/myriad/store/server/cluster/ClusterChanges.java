@@ -18,14 +18,14 @@ import io.myriad.store.api.MemberAddRequest;
 import io.myriad.store.api.MemberAddResponse;
 import io.myriad.store.api.MemberPromoteRequest;
 import io.myriad.store.api.MemberRemoveRequest;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.raft.JRaftLog;
 import io.myriad.store.server.consensus.PeerRequests;
 import io.myriad.store.server.consensus.Proposer;
 import io.myriad.store.server.options.MemberOptions;
-import io.myriad.store.state.Command;
 import io.myriad.store.state.Membership;
 import io.myriad.store.state.MembershipOperation;
-import io.myriad.store.state.StoreError;
 
 /**
  * Membership changes. The leader validates and proposes them, because it is connected to all members; other members

@@ -10,8 +10,8 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.store.api.Member;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.state.Membership;
-import io.myriad.store.state.StoreError;
 
 /**
  * The checks of {@code --strict-reconfig-check}, which reject changes that would cost the cluster its quorum: etcd's

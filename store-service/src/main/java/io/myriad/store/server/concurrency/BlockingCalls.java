@@ -14,13 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.api.codec.MalformedException;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.auth.Tokens;
 import io.myriad.store.server.member.StoreMember;
 import io.myriad.store.server.rpc.Identities;
 import io.myriad.store.server.rpc.Marshallers;
 import io.myriad.store.server.rpc.Methods;
 import io.myriad.store.server.rpc.Statuses;
-import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
 
 /**

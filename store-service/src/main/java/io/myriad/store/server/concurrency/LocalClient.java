@@ -15,17 +15,17 @@ import io.myriad.store.api.RangeResponse;
 import io.myriad.store.api.TxnRequest;
 import io.myriad.store.api.TxnResponse;
 import io.myriad.store.mvcc.KeyRange;
+import io.myriad.store.operation.Caller;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.LeaseRequest;
+import io.myriad.store.operation.Operation;
+import io.myriad.store.operation.OperationDecoder;
+import io.myriad.store.operation.OperationRules;
+import io.myriad.store.operation.Reply;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.member.StoreMember;
 import io.myriad.store.server.rpc.Methods;
 import io.myriad.store.state.AuthRules;
-import io.myriad.store.state.Caller;
-import io.myriad.store.state.Command;
-import io.myriad.store.state.LeaseRequest;
-import io.myriad.store.state.Operation;
-import io.myriad.store.state.OperationDecoder;
-import io.myriad.store.state.OperationRules;
-import io.myriad.store.state.Reply;
-import io.myriad.store.state.StoreError;
 
 /**
  * A blocking client of this member's own API, for services built on keys (locks and elections). For virtual threads.

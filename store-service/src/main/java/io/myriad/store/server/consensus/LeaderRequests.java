@@ -10,8 +10,8 @@ import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.raft.ReplicatedLog;
-import io.myriad.store.state.StoreError;
 
 /**
  * Requests that only the leader can answer, and that are safe to repeat. A request is retried until it succeeds or

@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.raft.ReplicatedLog;
-import io.myriad.store.state.StoreError;
 
 /** Transfers leadership to another member and waits until that member leads. */
 public final class LeadershipTransfer {

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.raft.ReplicatedLog;
-import io.myriad.store.state.StoreError;
 
 /**
  * Waits until the local state includes all writes acknowledged before a read. Reads that arrive during a read index

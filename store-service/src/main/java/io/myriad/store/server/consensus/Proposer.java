@@ -2,8 +2,8 @@ package io.myriad.store.server.consensus;
 
 import java.util.function.Consumer;
 
-import io.myriad.store.state.Command;
-import io.myriad.store.state.Reply;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.Reply;
 
 /** Proposes an operation on behalf of the member itself. */
 @FunctionalInterface

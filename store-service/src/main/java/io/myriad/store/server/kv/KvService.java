@@ -14,6 +14,13 @@ import org.slf4j.LoggerFactory;
 import io.myriad.store.api.CompactionRequest;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.mvcc.RangeQuery;
+import io.myriad.store.operation.Caller;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.Operation;
+import io.myriad.store.operation.OperationDecoder;
+import io.myriad.store.operation.OperationRules;
+import io.myriad.store.operation.Reply;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.member.StoreMember;
 import io.myriad.store.server.rpc.Identities;
 import io.myriad.store.server.rpc.Methods;
@@ -21,13 +28,6 @@ import io.myriad.store.server.rpc.Responder;
 import io.myriad.store.server.rpc.Statuses;
 import io.myriad.store.state.AuthRules;
 import io.myriad.store.state.AuthState;
-import io.myriad.store.state.Caller;
-import io.myriad.store.state.Command;
-import io.myriad.store.state.Operation;
-import io.myriad.store.state.OperationDecoder;
-import io.myriad.store.state.OperationRules;
-import io.myriad.store.state.Reply;
-import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
 
 /** Implements {@code etcdserverpb.KV}. */

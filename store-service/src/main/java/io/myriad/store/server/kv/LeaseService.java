@@ -25,6 +25,9 @@ import io.myriad.store.api.LeaseTimeToLiveResponse;
 import io.myriad.store.api.ResponseHeader;
 import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.lease.LeaseTable;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.LeaseRequest;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.auth.Tokens;
 import io.myriad.store.server.lease.LeaseCalls;
 import io.myriad.store.server.member.StoreMember;
@@ -36,9 +39,6 @@ import io.myriad.store.server.rpc.Responder;
 import io.myriad.store.server.rpc.Statuses;
 import io.myriad.store.state.AuthRules;
 import io.myriad.store.state.AuthState;
-import io.myriad.store.state.Command;
-import io.myriad.store.state.LeaseRequest;
-import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
 
 /** Implements {@code etcdserverpb.Lease}. */

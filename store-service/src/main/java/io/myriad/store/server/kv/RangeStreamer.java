@@ -14,10 +14,10 @@ import io.myriad.store.mvcc.RangeQuery;
 import io.myriad.store.mvcc.RangeResult;
 import io.myriad.store.mvcc.ResultTooLargeException;
 import io.myriad.store.mvcc.StoreView;
+import io.myriad.store.operation.Responses;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.member.StoreMember;
 import io.myriad.store.server.rpc.Statuses;
-import io.myriad.store.state.Responses;
-import io.myriad.store.state.StoreError;
 import io.myriad.store.state.StoreMachine;
 import io.myriad.store.wire.WireMessage;
 

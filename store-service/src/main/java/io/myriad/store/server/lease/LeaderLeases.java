@@ -5,9 +5,9 @@ import java.util.function.LongSupplier;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.lease.LeaseTable;
 import io.myriad.store.lease.Renewal;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.raft.ReplicatedLog;
 import io.myriad.store.server.consensus.LinearizableReads;
-import io.myriad.store.state.StoreError;
 import io.myriad.store.state.StoreMachine;
 
 /**

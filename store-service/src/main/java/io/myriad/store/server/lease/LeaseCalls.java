@@ -6,10 +6,10 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.raft.ReplicatedLog;
 import io.myriad.store.server.consensus.LeaderRequests;
 import io.myriad.store.server.consensus.PeerRequests;
-import io.myriad.store.state.StoreError;
 
 /**
  * Lease renewals and remaining TTLs, which only the leader knows. Other members forward these requests to it. A renewal

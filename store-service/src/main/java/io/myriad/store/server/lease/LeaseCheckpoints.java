@@ -11,11 +11,11 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.lease.RemainingTime;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.LeaseCheckpoint;
+import io.myriad.store.operation.Reply;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.consensus.Proposer;
-import io.myriad.store.state.Command;
-import io.myriad.store.state.LeaseCheckpoint;
-import io.myriad.store.state.Reply;
-import io.myriad.store.state.StoreError;
 
 /**
  * Checkpoints the remaining times of leases for the next leader. The leader proposes a checkpoint with the remaining

@@ -5,10 +5,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 import io.myriad.store.lease.LeaseClock;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.LeaseRequest;
 import io.myriad.store.raft.ReplicatedLog;
 import io.myriad.store.server.consensus.Proposer;
-import io.myriad.store.state.Command;
-import io.myriad.store.state.LeaseRequest;
 
 /** Proposes to revoke expired leases. Only the leader does this, by its own clock. */
 public final class LeaseExpiry {

@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
 import io.myriad.store.mvcc.RevisionHash;
 import io.myriad.store.mvcc.RevisionStatus;
 import io.myriad.store.mvcc.StoreView;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.options.CorruptionChecks;
 import io.myriad.store.server.options.MemberOptions;
-import io.myriad.store.state.StoreError;
 
 /**
  * Compares the checksum of this member's keys with those of other members at the same revision. Replication guarantees

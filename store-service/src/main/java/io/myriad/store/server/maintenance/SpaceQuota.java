@@ -9,12 +9,12 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.store.api.AlarmRequest;
 import io.myriad.store.api.AlarmType;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.Operation;
+import io.myriad.store.operation.Reply;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.consensus.Proposer;
 import io.myriad.store.state.Alarms;
-import io.myriad.store.state.Command;
-import io.myriad.store.state.Operation;
-import io.myriad.store.state.Reply;
-import io.myriad.store.state.StoreError;
 
 /**
  * The storage quota: bytes of used pages, history included, not the length of the page file, which is defragmented

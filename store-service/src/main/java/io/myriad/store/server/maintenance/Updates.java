@@ -4,7 +4,7 @@ import java.util.List;
 
 import io.myriad.store.mvcc.KeyVersion;
 import io.myriad.store.mvcc.StoreView;
-import io.myriad.store.state.Operation;
+import io.myriad.store.operation.Operation;
 
 /**
  * Recognizes operations that replace a value by one of about the same size. They are accepted when disk space is low:

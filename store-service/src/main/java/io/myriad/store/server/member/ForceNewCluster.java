@@ -7,11 +7,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.store.lease.LeaseClock;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.ResponseHeader;
 import io.myriad.store.raft.ForceNewClusterLog;
 import io.myriad.store.raft.Member;
 import io.myriad.store.server.maintenance.DiskSpace;
-import io.myriad.store.state.Command;
-import io.myriad.store.state.ResponseHeader;
 import io.myriad.store.state.StateCheckpoint;
 import io.myriad.store.state.StoreMachine;
 

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import io.myriad.store.disk.DurableFile;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.mvcc.ValueBudget;
+import io.myriad.store.operation.ResponseHeader;
 import io.myriad.store.raft.InitialLog;
 import io.myriad.store.raft.Member;
 import io.myriad.store.server.maintenance.DiskSpace;
-import io.myriad.store.state.ResponseHeader;
 import io.myriad.store.state.StateCheckpoint;
 import io.myriad.store.state.StoreMachine;
 

@@ -11,13 +11,13 @@ import io.myriad.store.api.CompactionRequest;
 import io.myriad.store.api.Member;
 import io.myriad.store.api.MemberListResponse;
 import io.myriad.store.failpoint.Failpoint;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.cluster.Bootstrap;
 import io.myriad.store.server.consensus.LinearizableReads;
 import io.myriad.store.server.consensus.Proposer;
 import io.myriad.store.state.Alarms;
-import io.myriad.store.state.Command;
 import io.myriad.store.state.Membership;
-import io.myriad.store.state.StoreError;
 import io.myriad.store.state.StoreMachine;
 
 /** The operations that a member proposes on its own behalf. */

@@ -17,11 +17,11 @@ import io.myriad.store.api.Member;
 import io.myriad.store.api.MemberAddRequest;
 import io.myriad.store.api.MemberListResponse;
 import io.myriad.store.api.MemberRemoveRequest;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.raft.MemberQuery;
 import io.myriad.store.server.cluster.ClusterChanges;
 import io.myriad.store.server.consensus.PeerRequests;
-import io.myriad.store.state.Command;
-import io.myriad.store.state.StoreError;
 
 /**
  * Replaces a member that has lost its data by a new one with the same peer URLs, like {@code member remove} followed by

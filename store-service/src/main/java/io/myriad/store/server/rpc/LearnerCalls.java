@@ -11,8 +11,8 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 
 import io.myriad.api.codec.MalformedException;
-import io.myriad.store.state.OperationDecoder;
-import io.myriad.store.state.StoreError;
+import io.myriad.store.operation.OperationDecoder;
+import io.myriad.store.operation.StoreError;
 
 /** Rejects the calls that an etcd learner rejects: all except serializable ranges, status and snapshots. */
 public final class LearnerCalls implements ServerInterceptor {

@@ -7,12 +7,12 @@ import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.store.operation.Caller;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.Operation;
+import io.myriad.store.operation.Reply;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.member.StoreMember;
-import io.myriad.store.state.Caller;
-import io.myriad.store.state.Command;
-import io.myriad.store.state.Operation;
-import io.myriad.store.state.Reply;
-import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
 
 /** Sends the response of a unary call, once. */

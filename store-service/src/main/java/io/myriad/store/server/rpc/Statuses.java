@@ -8,7 +8,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusException;
 
-import io.myriad.store.state.StoreError;
+import io.myriad.store.operation.StoreError;
 
 /** Converts store errors to gRPC statuses. */
 public final class Statuses {

@@ -16,6 +16,7 @@ import io.myriad.store.api.WatchRequest;
 import io.myriad.store.mvcc.KeyRange;
 import io.myriad.store.mvcc.WatchAgent;
 import io.myriad.store.mvcc.Watcher;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.auth.Tokens;
 import io.myriad.store.server.member.GrpcMetrics;
 import io.myriad.store.server.member.StoreMember;
@@ -24,7 +25,6 @@ import io.myriad.store.server.rpc.Methods;
 import io.myriad.store.server.rpc.Statuses;
 import io.myriad.store.state.AuthRules;
 import io.myriad.store.state.AuthState;
-import io.myriad.store.state.StoreError;
 import io.myriad.store.wire.WireMessage;
 
 /** Implements {@code etcdserverpb.Watch}. */

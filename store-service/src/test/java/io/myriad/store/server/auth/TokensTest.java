@@ -14,9 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 import io.myriad.certificates.KeyPairs;
 import io.myriad.certificates.Pem;
 import io.myriad.store.api.auth.User;
+import io.myriad.store.operation.Caller;
 import io.myriad.store.server.options.TokenSettings;
 import io.myriad.store.state.AuthState;
-import io.myriad.store.state.Caller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -9,8 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.myriad.store.api.Member;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.state.Membership;
-import io.myriad.store.state.StoreError;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.raft.ReplicatedLog;
 import io.myriad.store.raft.UnusedLog;
 import io.myriad.store.server.consensus.LeaderRequests;
 import io.myriad.store.server.consensus.LinearizableReads;
-import io.myriad.store.state.StoreError;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.lease.RemainingTime;
 import io.myriad.store.lease.Renewal;
-import io.myriad.store.state.Command;
-import io.myriad.store.state.LeaseCheckpoint;
-import io.myriad.store.state.Reply;
-import io.myriad.store.state.StoreError;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.LeaseCheckpoint;
+import io.myriad.store.operation.Reply;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.wire.WireMessage;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.mvcc.ValueBudget;
 import io.myriad.store.mvcc.WatchAgent;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.Reply;
+import io.myriad.store.operation.ResponseHeader;
+import io.myriad.store.operation.StoreError;
 import io.myriad.store.raft.Proposal;
 import io.myriad.store.raft.ProposalBatcher;
 import io.myriad.store.raft.ReplicatedLog;
@@ -27,11 +31,7 @@ import io.myriad.store.server.lease.LeaseCalls;
 import io.myriad.store.server.lease.LeaseCheckpoints;
 import io.myriad.store.server.lease.LeaseExpiry;
 import io.myriad.store.server.maintenance.DiskSpace;
-import io.myriad.store.state.Command;
-import io.myriad.store.state.Reply;
-import io.myriad.store.state.ResponseHeader;
 import io.myriad.store.state.StateCheckpoint;
-import io.myriad.store.state.StoreError;
 import io.myriad.store.state.StoreMachine;
 
 /** The parts of a member above its log, put together as {@link StoreMember} does it, but without threads and clocks of their own: the test decides when something happens. */

@@ -22,9 +22,9 @@ import io.myriad.store.bolt.BoltWriter;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.mvcc.RevisionHash;
 import io.myriad.store.mvcc.ValueBudget;
+import io.myriad.store.operation.ResponseHeader;
 import io.myriad.store.state.EtcdExport;
 import io.myriad.store.state.Membership;
-import io.myriad.store.state.ResponseHeader;
 import io.myriad.store.state.StateCheckpoint;
 import io.myriad.store.state.StoreMachine;
 

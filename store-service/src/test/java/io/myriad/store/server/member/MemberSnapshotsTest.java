@@ -9,9 +9,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.mvcc.ValueBudget;
+import io.myriad.store.operation.ResponseHeader;
 import io.myriad.store.raft.ReplicatedState;
 import io.myriad.store.server.maintenance.DiskSpace;
-import io.myriad.store.state.ResponseHeader;
 import io.myriad.store.state.StateCheckpoint;
 import io.myriad.store.state.StoreMachine;
 

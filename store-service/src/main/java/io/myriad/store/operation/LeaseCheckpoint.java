@@ -1,4 +1,4 @@
-package io.myriad.store.state;
+package io.myriad.store.operation;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import io.myriad.store.wire.Wire;
  */
 public record LeaseCheckpoint(long term, List<RemainingTime> leases) {
 
-    static LeaseCheckpoint read(byte[] payload) {
+    public static LeaseCheckpoint read(byte[] payload) {
         List<RemainingTime> leases = new ArrayList<>();
         long term = 0;
         WireReader reader = new WireReader(payload);

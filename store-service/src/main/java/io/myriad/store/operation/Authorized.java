@@ -1,4 +1,4 @@
-package io.myriad.store.state;
+package io.myriad.store.operation;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,7 @@ public record Authorized(Caller caller, Command command, byte[] payload) {
                 .putInt(name.length).put(name).put(command.number()).put(payload).array();
     }
 
-    static Authorized read(byte[] bytes) {
+    public static Authorized read(byte[] bytes) {
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
         long revision = buffer.getLong();
         int length = buffer.getInt();
@@ -38,7 +38,7 @@ public record Authorized(Caller caller, Command command, byte[] payload) {
     }
 
     /** Returns the wrapped key operation, decoding the payload unless {@code decoded} is given. */
-    Operation operation(@Nullable Operation decoded) {
+    public Operation operation(@Nullable Operation decoded) {
         return decoded != null ? decoded : OperationDecoder.operation(command, payload);
     }
 }

@@ -1,4 +1,4 @@
-package io.myriad.store.state;
+package io.myriad.store.operation;
 
 import java.util.List;
 
@@ -55,7 +55,7 @@ public final class Responses {
     }
 
     /** Encodes a {@code TxnResponse} from the responses of its operations. */
-    static WireMessage txn(byte[] header, boolean succeeded, List<TxnPart> parts) {
+    public static WireMessage txn(byte[] header, boolean succeeded, List<TxnPart> parts) {
         WireMessage.Builder response = new WireMessage.Builder(parts.size() + 1).fields(header)
                 .varint(2, succeeded ? 1 : 0);
         for (TxnPart part : parts) {
@@ -70,5 +70,5 @@ public final class Responses {
     }
 
     /** The response to one operation of a transaction, with its field number in {@code ResponseOp}. */
-    record TxnPart(int field, WireMessage message) {}
+    public record TxnPart(int field, WireMessage message) {}
 }

@@ -1,4 +1,4 @@
-package io.myriad.store.state;
+package io.myriad.store.operation;
 
 /** Errors that clients receive, with the texts and status codes of etcd. Clients compare both. */
 public enum StoreError implements Reply {

@@ -1,4 +1,4 @@
-package io.myriad.store.state;
+package io.myriad.store.operation;
 
 /**
  * The type of a replicated operation. The number is written to the log and never changes its meaning. The payload is

@@ -1,4 +1,4 @@
-package io.myriad.store.state;
+package io.myriad.store.operation;
 
 import java.util.Arrays;
 
@@ -9,7 +9,7 @@ import io.myriad.store.wire.WireMessage;
 /** The first two varint fields of a lease request: TTL and ID of a grant, or ID (and term) of a revocation. */
 public record LeaseRequest(long first, long second) {
 
-    static LeaseRequest read(byte[] payload) {
+    public static LeaseRequest read(byte[] payload) {
         long first = 0;
         long second = 0;
         WireReader reader = new WireReader(payload);
@@ -31,7 +31,7 @@ public record LeaseRequest(long first, long second) {
         return bytes;
     }
 
-    static WireMessage grantResponse(byte[] header, long id, long ttlSeconds) {
+    public static WireMessage grantResponse(byte[] header, long id, long ttlSeconds) {
         byte[] bytes = Arrays.copyOf(header,
                 header.length + Wire.varintFieldSize(id) + Wire.varintFieldSize(ttlSeconds));
         Wire.putVarintField(bytes, Wire.putVarintField(bytes, header.length, 2, id), 3, ttlSeconds);

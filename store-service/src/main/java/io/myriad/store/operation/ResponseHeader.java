@@ -1,4 +1,4 @@
-package io.myriad.store.state;
+package io.myriad.store.operation;
 
 import io.myriad.store.wire.Wire;
 
@@ -26,7 +26,7 @@ public final class ResponseHeader {
     }
 
     /** The header of a response within a transaction, which has only the revision. */
-    static byte[] innerField(long revision) {
+    public static byte[] innerField(long revision) {
         int size = Wire.varintFieldSize(revision);
         byte[] bytes = new byte[Wire.bytesFieldSize(size)];
         int at = Wire.putLengthPrefix(bytes, 0, 1, size);

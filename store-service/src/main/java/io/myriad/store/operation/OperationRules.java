@@ -1,4 +1,4 @@
-package io.myriad.store.state;
+package io.myriad.store.operation;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

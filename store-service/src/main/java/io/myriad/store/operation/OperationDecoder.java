@@ -1,4 +1,4 @@
-package io.myriad.store.state;
+package io.myriad.store.operation;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class OperationDecoder {
     private OperationDecoder() {}
 
     /** Decodes the payload of a command as a key operation. */
-    static Operation operation(Command command, byte[] payload) {
+    public static Operation operation(Command command, byte[] payload) {
         return switch (command) {
             case PUT -> put(payload);
             case DELETE_RANGE -> deleteRange(payload);
