@@ -20,6 +20,11 @@
       <artifactId>cel</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.myriad</groupId>
       <artifactId>fixtures</artifactId>
       <scope>test</scope>

@@ -16,12 +16,12 @@ final class ArchitectureTest {
     static final ArchRule KEYS_KNOW_NOTHING_BUT_THE_WIRE = noClasses().that().resideInAPackage("io.myriad.store.mvcc")
             .should().dependOnClassesThat()
             .resideInAnyPackage("io.myriad.store", "io.myriad.store.lease", "io.myriad.store.raft",
-                    "io.myriad.store.state", "io.myriad.store.server..",
+                    "io.myriad.store.state", "io.myriad.store.operation", "io.myriad.store.server..",
                     "org.springframework..", "io.grpc..", "io.netty..", "com.alipay..");
 
     @ArchTest
     static final ArchRule STATE_IS_DETERMINISTIC = noClasses().that()
-            .resideInAnyPackage("io.myriad.store.state", "io.myriad.store.lease").should()
+            .resideInAnyPackage("io.myriad.store.state", "io.myriad.store.operation", "io.myriad.store.lease").should()
             .dependOnClassesThat().resideInAnyPackage("io.myriad.store.raft", "io.myriad.store.server..",
                     "org.springframework..", "io.grpc..", "io.netty..",
                     "com.alipay..", "java.time..");
@@ -41,28 +41,32 @@ final class ArchitectureTest {
     static final ArchRule GRPC_KNOWS_NOTHING_BUT_THE_WIRE = noClasses().that().resideInAPackage("io.myriad.store.grpc")
             .should().dependOnClassesThat()
             .resideInAnyPackage("io.myriad.store", "io.myriad.store.mvcc", "io.myriad.store.lease",
-                    "io.myriad.store.raft", "io.myriad.store.state", "io.myriad.store.server..", "io.myriad.store.page",
+                    "io.myriad.store.raft", "io.myriad.store.state", "io.myriad.store.operation",
+                    "io.myriad.store.server..", "io.myriad.store.page",
                     "org.springframework..", "com.alipay..");
 
     @ArchTest
     static final ArchRule PAGES_KNOW_NOTHING_OF_THE_STORE = noClasses().that().resideInAPackage("io.myriad.store.page")
             .should().dependOnClassesThat()
             .resideInAnyPackage("io.myriad.store", "io.myriad.store.mvcc", "io.myriad.store.lease",
-                    "io.myriad.store.raft", "io.myriad.store.state", "io.myriad.store.server..", "io.myriad.store.wire",
+                    "io.myriad.store.raft", "io.myriad.store.state", "io.myriad.store.operation",
+                    "io.myriad.store.server..", "io.myriad.store.wire",
                     "org.springframework..", "io.grpc..", "io.netty..", "com.alipay..");
 
     @ArchTest
     static final ArchRule BOLT_KNOWS_NOTHING_OF_THE_STORE = noClasses().that().resideInAPackage("io.myriad.store.bolt")
             .should().dependOnClassesThat()
             .resideInAnyPackage("io.myriad.store", "io.myriad.store.mvcc", "io.myriad.store.lease",
-                    "io.myriad.store.raft", "io.myriad.store.state", "io.myriad.store.server..", "io.myriad.store.wire",
+                    "io.myriad.store.raft", "io.myriad.store.state", "io.myriad.store.operation",
+                    "io.myriad.store.server..", "io.myriad.store.wire",
                     "io.myriad.store.page", "org.springframework..", "io.grpc..", "io.netty..", "com.alipay..");
 
     @ArchTest
     static final ArchRule FAILPOINTS_KNOW_NOTHING_OF_THE_STORE = noClasses().that()
             .resideInAPackage("io.myriad.store.failpoint").should().dependOnClassesThat()
             .resideInAnyPackage("io.myriad.store", "io.myriad.store.mvcc", "io.myriad.store.lease",
-                    "io.myriad.store.raft", "io.myriad.store.state", "io.myriad.store.server..", "io.myriad.store.wire",
+                    "io.myriad.store.raft", "io.myriad.store.state", "io.myriad.store.operation",
+                    "io.myriad.store.server..", "io.myriad.store.wire",
                     "io.myriad.store.page", "io.myriad.store.bolt", "org.springframework..", "io.grpc..", "io.netty..",
                     "com.alipay..");
 
@@ -71,7 +75,8 @@ final class ArchitectureTest {
     static final ArchRule VALUES_KNOW_NOTHING_OF_THE_STORE = noClasses().that()
             .resideInAPackage("io.myriad.store.value").should().dependOnClassesThat()
             .resideInAnyPackage("io.myriad.store", "io.myriad.store.mvcc", "io.myriad.store.lease",
-                    "io.myriad.store.raft", "io.myriad.store.state", "io.myriad.store.server..", "io.myriad.store.wire",
+                    "io.myriad.store.raft", "io.myriad.store.state", "io.myriad.store.operation",
+                    "io.myriad.store.server..", "io.myriad.store.wire",
                     "io.myriad.store.page", "io.myriad.store.bolt", "org.springframework..", "io.grpc..",
                     "io.netty.buffer..", "io.netty.channel..",
                     "io.netty.handler..",

@@ -50,5 +50,5 @@ class ArchitectureTest {
             .orShould().callMethod(Instant.class, "now");
 
     @ArchTest
-    static final ArchRule PACKAGES_ARE_LAYERED = slices().matching("io.myriad.api.(*)..").should().beFreeOfCycles();
+    static final ArchRule PACKAGES_ARE_LAYERED = slices().matching("io.myriad.api.(**)").should().beFreeOfCycles();
 }
