@@ -34,7 +34,7 @@ public final class Writes {
 
     /** The nesting limit of stored objects, with a margin for wrapping them in a list, Table or AdmissionReview. */
     private static final int MAX_DEPTH = CodecLimits.MAX_DEPTH - 10;
-    /** More than the depth of any type that is stored as protobuf; none of them is recursive. */
+    /** An upper bound of the nesting depth of the types stored as protobuf, which have no recursive fields. */
     private static final int MAX_TYPE_DEPTH = 64;
 
     private final AdmissionChain admission;

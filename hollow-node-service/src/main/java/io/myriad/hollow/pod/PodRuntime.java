@@ -203,7 +203,7 @@ final class PodRuntime {
         }
     }
 
-    /** Ends a running container whose process has exited in a session of a client. */
+    /** Ends a running container because a client's exec or attach session has made its main process exit. */
     void containerExited(String container, int exitCode) {
         if (!held) {
             sync(sync -> containers.exit(container, exitCode, sync));

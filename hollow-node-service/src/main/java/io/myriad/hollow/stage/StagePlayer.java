@@ -174,7 +174,10 @@ final class StagePlayer implements AutoCloseable {
         }
     }
 
-    /** Forgets the objects that the list for a generation of the stages did not have. */
+    /**
+     * Forgets the objects that were deleted while the watch was replaced after a change of the stages. Call it when the
+     * new watch has listed all objects: those that still exist have then been matched against this generation.
+     */
     void forgetUnobserved(int generation) {
         for (Tracked tracked : byUid.values()) {
             boolean unobserved;

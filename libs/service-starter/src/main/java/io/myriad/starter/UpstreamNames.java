@@ -62,7 +62,7 @@ final class UpstreamNames extends PrometheusRegistry {
             return List.of(metric, untyped(name.replace(MetricsText.COUNTED, TOTAL), metric));
         }
         if (metric instanceof CounterSnapshot && isListed(name, "counter")) {
-            // A typed counter would reserve the name without the suffix as well.
+            // Both copies are untyped: the client library treats the counters NAME and NAME_total as one metric.
             return List.of(untyped(name + TOTAL, metric), untyped(name, metric));
         }
         return List.of(metric);

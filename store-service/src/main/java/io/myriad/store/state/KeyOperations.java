@@ -142,7 +142,8 @@ final class KeyOperations {
     }
 
     static WireMessage rangeResponse(byte[] headerField, RangeQuery query, RangeResult result) {
-        // etcd answers keys-only from its index, which knows no leases, unless it had to sort by values.
+        // As in etcd, a keys-only response has lease IDs only if it is sorted by value. Otherwise etcd reads nothing
+        // but its index, which does not have them.
         return Responses.range(headerField, result, query.keysOnly(), query.target() == RangeQuery.Target.VALUE);
     }
 }

@@ -20,7 +20,7 @@ public final class Volume {
     static final String UNKNOWN_WRITES = "?";
     /** The memory of a version, in addition to its path and content. */
     private static final int VERSION_BYTES = 256;
-    /** The time of the entries that exist from the beginning. */
+    /** The stamp of the files that a volume starts with, which is earlier than that of any write. */
     static final Stamp INITIAL = new Stamp(Long.MIN_VALUE, 0);
 
     /**
