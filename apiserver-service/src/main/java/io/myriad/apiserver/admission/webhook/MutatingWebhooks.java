@@ -1,7 +1,5 @@
 package io.myriad.apiserver.admission.webhook;
 
-import java.util.Set;
-
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,28 +15,14 @@ import io.myriad.apiserver.admission.Reinvocation;
  * Calls the matching mutating webhooks one after the other. Webhooks with {@code reinvocationPolicy: IfNeeded} are
  * called again if the object was changed after them.
  */
-public final class MutatingWebhooks implements ReinvocablePlugin {
-    private final WebhookDispatcher dispatcher;
-    private final AdmittedObjects objects;
-
+public final class MutatingWebhooks extends WebhookPlugin implements ReinvocablePlugin {
     public MutatingWebhooks(WebhookDispatcher dispatcher, AdmittedObjects objects) {
-        this.dispatcher = dispatcher;
-        this.objects = objects;
+        super(dispatcher, objects);
     }
 
     @Override
     public String name() {
         return "MutatingAdmissionWebhook";
-    }
-
-    @Override
-    public Set<Operation> operations() {
-        return Set.of(Operation.values());
-    }
-
-    @Override
-    public boolean readsRenewals(Attributes write) {
-        return dispatcher.matchesRules(write);
     }
 
     @Override

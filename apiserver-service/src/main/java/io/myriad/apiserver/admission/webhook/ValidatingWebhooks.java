@@ -2,7 +2,6 @@ package io.myriad.apiserver.admission.webhook;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -13,32 +12,17 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
-import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.admission.AdmittedObjects;
 
 /** Calls all matching validating webhooks in parallel; any of them can reject the request. */
-public final class ValidatingWebhooks implements AdmissionPlugin {
-    private final WebhookDispatcher dispatcher;
-    private final AdmittedObjects objects;
-
+public final class ValidatingWebhooks extends WebhookPlugin {
     public ValidatingWebhooks(WebhookDispatcher dispatcher, AdmittedObjects objects) {
-        this.dispatcher = dispatcher;
-        this.objects = objects;
+        super(dispatcher, objects);
     }
 
     @Override
     public String name() {
         return "ValidatingAdmissionWebhook";
-    }
-
-    @Override
-    public Set<Operation> operations() {
-        return Set.of(Operation.values());
-    }
-
-    @Override
-    public boolean readsRenewals(Attributes write) {
-        return dispatcher.matchesRules(write);
     }
 
     @Override
