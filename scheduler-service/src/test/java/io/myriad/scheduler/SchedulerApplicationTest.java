@@ -1,7 +1,6 @@
 package io.myriad.scheduler;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 import org.junit.jupiter.api.Test;
@@ -13,7 +12,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
 import io.myriad.testing.ActuatorClient;
-import io.myriad.testing.FreePorts;
+import io.myriad.testing.Kubeconfigs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,12 +31,7 @@ final class SchedulerApplicationTest {
 
     @DynamicPropertySource
     static void properties(DynamicPropertyRegistry properties) throws IOException {
-        Path kubeconfig = Files.writeString(directory.resolve("kubeconfig"), """
-                clusters: [{name: c, cluster: {server: "https://127.0.0.1:%d"}}]
-                contexts: [{name: x, context: {cluster: c}}]
-                current-context: x
-                """.formatted(FreePorts.one()));
-        properties.add("myriad.scheduler.kubeconfig", kubeconfig::toString);
+        properties.add("myriad.scheduler.kubeconfig", Kubeconfigs.withoutServer(directory)::toString);
     }
 
     @Test
