@@ -90,6 +90,7 @@ final class AllInOneApplicationTest {
         assertThat(PROCESS.body("metrics")).contains("etcd_server_is_leader", "scheduler_pending_pods",
                 "jvm.memory.used");
         assertThat(PROCESS.body("configprops/myriad.store")).contains("\"name\":\"from-variable\"");
+        assertThat(PROCESS.body("configprops/myriad.scheduler")).contains("\"securePort\":0");
         assertThat(PROCESS.body("env/myriad.scheduler.secure-port")).contains("\"value\":0");
         assertThat(SCHEDULER.body("raft")).contains("\"role\":\"leader\"");
         assertThat(STORE.body("schedulingqueue")).contains("\"active\":0");

@@ -1,6 +1,7 @@
 package io.myriad.allinone;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.util.StringUtils;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -67,9 +69,8 @@ final class FlagReferenceTest {
                 String name = file.getFileName().toString().replace(".java", "");
                 code.append(Files.readString(file));
                 if (file.getParent().equals(sources.resolve("properties")) && name.endsWith("Properties")) {
-                    Stream.of(Class.forName(flags.getClass().getPackageName() + ".properties." + name)
-                            .getRecordComponents())
-                            .map(RecordComponent::getName).forEach(components::add);
+                    components.addAll(
+                            componentsOf(Class.forName(flags.getClass().getPackageName() + ".properties." + name)));
                 }
             }
         }
@@ -77,8 +78,16 @@ final class FlagReferenceTest {
                 .filteredOn(name -> !WITHOUT_COMPONENT.contains(name))
                 .containsExactlyInAnyOrderElementsOf(flags.table().flags().stream().filter(Flag::isUsed).map(Flag::name)
                         .filter(name -> !WITHOUT_COMPONENT.contains(name)).toList());
-        assertThat(components).filteredOn(name -> code.indexOf("." + name + "()") < 0).as("components without a reader")
+        assertThat(components).filteredOn(name -> code.indexOf("." + name + "()") < 0
+                && code.indexOf(".get" + StringUtils.capitalize(name) + "()") < 0).as("components without a reader")
                 .isSubsetOf("logger", "logOutputs"); // only validated: etcd's other values are not supported
+    }
+
+    /** Returns the components of a record, or the fields of a class that several services extend. */
+    private static List<String> componentsOf(Class<?> properties) {
+        return properties.isRecord()
+                ? Stream.of(properties.getRecordComponents()).map(RecordComponent::getName).toList()
+                : Stream.of(properties.getSuperclass().getDeclaredFields()).map(Field::getName).toList();
     }
 
     /** The annotation processor takes names and types from the records, and merges this file into them. */

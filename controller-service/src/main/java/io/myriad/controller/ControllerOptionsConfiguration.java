@@ -43,14 +43,15 @@ final class ControllerOptionsConfiguration {
             ConcurrencyProperties concurrency, LeaderElection election, NodeLifecycleOptions nodes,
             AutoscalerOptions autoscalers, NodeIpamOptions nodeAddresses, SigningOptions signing, Flags flags) {
         Controllers.check(properties.controllers());
-        return new ControllerOptions(new ClientConnection(connection.kubeconfig(), connection.servers()), election,
+        return new ControllerOptions(new ClientConnection(connection.getKubeconfig(), connection.getServers()),
+                election,
                 properties.controllers(), properties.serviceAccountPrivateKeyFile(), properties.rootCaFile(),
                 concurrency,
                 nodes, autoscalers, properties.terminatedPodGcThreshold(), properties.simulatedLoadBalancers(),
                 properties.skipJobBackoff(), properties.mirroringMaxEndpointsPerSubset(), nodeAddresses, signing,
                 properties.legacyServiceAccountTokenCleanUpPeriod(),
-                new Serving(connection.bindAddress(), connection.securePort(), connection.tlsCertFile(),
-                        connection.tlsPrivateKeyFile(), connection.clientCaFile(), flags::shown));
+                new Serving(connection.getBindAddress(), connection.getSecurePort(), connection.getTlsCertFile(),
+                        connection.getTlsPrivateKeyFile(), connection.getClientCaFile(), flags::shown));
     }
 
     @Bean

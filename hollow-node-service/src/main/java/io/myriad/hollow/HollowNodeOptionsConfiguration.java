@@ -32,17 +32,18 @@ import io.myriad.starter.flags.PropertyConversion;
 final class HollowNodeOptionsConfiguration {
     @Bean
     HollowNodeOptions hollowNodeOptions(NodeProperties nodes, ConnectionProperties connection, Flags flags) {
-        Serving serving = new Serving(connection.bindAddress(), connection.securePort(), connection.tlsCertFile(),
-                connection.tlsPrivateKeyFile(), connection.clientCaFile(), flags::shown);
+        Serving serving = new Serving(connection.getBindAddress(), connection.getSecurePort(),
+                connection.getTlsCertFile(),
+                connection.getTlsPrivateKeyFile(), connection.getClientCaFile(), flags::shown);
         NodeProfile profile = new NodeProfile(nodes.nodeNamePrefix(), quantity("--cpu", nodes.cpu()).milliValue(),
                 quantity("--memory", nodes.memory()).value(), nodes.pods(), nodes.nodeLeaseDurationSeconds(),
                 nodes.nodeStatusUpdateFrequency().toMillis(), nodes.podStartDelay().toMillis(),
-                nodes.podStopDelay().toMillis(), nodes.taint(), kubeletHost(connection.advertiseAddress(), serving),
+                nodes.podStopDelay().toMillis(), nodes.taint(), kubeletHost(nodes.advertiseAddress(), serving),
                 serving.port(), clusterRanges(nodes.clusterCidr()));
         NodePools pools = pools(nodes);
         requireAddresses(nodes, pools, profile);
-        return new HollowNodeOptions(new ClientConnection(connection.kubeconfig(), connection.servers()),
-                connection.separateConnections(), pools, new Shard(nodes.shardIndex(), nodes.shardCount()),
+        return new HollowNodeOptions(new ClientConnection(connection.getKubeconfig(), connection.getServers()),
+                nodes.separateConnections(), pools, new Shard(nodes.shardIndex(), nodes.shardCount()),
                 profile, behavior(nodes), serving);
     }
 

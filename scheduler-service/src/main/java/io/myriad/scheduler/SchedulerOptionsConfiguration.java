@@ -27,19 +27,20 @@ final class SchedulerOptionsConfiguration {
     @Bean
     SchedulerOptions schedulerOptions(SchedulerProperties properties, ConnectionProperties connection,
             LeaderElectionProperties election, Flags flags) {
-        Serving serving = new Serving(connection.bindAddress(), connection.securePort(), connection.tlsCertFile(),
-                connection.tlsPrivateKeyFile(), connection.clientCaFile(), flags::shown);
+        Serving serving = new Serving(connection.getBindAddress(), connection.getSecurePort(),
+                connection.getTlsCertFile(),
+                connection.getTlsPrivateKeyFile(), connection.getClientCaFile(), flags::shown);
         Path config = properties.config();
         if (config == null) {
-            return new SchedulerOptions(new ClientConnection(connection.kubeconfig(), connection.servers()),
+            return new SchedulerOptions(new ClientConnection(connection.getKubeconfig(), connection.getServers()),
                     Scheduling.standard(properties.schedulerName()), leaderElection(election), serving);
         }
         if (flags.isGiven("--scheduler-name")) {
             throw new InvalidFlagException("--scheduler-name cannot be given with --config, whose profiles have names");
         }
         ConfigurationFile file = ConfigurationFile.read("--config", config);
-        Path kubeconfig = connection.kubeconfig() == null ? file.kubeconfig() : connection.kubeconfig();
-        return new SchedulerOptions(new ClientConnection(kubeconfig, connection.servers()), file.scheduling(),
+        Path kubeconfig = connection.getKubeconfig() == null ? file.kubeconfig() : connection.getKubeconfig();
+        return new SchedulerOptions(new ClientConnection(kubeconfig, connection.getServers()), file.scheduling(),
                 file.election(election, flags::isGiven), serving);
     }
 

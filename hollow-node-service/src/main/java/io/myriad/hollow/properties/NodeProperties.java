@@ -28,7 +28,9 @@ public record NodeProperties(
         Duration podStartDelay,
         Duration podStopDelay,
         @Nullable Path behavior,
-        boolean strictBehavior) {
+        boolean strictBehavior,
+        boolean separateConnections,
+        String advertiseAddress) {
     public NodeProperties {
         requireAtLeast("--nodes", nodes, 0);
         requireRange("--shard-count", shardCount, 1, 1_000);
