@@ -91,11 +91,6 @@ final class TestContainer implements ProgramTime {
         return exec("c", new byte[0], script);
     }
 
-    /** Runs a script without input, and discards its output. */
-    int exec(Budget budget, String script) throws IOException, InterruptedException {
-        return exec("c", budget, new byte[0], OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), script);
-    }
-
     @Override
     public Instant instant() {
         return now;

@@ -28,7 +28,7 @@ final class ArchitectureTest {
     @ArchTest
     static final ArchRule KNOWS_ONLY_JSON_AND_PATTERNS = classes().should().onlyDependOnClassesThat()
             .resideInAnyPackage("io.myriad.interpreter..", "io.myriad.api.tree", "io.myriad.api.regex", "java..",
-                    "tools.jackson..", "org.jspecify.annotations..");
+                    "tools.jackson..", "com.google.re2j..", "org.jspecify.annotations..");
 
     @ArchTest
     static final ArchRule PROGRAMS_CANNOT_REACH_THE_HOST = noClasses().should().dependOnClassesThat()

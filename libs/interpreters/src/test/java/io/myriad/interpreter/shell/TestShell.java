@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,8 +22,8 @@ import io.myriad.interpreter.shell.file.Mount;
 import io.myriad.interpreter.shell.file.Volume;
 import io.myriad.interpreter.shell.process.ContainerInfo;
 import io.myriad.interpreter.shell.process.Invocation;
+import io.myriad.interpreter.shell.process.ProgramTime;
 import io.myriad.interpreter.shell.process.Sandbox;
-import io.myriad.interpreter.shell.process.VirtualTime;
 
 /** Runs each script as a session in a new busybox container. Sleeping takes no real time. */
 public final class TestShell {
@@ -55,7 +56,7 @@ public final class TestShell {
 
     private static int exec(Budget budget, byte[] input, OutputStream out, OutputStream err, String script)
             throws IOException, InterruptedException {
-        Sandbox sandbox = new Sandbox(new Busybox(), TestShell::files, new VirtualTime(START), new SplittableRandom(1),
+        Sandbox sandbox = new Sandbox(new Busybox(), TestShell::files, new SkippingTime(), new SplittableRandom(1),
                 budget, Sandbox.Mode.SESSION);
         return Launcher.runSession(
                 Invocation.of(sandbox, List.of("sh", "-c", script), new ByteArrayInputStream(input), out, err, false));
@@ -67,6 +68,21 @@ public final class TestShell {
         List.of("/dev", "/etc", "/root", "/tmp").forEach(path -> initial.add(path, FileEntry.directory(0)));
         return new FileSystem(List.of(new Mount("", "", Mount.Kind.BUSYBOX, false, () -> initial, () -> written)),
                 new FileSystem.View(0, 0, true), process, process.budget);
+    }
+
+    /** Unlike {@code VirtualTime}, it does not have endless loops recognized: they run to the limit, as in a session. */
+    private static final class SkippingTime implements ProgramTime {
+        private Instant now = START;
+
+        @Override
+        public Instant instant() {
+            return now;
+        }
+
+        @Override
+        public void sleep(Duration duration) {
+            now = now.plus(duration);
+        }
     }
 
     private static final class Busybox implements ContainerInfo {
