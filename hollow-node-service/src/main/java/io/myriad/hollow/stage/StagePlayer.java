@@ -29,7 +29,7 @@ import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.TransportException;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.hollow.program.LimitException;
+import io.myriad.interpreter.limit.LimitException;
 import io.myriad.process.LogMarkers;
 
 /**
@@ -174,7 +174,10 @@ final class StagePlayer implements AutoCloseable {
         }
     }
 
-    /** Forgets the objects that the list for a generation of the stages did not have. */
+    /**
+     * Forgets the objects that were deleted while the watch was replaced after a change of the stages. Call it when the
+     * new watch has listed all objects: those that still exist have then been matched against this generation.
+     */
     void forgetUnobserved(int generation) {
         for (Tracked tracked : byUid.values()) {
             boolean unobserved;
@@ -347,9 +350,9 @@ final class StagePlayer implements AutoCloseable {
         announceIf(handedOver, tracked);
     }
 
-    private TemplateFunctions functions(Tracked tracked, ObjectNode object) {
+    private StageFunctions functions(Tracked tracked, ObjectNode object) {
         String node = node(object);
-        return new TemplateFunctions(clock, node, new TemplateFunctions.Network() {
+        return new StageFunctions(clock, node, new StageFunctions.Network() {
             @Override
             public List<String> ofNode(String name) {
                 return host.addresses(name);

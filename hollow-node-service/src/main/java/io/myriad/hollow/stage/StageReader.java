@@ -11,7 +11,8 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.control.client.PatchType;
-import io.myriad.hollow.core.KnownFields;
+import io.myriad.hollow.model.KnownFields;
+import io.myriad.interpreter.template.GoTemplate;
 
 /** Parses a {@link Stage} as KWOK defines it. Unsupported fields are rejected. */
 public final class StageReader {
@@ -183,7 +184,7 @@ public final class StageReader {
 
     private static GoTemplate template(@Nullable JsonNode template, String at) {
         try {
-            return GoTemplate.parse(template == null ? "" : template.asString(""), TemplateFunctions.NAMES);
+            return GoTemplate.parse(template == null ? "" : template.asString(""), StageFunctions.NAMES);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(at + ": " + e.getMessage(), e);
         }

@@ -12,6 +12,7 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.cache.DirectMappedCache;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.value.Timestamps;
 
@@ -24,7 +25,7 @@ public final class ObjectBytes {
             boolean blockOwnerDeletion) {}
 
     /** Field numbers of {@code ObjectMeta}, which is field 1 of every kind. */
-    static final int METADATA = 1;
+    public static final int METADATA = 1;
     private static final int NAME = 1;
     private static final int GENERATE_NAME = 2;
     private static final int NAMESPACE = 3;
@@ -32,7 +33,7 @@ public final class ObjectBytes {
     static final int RESOURCE_VERSION = 6;
     private static final int GENERATION = 7;
     private static final int CREATION_TIMESTAMP = 8;
-    static final int DELETION_TIMESTAMP = 9;
+    public static final int DELETION_TIMESTAMP = 9;
     private static final int LABELS = 11;
     private static final int ANNOTATIONS = 12;
     private static final int OWNER_REFERENCES = 13;
@@ -195,7 +196,7 @@ public final class ObjectBytes {
             long place = metadataPlace("deletionTimestamp");
             return place >= 0 && data[(int) (place >>> 32)] == '"';
         }
-        return WireReader.find(data, metadataOffset, metadataLength, DELETION_TIMESTAMP) >= 0;
+        return WireReader.locate(data, metadataOffset, metadataLength, DELETION_TIMESTAMP) >= 0;
     }
 
     private long seconds(int number, String name) {
@@ -211,7 +212,7 @@ public final class ObjectBytes {
                 throw new MalformedException(String.valueOf(e.getMessage()));
             }
         }
-        long place = WireReader.find(data, metadataOffset, metadataLength, number);
+        long place = WireReader.locate(data, metadataOffset, metadataLength, number);
         if (place < 0) {
             return 0;
         }
@@ -347,7 +348,7 @@ public final class ObjectBytes {
         for (int i = 0; i < steps; i++) {
             long place = json
                     ? JsonScanner.find(data, offset, length, path.names()[i])
-                    : WireReader.find(data, offset, length, path.numbers()[i]);
+                    : WireReader.locate(data, offset, length, path.numbers()[i]);
             if (place < 0) {
                 return -1;
             }
@@ -389,7 +390,7 @@ public final class ObjectBytes {
         if (json) {
             return jsonText(metadataOffset, metadataLength, ascii(name));
         }
-        long place = WireReader.find(data, metadataOffset, metadataLength, number);
+        long place = WireReader.locate(data, metadataOffset, metadataLength, number);
         return place < 0 ? "" : text((int) (place >>> 32), (int) place);
     }
 
@@ -410,8 +411,8 @@ public final class ObjectBytes {
         while (wire.next()) {
             if (wire.fieldNumber() == number) {
                 wire.require(WireReader.LENGTH_DELIMITED);
-                long key = WireReader.find(data, wire.offset(), wire.length(), 1);
-                long value = WireReader.find(data, wire.offset(), wire.length(), 2);
+                long key = WireReader.locate(data, wire.offset(), wire.length(), 1);
+                long value = WireReader.locate(data, wire.offset(), wire.length(), 2);
                 visitor.accept(key < 0 ? "" : text((int) (key >>> 32), (int) key),
                         value < 0 ? "" : text((int) (value >>> 32), (int) value));
             }
