@@ -2,6 +2,7 @@ package io.myriad.interpreter.shell;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 import io.myriad.interpreter.shell.process.Program;
@@ -28,7 +29,7 @@ final class Programs {
         return Map.copyOf(all);
     }
 
-    static TreeSet<String> names() {
+    static SortedSet<String> names() {
         return new TreeSet<>(TABLE.keySet());
     }
 }
