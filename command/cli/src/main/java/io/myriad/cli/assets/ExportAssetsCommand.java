@@ -38,7 +38,7 @@ public final class ExportAssetsCommand implements Action {
      */
     private static final String NO_LOCAL_CONFIGURATION = "-Dspring.config.location=optional:classpath:/";
 
-    /** The directory beside the programs that has their copy of the build. */
+    /** The subdirectory of the exported assets that holds the jars which their scripts run. */
     private static final String LIBRARIES = "myriad-lib";
 
     private static final Map<String, ServiceKind> PROGRAMS = Map.of("etcd", ServiceKind.STORE, "kube-apiserver",

@@ -157,7 +157,7 @@ public record Restore(Installation installation, SnapshotFile snapshot, Progress
 
     /** A member restarts right after a commit, so its response may be lost: the wait that follows decides. */
     private void commit(StoreClient member) {
-        boolean interrupted = Thread.interrupted(); // All members have to commit once one has.
+        boolean interrupted = Thread.interrupted(); // An interrupt must not leave only some members restored.
         try {
             member.commit(clusterId);
         } catch (IOException e) {
