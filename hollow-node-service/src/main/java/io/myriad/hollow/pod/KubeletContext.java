@@ -11,7 +11,7 @@ import io.myriad.hollow.time.TimingWheel;
 public record KubeletContext(NodeProfile profile, PodApi api, TimingWheel wheel, InstantSource clock,
         RandomGenerator random,
         ReferencedObjects objects, VolumeMounts mounts, PodWriteQueue podWrites, CommandResults commands) {
-    /** @param podCallsMax the maximum number of in-flight pod writes */
+    /** Creates a context that allows at most {@code podCallsMax} in-flight pod writes. */
     public static KubeletContext of(NodeProfile profile, PodApi api, TimingWheel wheel, InstantSource clock,
             RandomGenerator random, int podCallsMax) {
         ReferencedObjects objects = new ReferencedObjects(api, wheel);
