@@ -15,17 +15,9 @@ import io.myriad.api.StatusReason;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.storage.CachedObject;
-import io.myriad.apiserver.storage.WriteFailedException;
 
-/**
- * Updates objects: shared by PUT, PATCH and writable subresources. The update is first applied to the cached object
- * and repeated on the current one only after a conflict, so that a typical update takes a single round trip to the
- * store.
- */
+/** Updates objects: shared by PUT, PATCH and writable subresources. */
 public final class Updater {
-    /** The maximum number of attempts on conflicts, before the conflict is returned to the client. */
-    private static final int MAX_ATTEMPTS = 32;
-
     public static final String OPTIMISTIC_LOCK = "the object has been modified; please apply your changes to the latest version"
             + " and try again";
 
@@ -95,37 +87,8 @@ public final class Updater {
      */
     public Result update(ServedResource resource, Scope scope, Change change, WriteRequest request,
             @Nullable CreateCheck createCheck) {
-        CachedObject current = resource.storage().get(request.namespace(), request.name(), "0");
-        boolean fresh = false;
-        for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
-            try {
-                Result result = attempt(resource, scope, change, request, createCheck, current, fresh);
-                if (result != null) {
-                    return result;
-                }
-            } catch (WriteFailedException e) {
-                throw e;
-            } catch (StatusException e) {
-                // The failure may be due to a stale cached object: report it only after a consistent read.
-                if (fresh) {
-                    throw e;
-                }
-                CachedObject newer = resource.storage().get(request.namespace(), request.name(), "");
-                if (sameVersion(newer, current)) {
-                    throw e;
-                }
-                current = newer;
-                fresh = true;
-                continue;
-            }
-            current = resource.storage().get(request.namespace(), request.name(), "");
-            fresh = true;
-        }
-        throw new StatusException(Status.conflict(resource.groupResource(), request.name(), OPTIMISTIC_LOCK));
-    }
-
-    private static boolean sameVersion(@Nullable CachedObject one, @Nullable CachedObject other) {
-        return one == null || other == null ? one == other : one.resourceVersion() == other.resourceVersion();
+        return OptimisticUpdate.run(resource, request.namespace(), request.name(),
+                (current, fresh) -> attempt(resource, scope, change, request, createCheck, current, fresh));
     }
 
     /** Makes one update attempt. Returns null on a conflict. */
@@ -162,7 +125,7 @@ public final class Updater {
                 CachedObject now = fresh
                         ? current
                         : resource.storage().get(request.namespace(), request.name(), "");
-                return sameVersion(now, current) ? new Result.Stored(200, resource, current) : null;
+                return OptimisticUpdate.sameVersion(now, current) ? new Result.Stored(200, resource, current) : null;
             }
             CachedObject written = resource.storage().replace(current, bytes,
                     resource.strategy().timeToLiveSeconds(object));

@@ -6,18 +6,15 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.apiserver.registry.Metadata;
+import io.myriad.apiserver.registry.OptimisticUpdate;
 import io.myriad.apiserver.registry.ServedResource;
-import io.myriad.apiserver.registry.Updater;
 import io.myriad.apiserver.storage.CachedObject;
-import io.myriad.apiserver.storage.WriteFailedException;
 
 /**
  * Updates objects for operations that only change a part of them, such as binding a pod: without strategy, admission
  * or managed fields, with retries on conflict.
  */
 final class Modifier {
-    private static final int MAX_ATTEMPTS = 32;
-
     /** Modifies the object in place, or throws a StatusException to abort. */
     interface Change {
         void apply(ObjectNode object);
@@ -42,23 +39,8 @@ final class Modifier {
      */
     static CachedObject modify(ServedResource resource, String namespace, String name, Preconditions preconditions,
             boolean dryRun, Change change) {
-        CachedObject current = resource.storage().get(namespace, name, "0");
-        boolean fresh = false;
-        for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
-            try {
-                CachedObject written = attempt(resource, name, current, preconditions, dryRun, change);
-                if (written != null) {
-                    return written;
-                }
-            } catch (StatusException e) {
-                if (fresh || e instanceof WriteFailedException) {
-                    throw e;
-                }
-            }
-            current = resource.storage().get(namespace, name, "");
-            fresh = true;
-        }
-        throw new StatusException(Status.conflict(resource.groupResource(), name, Updater.OPTIMISTIC_LOCK));
+        return OptimisticUpdate.run(resource, namespace, name,
+                (current, fresh) -> attempt(resource, name, current, preconditions, dryRun, change));
     }
 
     private static @Nullable CachedObject attempt(ServedResource resource, String name,
