@@ -73,26 +73,25 @@ final class MemberReadinessTest {
                 .setCountOnly(true).build()).getCount();
     }
 
+    private void restartAfterMissedWrites(int member, int writes) throws IOException {
+        stores.get(member).close();
+        String large = "x".repeat(1 << 20);
+        for (int i = 0; i < writes; i++) {
+            stores.get((member + 1) % MEMBERS).kv().put(Requests.put("k" + i, large));
+        }
+        stores.set(member, start(member, "first"));
+    }
+
     @Test
     void itHasWhatWasWrittenWithoutIt() throws Exception {
-        stores.get(2).close();
-        String large = "x".repeat(1 << 20);
-        for (int i = 0; i < 50; i++) {
-            stores.get(0).kv().put(Requests.put("k" + i, large));
-        }
-        stores.set(2, start(2, "first"));
+        restartAfterMissedWrites(2, 50);
         awaitReady(stores.get(2));
         assertThat(countHere(stores.get(2))).isEqualTo(50);
     }
 
     @Test
     void restartedMemberServesClientsOnlyWhenItHasCaughtUp() throws Exception {
-        stores.get(2).close();
-        String large = "x".repeat(1 << 20);
-        for (int i = 0; i < 50; i++) {
-            stores.get(0).kv().put(Requests.put("k" + i, large));
-        }
-        stores.set(2, start(2, "first"));
+        restartAfterMissedWrites(2, 50);
         assertThat(countHere(stores.get(2))).isEqualTo(50);
     }
 
