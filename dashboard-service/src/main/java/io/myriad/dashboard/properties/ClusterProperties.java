@@ -23,10 +23,10 @@ public record ClusterProperties(
         @Nullable Path scaleScript) {
     public ClusterProperties {
         if (!context.isEmpty() && kubeconfig == null) {
-            throw new InvalidFlagException("--context needs --kubeconfig");
+            throw new InvalidFlagException("--context requires --kubeconfig");
         }
         if (myriadHome != null && clusterName.isEmpty()) {
-            throw new InvalidFlagException("--myriad-home needs --cluster-name");
+            throw new InvalidFlagException("--myriad-home requires --cluster-name");
         }
         if (myriadHome != null && scaleScript != null) {
             throw new InvalidFlagException("--myriad-home and --scale-script cannot be combined");
