@@ -81,6 +81,8 @@
     <spring-boot.run.skip>true</spring-boot.run.skip>
     <!-- JVMs that share the test classes of a module whose tests often wait for processes, disks or deadlines. -->
     <test.jvms>1</test.jvms>
+    <!-- The same for the API server, beside whose tests no other module can be built. -->
+    <apiserver.test.jvms>1</apiserver.test.jvms>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <netty.version>4.2.18.Final</netty.version>
     <grpc-java.version>1.83.1</grpc-java.version>
@@ -754,6 +756,7 @@
       </activation>
       <properties>
         <test.jvms>2</test.jvms>
+        <apiserver.test.jvms>3</apiserver.test.jvms>
       </properties>
     </profile>
     <!-- For ./myriad and the images: builds the product without checks and tests. It has output directories of its own, so that

@@ -11,7 +11,7 @@
 
   <properties>
     <spring-boot.run.skip>false</spring-boot.run.skip>
-    <forkCount>${test.jvms}</forkCount>
+    <forkCount>${apiserver.test.jvms}</forkCount>
   </properties>
 
   <dependencies>
