@@ -12,6 +12,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.selector.FieldSelector;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.storage.ObjectLookup;
+import io.myriad.model.pod.PodReferences;
 
 /**
  * Authorizes kubelets ({@code system:node:NAME} in the group {@code system:nodes}): they may read the objects that

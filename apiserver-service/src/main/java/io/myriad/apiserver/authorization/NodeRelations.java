@@ -9,6 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.apiserver.storage.ObjectLookup;
+import io.myriad.model.pod.PodReferences;
 
 /**
  * Decides which objects are related to a node: its pods, the objects that they refer to, and objects that name the

@@ -15,8 +15,8 @@ import io.myriad.api.StatusException;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.authorization.NodeAuthorizer;
-import io.myriad.apiserver.authorization.PodReferences;
 import io.myriad.apiserver.storage.ObjectLookup;
+import io.myriad.model.pod.PodReferences;
 
 /**
  * Restricts kubelets to their own Node and to the pods bound to it. The node authorizer only sees names; this plugin

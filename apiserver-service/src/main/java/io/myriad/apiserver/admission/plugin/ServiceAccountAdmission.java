@@ -10,8 +10,8 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.admission.AdmissionPlugin;
-import io.myriad.apiserver.authorization.PodReferences;
 import io.myriad.apiserver.storage.ObjectLookup;
+import io.myriad.model.pod.PodReferences;
 
 /**
  * Assigns a service account to pods and mounts a projected volume with its token, the cluster's certificate authority

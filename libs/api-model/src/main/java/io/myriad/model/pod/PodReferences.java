@@ -1,4 +1,4 @@
-package io.myriad.apiserver.authorization;
+package io.myriad.model.pod;
 
 import java.util.HashSet;
 import java.util.Set;
