@@ -40,6 +40,11 @@ public record ClientOptions(List<URI> servers, Credentials credentials, String u
         return new ClientOptions(servers, credentials, userAgent, 2, REQUESTS_MAX, 90, 30_000, 5, Route.DIRECT);
     }
 
+    public ClientOptions withCredentials(Credentials newCredentials) {
+        return new ClientOptions(servers, newCredentials, userAgent, connections, requestsMax, streamsPerConnection,
+                requestTimeoutMillis, retriesMax, route);
+    }
+
     public ClientOptions withUserAgent(String newUserAgent) {
         return new ClientOptions(servers, credentials, newUserAgent, connections, requestsMax,
                 streamsPerConnection, requestTimeoutMillis, retriesMax, route);

@@ -11,8 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -35,8 +33,8 @@ import io.myriad.control.http.ServerConnection;
 
 /**
  * The transport layer of the API client: selects server and connection, converts connection errors to
- * {@link TransportException}, and closes idle watches. {@link Exchange} handles retries. It has one timer thread;
- * everything else runs on short-lived virtual threads.
+ * {@link TransportException}, and closes idle watches. {@link Exchange} handles retries. Everything
+ * runs on short-lived virtual threads.
  */
 final class Transport implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Transport.class);
@@ -51,7 +49,8 @@ final class Transport implements AutoCloseable {
     private final Executor executor;
     private final Network network;
     private final Connections connections;
-    private final ScheduledThreadPoolExecutor timer;
+    /** Cancelled when the client is closed. */
+    private final Future<?> sweeps;
     private final Set<RunningWatch> watches = ConcurrentHashMap.newKeySet();
     /**
      * Limits the watches that are being established. When a server dies, all its watches reconnect to another one at
@@ -74,11 +73,8 @@ final class Transport implements AutoCloseable {
         this.connections = new Connections(options, this::open, nanoTime);
         this.limit = new ConcurrencyLimit(options.requestsMax(), executor, nanoTime);
         this.openingWatches = new ConcurrencyLimit(options.requestsMax(), executor, nanoTime);
-        this.timer = new ScheduledThreadPoolExecutor(1,
-                Thread.ofPlatform().daemon().name("api-client-timer").factory());
-        this.timer.setRemoveOnCancelPolicy(true);
         this.metrics = new ClientMetrics(registry);
-        this.timer.scheduleWithFixedDelay(this::sweep, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
+        this.sweeps = ClientTimer.every(SWEEP_MILLIS, this::sweep);
         Tags tags = Tags.of("client", options.userAgent());
         registry.gauge("rest_client_open_connections", tags, connections, Connections::count);
         registry.gauge("rest_client_concurrency_limit", tags, limit, ConcurrencyLimit::limit);
@@ -104,16 +100,11 @@ final class Transport implements AutoCloseable {
      * it from running.
      */
     Future<?> after(long delayNanos, Runnable task) {
-        try {
-            return timer.schedule(() -> executor.execute(task), delayNanos, TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException e) {
-            executor.execute(task);
-            return CompletableFuture.completedFuture(null);
-        }
+        return ClientTimer.after(sweeps.isCancelled() ? 0 : delayNanos, task);
     }
 
     private ServerConnection open(URI server, @Nullable CredentialChain identity) {
-        if (options.servers().size() == 1) {
+        if (options.servers().size() == 1 && options.route().inProcess()) {
             for (InProcessServers siblings : ServiceLoader.load(InProcessServers.class)) {
                 ServerConnection sibling = siblings.connect(server, options.credentials());
                 if (sibling != null) {
@@ -217,9 +208,12 @@ final class Transport implements AutoCloseable {
         return failure;
     }
 
-    /** Aborts an attempt that timed out. Its connection may be dead, so new requests use another one. */
+    /**
+     * Aborts an attempt that timed out. Its connection may be dead, so new requests use another one, unless it has not
+     * begun to connect.
+     */
     void abandon(Attempt attempt) {
-        if (attempt.answer.cancel(true)) {
+        if (attempt.answer.cancel(true) && !attempt.connection.http.isQueued()) {
             connections.replace(attempt.connection);
             servers.failed(attempt.server);
         }
@@ -262,7 +256,7 @@ final class Transport implements AutoCloseable {
         connections.close();
         limit.close();
         openingWatches.close();
-        timer.shutdown(); // Requests that wait for a retry then fail.
+        sweeps.cancel(false); // Requests that wait for a retry then fail.
     }
 
     /** One watch, from its request until the listener's {@code closed}. */

@@ -51,6 +51,10 @@ final class Dialer {
         this.unreachable = unreachable;
     }
 
+    Route route() {
+        return route;
+    }
+
     String authority() {
         return server.getAuthority();
     }

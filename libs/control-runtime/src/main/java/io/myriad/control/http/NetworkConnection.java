@@ -30,8 +30,6 @@ import org.jspecify.annotations.Nullable;
 final class NetworkConnection implements ServerConnection {
     /** Single sign-on gateways set large cookies. */
     private static final int HEADER_BYTES_MAX = 1 << 20;
-    /** A server that has been idle for this long is pinged, and disconnected after the same time again. */
-    private static final int SILENCE_SECONDS = 10;
 
     private final Dialer dialer;
     private final EventLoop loop;
@@ -49,6 +47,9 @@ final class NetworkConnection implements ServerConnection {
     /** The error if the server could not be reached, otherwise null. */
     private @Nullable ConnectException unreachable;
     private boolean goAwayReceived;
+    /** Whether the connection counts toward the {@link HandshakeLimit}. */
+    private boolean handshaking;
+    private volatile boolean queued = true;
     private volatile int capacity = Integer.MAX_VALUE;
 
     /**
@@ -63,8 +64,10 @@ final class NetworkConnection implements ServerConnection {
         this.threads = threads;
         this.onGoAway = onGoAway;
         this.http1 = !dialer.isSecure();
-        // Name resolution blocks, so it must not run on the event loop.
+        // The limit and name resolution block, so they must not run on the event loop.
         threads.execute(() -> {
+            dialer.route().handshakes().acquire();
+            queued = false;
             InetSocketAddress resolved = dialer.resolve();
             loop.execute(() -> resolved(resolved));
         });
@@ -112,6 +115,9 @@ final class NetworkConnection implements ServerConnection {
     }
 
     @Override
+    public boolean isQueued() { return queued; }
+
+    @Override
     public void close() {
         loop.execute(() -> {
             closed = true;
@@ -123,6 +129,7 @@ final class NetworkConnection implements ServerConnection {
     // ---- connecting
 
     private void resolved(InetSocketAddress resolved) {
+        handshaking = true;
         if (resolved.isUnresolved()) {
             failToConnect(new ConnectException("lookup " + resolved.getHostString() + ": no such host"));
             return;
@@ -133,6 +140,7 @@ final class NetworkConnection implements ServerConnection {
 
     private void connect(InetSocketAddress to) {
         if (closed) {
+            handshakeEnded();
             return;
         }
         connecting++;
@@ -142,6 +150,13 @@ final class NetworkConnection implements ServerConnection {
                 failToConnect(connected.cause());
             }
         });
+    }
+
+    private void handshakeEnded() {
+        if (handshaking) {
+            handshaking = false;
+            dialer.route().handshakes().release();
+        }
     }
 
     private void opened(Channel channel) {
@@ -178,7 +193,7 @@ final class NetworkConnection implements ServerConnection {
 
     private void negotiated(Channel channel, @Nullable String protocol) {
         if (ApplicationProtocolNames.HTTP_2.equals(protocol)) {
-            channel.pipeline().addLast(new IdleStateHandler(SILENCE_SECONDS, 0, 0),
+            channel.pipeline().addLast(new IdleStateHandler(dialer.route().silenceSeconds(), 0, 0),
                     Http2ClientHandler.create(AsciiString.of(dialer.authority()), this));
             channel.flush();
         } else {
@@ -203,6 +218,7 @@ final class NetworkConnection implements ServerConnection {
 
     /** Fails the waiting requests, none of which was sent, and returns the exception. */
     private ConnectException fail(Throwable cause) {
+        handshakeEnded();
         capacity = 0;
         ConnectException why = new ConnectException(dialer.describe(cause));
         why.initCause(cause);
@@ -216,6 +232,7 @@ final class NetworkConnection implements ServerConnection {
 
     /** Called once the server has announced its maximum number of concurrent streams. */
     void established(Http2ClientHandler carrier, int maxStreams) {
+        handshakeEnded();
         if (capacity != 0) {
             capacity = Math.max(1, maxStreams);
         }
@@ -238,6 +255,7 @@ final class NetworkConnection implements ServerConnection {
 
     /** Called when the HTTP/2 connection accepts no further requests. */
     void leave() {
+        handshakeEnded();
         capacity = 0;
         if (!waiting.isEmpty()) {
             fail(new IOException("connection closed"));
@@ -246,6 +264,7 @@ final class NetworkConnection implements ServerConnection {
 
     /** Called when an HTTP/1.1 connection is established. */
     void connected(Http1ClientHandler carrier) {
+        handshakeEnded();
         connecting--;
         idle(carrier);
     }

@@ -6,9 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -19,6 +17,7 @@ import io.micrometer.core.instrument.Tags;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.ClientTimer;
 import io.myriad.control.client.Selection;
 
 /**
@@ -34,11 +33,11 @@ public final class InformerFactory implements AutoCloseable {
     private final VersionQuery versions;
     private final MeterRegistry registry;
     private final Reflector.Timing timing;
-    private final ScheduledThreadPoolExecutor timer;
     private final Map<InformerSpec<?>, Member> members = new HashMap<>();
     private final Map<Source, Reflector> pending = new HashMap<>();
 
     private volatile FailureListener failures = (resource, key, failure) -> {};
+    private volatile boolean closed;
 
     public InformerFactory(ApiClient client, MeterRegistry registry) {
         this(client, registry, Duration.ofSeconds(30));
@@ -46,7 +45,12 @@ public final class InformerFactory implements AutoCloseable {
 
     /** Creates a factory whose backoff after failed lists and watches grows up to the given time. */
     public InformerFactory(ApiClient client, MeterRegistry registry, Duration backoffMax) {
-        this(client, registry, System::nanoTime, () -> ThreadLocalRandom.current().nextLong(), 100,
+        this(client, registry, Duration.ofMillis(100), backoffMax);
+    }
+
+    /** Creates a factory whose backoff after failed lists and watches doubles from one time to the other. */
+    public InformerFactory(ApiClient client, MeterRegistry registry, Duration backoffFirst, Duration backoffMax) {
+        this(client, registry, System::nanoTime, () -> ThreadLocalRandom.current().nextLong(), backoffFirst.toMillis(),
                 backoffMax.toMillis());
     }
 
@@ -55,9 +59,6 @@ public final class InformerFactory implements AutoCloseable {
         this.client = client;
         this.versions = new VersionQuery(client);
         this.registry = registry;
-        this.timer = new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("informer-timer").factory());
-        this.timer.setRemoveOnCancelPolicy(true);
-        this.timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         this.timing = new Reflector.Timing(nanoTime, random, this::after, backoffFirstMillis, backoffMaxMillis);
     }
 
@@ -145,27 +146,42 @@ public final class InformerFactory implements AutoCloseable {
     }
 
     /** Stops and removes an informer. Its watch ends unless another informer shares it. */
-    public synchronized void stop(Informer<?> informer) {
-        members.values().removeIf(member -> {
-            if (member.informer != informer) {
-                return false;
-            }
-            if (!member.reflector.remove(informer.sink)) {
-                member.reflector.close();
-                pending.values().remove(member.reflector);
-            }
-            return true;
-        });
+    public void stop(Informer<?> informer) {
+        List<Reflector> unused = new ArrayList<>(1);
+        synchronized (this) {
+            members.values().removeIf(member -> {
+                if (member.informer != informer) {
+                    return false;
+                }
+                if (!member.reflector.remove(informer.sink)) {
+                    unused.add(member.reflector);
+                    pending.values().remove(member.reflector);
+                }
+                return true;
+            });
+        }
+        close(unused);
     }
 
     private void after(long nanos, Runnable task) {
-        timer.schedule(() -> Thread.ofVirtual().name("informer").start(task), nanos, TimeUnit.NANOSECONDS);
+        if (!closed) {
+            var _ = ClientTimer.after(nanos, task);
+        }
     }
 
     @Override
-    public synchronized void close() {
-        timer.shutdownNow();
-        members.values().forEach(member -> member.reflector.close());
-        members.clear();
+    public void close() {
+        List<Reflector> all;
+        synchronized (this) {
+            closed = true;
+            all = members.values().stream().map(Member::reflector).toList();
+            members.clear();
+        }
+        close(all);
+    }
+
+    /** Must be called without the lock: it waits for running handlers, which may call this factory. */
+    private static void close(List<Reflector> reflectors) {
+        reflectors.forEach(Reflector::close);
     }
 }

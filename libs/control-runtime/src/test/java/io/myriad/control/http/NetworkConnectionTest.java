@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +43,29 @@ class NetworkConnectionTest {
         @Override
         public void failed(IOException failure) {
             why.complete(failure);
+        }
+    }
+
+    @Test
+    void connectionsTakeTurnsUnderAHandshakeLimit() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            silent.setSoTimeout(20_000);
+            Network network = new Network(null, Route.DIRECT.ofKubelet(new HandshakeLimit(1)), threads);
+            URI server = URI.create("https://127.0.0.1:" + silent.getLocalPort());
+            try (ServerConnection first = network.connect(server, null, () -> {});
+                    Socket accepted = silent.accept()) {
+                network.connect(server, null, () -> {}).close();
+                try (ServerConnection last = network.connect(server, null, () -> {})) {
+                    assertThat(first.isQueued()).isFalse();
+                    assertThat(last.isQueued()).isTrue();
+
+                    accepted.shutdownOutput();
+
+                    silent.accept().close();
+                    assertThat(last.isQueued()).isFalse();
+                }
+            }
         }
     }
 
