@@ -368,6 +368,9 @@ hollow-nodes:
   - kubeconfig
   - servers
   - separate-connections
+  - kubemark
+  - cluster-signing-cert-file
+  - cluster-signing-key-file
   - bind-address
   - advertise-address
   - secure-port

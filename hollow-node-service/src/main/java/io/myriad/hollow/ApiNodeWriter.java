@@ -33,6 +33,8 @@ import io.myriad.hollow.node.NodeStateReader;
 import io.myriad.model.simulation.SimulatedNodes;
 import io.myriad.process.LogMarkers;
 
+import static io.myriad.hollow.NodeClients.NO_NODE;
+
 /**
  * Sends the requests for Nodes and Leases, with a concurrency limit for each kind, so that registrations and events
  * never delay lease renewals. Thread-safe.
@@ -40,8 +42,6 @@ import io.myriad.process.LogMarkers;
 final class ApiNodeWriter implements NodeApi {
     private static final Logger log = LoggerFactory.getLogger(ApiNodeWriter.class);
 
-    /** Stands for a kubelet's index in requests that no kubelet sends. */
-    private static final int NO_NODE = -1;
     private static final byte[] VERSION_KEY = "\"resourceVersion\":\"".getBytes(StandardCharsets.US_ASCII);
     /**
      * Maximum number of in-flight registrations and node status updates. After an outage, all nodes must report at
@@ -86,8 +86,8 @@ final class ApiNodeWriter implements NodeApi {
     }
 
     @Override
-    public void openNode(int node) {
-        clients.open(node);
+    public void openNode(int node, String name) {
+        clients.open(node, name);
     }
 
     @Override
@@ -202,7 +202,23 @@ final class ApiNodeWriter implements NodeApi {
 
     private void sendLease(int node, ApiRequest request) {
         sender.send(node, leaseCalls, request.withAccept(ApiRequest.PROTOBUF).withTimeoutMillis(LEASE_TIMEOUT_MILLIS),
-                answer -> new NodeInput.LeaseWritten(node, answer.code(), message(answer)));
+                answer -> {
+                    if (clients.isKubemark()) {
+                        explainRefusal(answer);
+                    }
+                    return new NodeInput.LeaseWritten(node, answer.code(), message(answer));
+                });
+    }
+
+    /** Logs why a node's own identity is refused. The Lease is the first object that a kubelet requests. */
+    private static void explainRefusal(Answer answer) {
+        if (answer.code() == 401) {
+            log.warn(LogMarkers.MAY_FLOOD, "The API server rejects the nodes' certificates: its --client-ca-file must "
+                    + "contain the CA of --cluster-signing-cert-file");
+        } else if (answer.code() == 403) {
+            log.warn(LogMarkers.MAY_FLOOD, "A node may not use its Lease: the API server's --authorization-mode must "
+                    + "include Node: {}", answer.problem());
+        }
     }
 
     private static byte[] message(Answer answer) {

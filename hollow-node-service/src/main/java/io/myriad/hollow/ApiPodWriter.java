@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -55,6 +56,7 @@ final class ApiPodWriter implements PodApi {
     private final ProgramExecutor programs;
     private final CallGate objectCalls;
     private final CallGate eventCalls;
+    private final CallGate kubemarkWrites = new CallGate(1, Integer.MAX_VALUE);
 
     ApiPodWriter(NodeClients clients, ApiSender sender, PodWatches watches, ProgramExecutor programs,
             MeterRegistry registry) {
@@ -83,8 +85,17 @@ final class ApiPodWriter implements PodApi {
 
     @Override
     public void patchPod(int node, PodView pod, ObjectNode patch) {
-        sender.send(node, ApiSender.patch(path(pod).sub("status"), patch).withAccept(ApiSender.CHEAPEST),
-                answer -> written(node, pod, answer));
+        ApiRequest request = ApiSender.patch(path(pod).sub("status"), patch).withAccept(ApiSender.CHEAPEST);
+        write(node, () -> sender.send(node, request, answer -> written(node, pod, answer)));
+    }
+
+    /** Starts a pod write. The loop limits those of all nodes; a kubelet's status manager sends one at a time. */
+    private void write(int node, Supplier<CompletableFuture<?>> write) {
+        if (clients.isKubemark()) {
+            sender.call(node, kubemarkWrites, write);
+        } else {
+            var _ = write.get();
+        }
     }
 
     private static NodeInput written(int node, PodView pod, ApiSender.Answer answer) {
@@ -97,21 +108,28 @@ final class ApiPodWriter implements PodApi {
 
     @Override
     public void deletePod(int node, PodView pod) {
-        clients.client(node)
-                .deleteAsync(path(pod), DeleteOptions.ofUid(pod.uid()).withGracePeriodSeconds(0))
+        DeleteOptions options = DeleteOptions.ofUid(pod.uid()).withGracePeriodSeconds(0);
+        write(node, () -> clients.call(node, client -> client.deleteAsync(path(pod), options))
                 .whenComplete((done, error) -> sender
-                        .tell(new NodeInput.PodWritten(node, pod.uid(), error == null ? 200 : ApiSender.code(error))));
+                        .tell(new NodeInput.PodWritten(node, pod.uid(), error == null ? 200 : ApiSender.code(error)))));
     }
 
     @Override
     public void readObject(int node, ObjectName object) {
+        if (clients.isKubemark() && object.kind().isWatched()) {
+            // Never on the loop's thread, which could block on its own mailbox.
+            watches.read(node, object).thenAcceptAsync(sender::tell, Thread::startVirtualThread);
+            return;
+        }
         ApiPath path = switch (object.kind()) {
             case CONFIG_MAP -> ApiPath.of(Resources.CONFIG_MAPS).in(object.namespace());
             case SECRET -> ApiPath.of(Resources.SECRETS).in(object.namespace());
             case CLAIM -> ApiPath.of(Resources.PERSISTENT_VOLUME_CLAIMS).in(object.namespace());
             case TRUST_BUNDLE -> ApiPath.of(TRUST_BUNDLES);
         };
-        sender.send(node, objectCalls, ApiRequest.of("GET", path.named(object.name()).text()),
+        // The result serves the pods of all nodes, so it must not depend on the permissions of one.
+        int reader = clients.isKubemark() ? NodeClients.NO_NODE : node;
+        sender.send(reader, objectCalls, ApiRequest.of("GET", path.named(object.name()).text()),
                 answer -> NodeInput.ObjectRead
                         .of(node, object, answer.code(),
                                 answer.response() == null ? MissingNode.getInstance() : answer.response().tree()));

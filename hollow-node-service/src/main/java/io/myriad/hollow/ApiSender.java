@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -35,6 +36,8 @@ final class ApiSender {
     static final String CHEAPEST = ApiRequest.PROTOBUF + "," + ApiRequest.JSON;
     /** Limits event messages, which may quote very long pod fields. */
     private static final int EVENT_MESSAGE_LENGTH_MAX = 4_096;
+    /** Maximum number of queued events of each kind for a node in Kubemark mode. Further ones are dropped. */
+    private static final int NODE_EVENTS_WAITING_MAX = 256;
 
     private final NodeClients clients;
     private final InstantSource clock;
@@ -67,14 +70,19 @@ final class ApiSender {
 
     /** Sends a request, converts its result to a message, and passes that to the loop unless it is null. */
     void send(int node, CallGate gate, ApiRequest request, Function<Answer, @Nullable NodeInput> told) {
-        gate.call(() -> send(node, request, told));
+        call(node, gate, () -> send(node, request, told));
+    }
+
+    /** Starts a node's request once the concurrency limit of its kind allows. It is never dropped. */
+    void call(int node, CallGate gate, Supplier<CompletableFuture<?>> call) {
+        clients.gate(node, gate, Integer.MAX_VALUE).call(call);
     }
 
     CompletableFuture<ApiResponse> send(int node, ApiRequest request,
             Function<Answer, @Nullable NodeInput> told) {
         CompletableFuture<ApiResponse> sent;
         try {
-            sent = clients.client(node).sendAsync(request);
+            sent = clients.call(node, client -> client.sendAsync(request));
         } catch (RuntimeException | Error e) {
             log.error("Failed to send a request", e);
             sent = CompletableFuture.failedFuture(e);
@@ -140,8 +148,9 @@ final class ApiSender {
         }
         String now = Timestamps.format(clock.instant());
         String shortened = message.substring(0, Math.min(message.length(), EVENT_MESSAGE_LENGTH_MAX));
+        int kubelet = clients.withIdentity(node);
         // The request is built when it is sent, so that queued events take little memory and dropped ones little time.
-        gate.call(type == EventType.WARNING, () -> {
+        clients.gate(kubelet, gate, NODE_EVENTS_WAITING_MAX).call(type == EventType.WARNING, () -> {
             ObjectNode event = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Event");
             event.putObject("metadata").put("namespace", namespace).put("name", name);
             event.set("involvedObject", about);
@@ -151,8 +160,8 @@ final class ApiSender {
             event.putObject("source").put("component", "kubelet").put("host", node);
             event.put("firstTimestamp", now).put("lastTimestamp", now).put("count", 1)
                     .put("reportingComponent", "kubelet").put("reportingInstance", node);
-            return clients.client()
-                    .sendAsync(json("POST", ApiPath.of(Resources.EVENTS).in(namespace), event).withAccept(CHEAPEST));
+            ApiRequest request = json("POST", ApiPath.of(Resources.EVENTS).in(namespace), event).withAccept(CHEAPEST);
+            return clients.call(kubelet, client -> client.sendAsync(request));
         });
     }
 }

@@ -1,6 +1,8 @@
 package io.myriad.hollow;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -16,18 +18,31 @@ import io.myriad.control.queue.SheddingQueue;
 final class CallGate {
     private static final Logger log = LoggerFactory.getLogger(CallGate.class);
 
+    /** The figures of a gate and its siblings. */
+    private record Totals(AtomicInteger calls, AtomicInteger waiting, AtomicLong dropped) {}
+
+    private final Totals totals;
     private final int callsMax;
     private final SheddingQueue<Supplier<CompletableFuture<?>>> waiting;
     private int calls;
-    private long dropped;
 
     /**
      * @param callsMax the maximum number of in-flight requests
      * @param waitingMax the maximum number of queued requests; further ones are dropped
      */
     CallGate(int callsMax, int waitingMax) {
+        this(callsMax, waitingMax, new Totals(new AtomicInteger(), new AtomicInteger(), new AtomicLong()));
+    }
+
+    private CallGate(int callsMax, int waitingMax, Totals totals) {
+        this.totals = totals;
         this.callsMax = callsMax;
         this.waiting = new SheddingQueue<>(waitingMax);
+    }
+
+    /** Returns a gate with its own limits, whose requests count in the figures of this one. */
+    CallGate sibling(int siblingCallsMax, int siblingWaitingMax) {
+        return new CallGate(siblingCallsMax, siblingWaitingMax, totals);
     }
 
     /** Starts a request now, or queues it if the limit is reached. */
@@ -39,12 +54,15 @@ final class CallGate {
     void call(boolean important, Supplier<CompletableFuture<?>> call) {
         synchronized (this) {
             if (calls >= callsMax) {
-                if (!waiting.add(call, important)) {
-                    dropped++;
+                if (waiting.add(call, important)) {
+                    totals.waiting.incrementAndGet();
+                } else {
+                    totals.dropped.incrementAndGet();
                 }
                 return;
             }
             calls++;
+            totals.calls.incrementAndGet();
         }
         start(call);
     }
@@ -73,18 +91,19 @@ final class CallGate {
         if (next == null) {
             calls--;
         }
+        (next == null ? totals.calls : totals.waiting).decrementAndGet();
         return next;
     }
 
-    synchronized int calls() {
-        return calls;
+    int calls() {
+        return totals.calls.get();
     }
 
-    synchronized int waiting() {
-        return waiting.size();
+    int waiting() {
+        return totals.waiting.get();
     }
 
-    synchronized long dropped() {
-        return dropped;
+    long dropped() {
+        return totals.dropped.get();
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -39,12 +40,25 @@ final class HollowNodeOptionsConfiguration {
                 quantity("--memory", nodes.memory()).value(), nodes.pods(), nodes.nodeLeaseDurationSeconds(),
                 nodes.nodeStatusUpdateFrequency().toMillis(), nodes.podStartDelay().toMillis(),
                 nodes.podStopDelay().toMillis(), nodes.taint(), kubeletHost(nodes.advertiseAddress(), serving),
-                serving.port(), clusterRanges(nodes.clusterCidr()));
+                serving.port(), clusterRanges(nodes.clusterCidr()), nodes.kubemark());
         NodePools pools = pools(nodes);
         requireAddresses(nodes, pools, profile);
         return new HollowNodeOptions(new ClientConnection(connection.getKubeconfig(), connection.getServers()),
-                nodes.separateConnections(), pools, new Shard(nodes.shardIndex(), nodes.shardCount()),
+                nodes.separateConnections(), kubemark(nodes), pools, new Shard(nodes.shardIndex(), nodes.shardCount()),
                 profile, behavior(nodes), serving);
+    }
+
+    private static @Nullable KubemarkOptions kubemark(NodeProperties nodes) {
+        Path certificate = nodes.clusterSigningCertFile();
+        Path key = nodes.clusterSigningKeyFile();
+        FlagValues.requireBoth("--cluster-signing-cert-file", certificate, "--cluster-signing-key-file", key);
+        if (certificate == null || key == null) {
+            FlagValues.require(!nodes.kubemark(), "--kubemark", "requires --cluster-signing-cert-file and "
+                    + "--cluster-signing-key-file, with a CA that the API server trusts for client certificates");
+            return null;
+        }
+        FlagValues.require(nodes.kubemark(), "--cluster-signing-cert-file", "requires --kubemark");
+        return new KubemarkOptions(certificate, key);
     }
 
     private static NodePools pools(NodeProperties nodes) {

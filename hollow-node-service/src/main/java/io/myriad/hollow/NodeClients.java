@@ -2,45 +2,65 @@ package io.myriad.hollow;
 
 import java.io.IOException;
 import java.net.URI;
+import java.time.Clock;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.config.MeterFilter;
+import org.jspecify.annotations.Nullable;
 
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ClientOptions;
+import io.myriad.control.client.TransportException;
 import io.myriad.control.component.ComponentCertificates;
+import io.myriad.control.http.HandshakeLimit;
 import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.kubeconfig.KubeConfig;
 import io.myriad.hollow.pool.PoolSync;
 
 /**
- * The API clients of the simulated nodes. Nodes either share a few connections or have one each, like real kubelets.
- * Shared connections are separate for requests and watches, so that thousands of watches cannot crowd out lease
- * renewals. Thread-safe.
+ * The API clients of the simulated nodes. Nodes share a few connections, or have one each; in Kubemark mode they also
+ * have their own identity. Shared connections are separate for requests and watches, so that thousands of watches cannot
+ * crowd out lease renewals. Thread-safe.
  */
 final class NodeClients implements AutoCloseable {
+    /** Stands for a kubelet's index in requests that no kubelet sends. */
+    static final int NO_NODE = -1;
     private static final String USER_AGENT = "kubelet/myriad";
     private static final int REQUEST_CONNECTIONS = 4;
+    /** Maximum number of connections that are being established in Kubemark mode. */
+    private static final int HANDSHAKES_MAX = 256;
 
-    private record Own(ApiClient client, InformerFactory informers) {}
+    /** A node's own client, and its own concurrency limits in place of the shared ones. */
+    private record Own(String name, NodeClient client, Map<CallGate, CallGate> gates) {}
 
     private final URI server;
     private final ClientOptions options;
+    private final ClientOptions kubeletOptions;
     private final MeterRegistry silent = new CompositeMeterRegistry();
     private final ApiClient client;
     private final ApiClient watchClient;
-    private final InformerFactory informers;
+    private final NodeClient shared;
     private final boolean separate;
+    /** Null unless in Kubemark mode. */
+    private final @Nullable NodeCertificates certificates;
     private final Map<Integer, Own> own = new ConcurrentHashMap<>();
+    private final Map<String, Integer> indexes = new ConcurrentHashMap<>();
 
     NodeClients(HollowNodeOptions told, MeterRegistry registry) throws IOException {
         KubeConfig config = told.api().config();
+        KubemarkOptions kubemark = told.kubemark();
+        this.certificates = kubemark == null ? null : new NodeCertificates(kubemark, Clock.systemUTC());
         ComponentCertificates.register(config, told.serving(), registry);
         this.server = config.server();
         this.options = config.options(told.api().servers(), USER_AGENT);
+        // A node with many watches opens a second connection only at the server's limit of streams.
+        this.kubeletOptions = options.withConnections(1).withStreamsPerConnection(Integer.MAX_VALUE)
+                .withRoute(options.route().ofKubelet(new HandshakeLimit(HANDSHAKES_MAX)));
         this.separate = told.separateConnections();
         // The sum of all per-kind limits, so that no kind of request waits for another.
         this.client = ApiClient.create(options.withConnections(REQUEST_CONNECTIONS)
@@ -48,13 +68,15 @@ final class NodeClients implements AutoCloseable {
         // Disable metrics for the watch client: series for thousands of watches would swamp all others.
         silent.config().meterFilter(MeterFilter.deny());
         this.watchClient = ApiClient.create(options.withConnections(1), silent);
-        this.informers = new InformerFactory(watchClient, silent);
+        this.shared = new NodeClient(client, new InformerFactory(watchClient, silent));
     }
 
     /** Returns the API server that the kubeconfig names. */
     URI server() {
         return server;
     }
+
+    boolean isKubemark() { return certificates != null; }
 
     /** Returns the client for requests that are not specific to one node. */
     ApiClient client() {
@@ -63,48 +85,80 @@ final class NodeClients implements AutoCloseable {
 
     /** Returns the informer factory for watches that cover all nodes. */
     InformerFactory informers() {
-        return informers;
+        return shared.informers();
     }
 
     /** Gives a node a connection of its own, if nodes have one each. */
-    void open(int node) {
-        if (separate) {
-            ApiClient made = ApiClient.create(options.withConnections(1), silent);
-            own.put(node, new Own(made, new InformerFactory(made, silent)));
+    void open(int node, String name) {
+        NodeClient made;
+        if (certificates != null) {
+            made = NodeClient.ofKubelet(kubeletOptions, certificates.issue(name), silent);
+            indexes.put(name, node);
+        } else if (separate) {
+            ApiClient connection = ApiClient.create(options.withConnections(1), silent);
+            made = new NodeClient(connection, new InformerFactory(connection, silent));
+        } else {
+            return;
         }
+        own.put(node, new Own(name, made, new ConcurrentHashMap<>(2)));
     }
 
     /** Closes a node's own connection, if it has one. Does not block. */
     void close(int node) {
         Own one = own.remove(node);
         if (one != null) {
-            Thread.startVirtualThread(() -> {
-                one.informers.close();
-                one.client.close();
-            });
+            indexes.remove(one.name, node);
+            Thread.startVirtualThread(one.client::close);
         }
     }
 
-    /** Returns the client for a node's requests. */
-    ApiClient client(int node) {
-        Own one = separate ? own.get(node) : null;
-        return one == null ? client : one.client;
+    /** Returns the index of the named node's kubelet if it has its own identity, otherwise {@link #NO_NODE}. */
+    int withIdentity(String name) {
+        return indexes.getOrDefault(name, NO_NODE);
+    }
+
+    /** Sends a node's request. In Kubemark mode it fails if the kubelet has ended, and never uses another identity. */
+    <T> CompletableFuture<T> call(int node, Function<ApiClient, CompletableFuture<T>> request) {
+        Own one = own(node);
+        if (one == null && isKubemark() && node != NO_NODE) {
+            return CompletableFuture.failedFuture(new TransportException("the kubelet has ended", false, null));
+        }
+        return (one == null ? shared : one.client).call(request);
+    }
+
+    /**
+     * Returns the concurrency limit for a kind of a node's requests. A kubelet with its own identity sends them one at a
+     * time, whatever the other nodes do.
+     *
+     * @param gate the limit that the other nodes share
+     * @param waitingMax the maximum number of the node's queued requests
+     */
+    CallGate gate(int node, CallGate gate, int waitingMax) {
+        Own one = isKubemark() ? own(node) : null;
+        return one == null ? gate : one.gates.computeIfAbsent(gate, any -> gate.sibling(1, waitingMax));
     }
 
     /** Returns the informer factory for a node's watches. */
     InformerFactory informers(int node) {
-        Own one = separate ? own.get(node) : null;
-        return one == null ? informers : one.informers;
+        Own one = own(node);
+        return (one == null ? shared : one.client).informers();
+    }
+
+    private @Nullable Own own(int node) {
+        return own.isEmpty() ? null : own.get(node);
     }
 
     /** Stops the watches. Requests can still be sent. */
     void closeInformers() {
-        informers.close();
-        own.values().forEach(one -> one.informers.close());
+        shared.informers().close();
+        own.values().forEach(one -> one.client.informers().close());
     }
 
     @Override
     public void close() {
+        if (certificates != null) {
+            certificates.close();
+        }
         own.values().forEach(one -> one.client.close());
         watchClient.close();
         client.close();

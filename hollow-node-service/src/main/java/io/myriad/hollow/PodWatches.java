@@ -19,6 +19,7 @@ import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.hollow.api.NodeInput;
 import io.myriad.hollow.model.BehaviorRules;
+import io.myriad.hollow.model.ObjectName;
 import io.myriad.hollow.model.PodView;
 import io.myriad.hollow.model.PodViewReader;
 import io.myriad.hollow.stage.StageController;
@@ -79,6 +80,15 @@ final class PodWatches {
         return pods != null && pods.synced().isDone();
     }
 
+    /** Returns a Secret or ConfigMap from a node's own watch, in Kubemark mode. */
+    CompletableFuture<NodeInput.ObjectRead> read(int node, ObjectName object) {
+        Watch watch = watches.get(node);
+        KubemarkWatches own = watch == null ? null : watch.kubemark;
+        return own == null
+                ? CompletableFuture.completedFuture(KubemarkWatches.missing(node, object))
+                : own.read(object);
+    }
+
     /** Tells a kubelet that stages have taken or returned one of its pods. */
     void handOver(int node, String uid) {
         Watch watch = watches.get(node);
@@ -94,6 +104,7 @@ final class PodWatches {
         /** The UIDs of the pods that are hidden from the kubelet. */
         private final Set<String> staged = new HashSet<>();
         private volatile @Nullable Informer<PodView> pods;
+        private volatile @Nullable KubemarkWatches kubemark;
 
         Watch(int node, String name) {
             this.node = node;
@@ -105,6 +116,11 @@ final class PodWatches {
                 return closed;
             }
             InformerFactory informers = clients.informers(node);
+            if (clients.isKubemark()) {
+                KubemarkWatches own = new KubemarkWatches(node, name, informers);
+                kubemark = own;
+                var _ = closed.thenRunAsync(own::close, Thread::startVirtualThread);
+            }
             Informer<PodView> informer = informers.informer(InformerSpec.<PodView>of(Resources.PODS, this::read)
                     .select(Selection.fields("spec.nodeName=" + name))).addHandler(this);
             pods = informer;
@@ -121,7 +137,12 @@ final class PodWatches {
             if (pages != null) {
                 pages.podChanged(name, pod);
             }
-            return reader.read(pod.bytes());
+            PodView view = reader.read(pod.bytes());
+            KubemarkWatches own = kubemark;
+            if (own != null) {
+                own.podChanged(view, pod::content);
+            }
+            return view;
         }
 
         @Override
@@ -171,6 +192,10 @@ final class PodWatches {
                     ? new NodeInput.StagedAddress(node, last.address(), false)
                     : new NodeInput.PodSeen(node, last, null));
             stages.podDeleted(last.uid());
+            KubemarkWatches own = kubemark;
+            if (own != null) {
+                own.podDeleted(last.uid());
+            }
             if (pages != null) {
                 pages.podDeleted(name, last.uid());
             }

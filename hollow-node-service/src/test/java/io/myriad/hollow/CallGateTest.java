@@ -34,6 +34,21 @@ class CallGateTest {
     }
 
     @Test
+    void siblingsHaveTheirOwnLimitsAndCommonFigures() {
+        CallGate all = new CallGate(1, 0);
+        CompletableFuture<Void> response = new CompletableFuture<>();
+        for (CallGate sibling : List.of(all.sibling(1, 1), all.sibling(1, 1))) {
+            for (int i = 0; i < 3; i++) {
+                sibling.call(() -> response);
+            }
+        }
+        assertThat(List.of(all.calls(), all.waiting(), (int) all.dropped())).containsExactly(2, 2, 2);
+
+        response.complete(null);
+        assertThat(List.of(all.calls(), all.waiting())).containsExactly(0, 0);
+    }
+
+    @Test
     void findsAnObjectsVersionWithoutDecodingIt() {
         byte[] lease = "{\"kind\":\"Lease\",\"metadata\":{\"name\":\"n\",\"resourceVersion\":\"1234\"},\"spec\":{}}"
                 .getBytes(StandardCharsets.UTF_8);

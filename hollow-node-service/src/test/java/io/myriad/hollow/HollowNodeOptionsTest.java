@@ -38,7 +38,7 @@ class HollowNodeOptionsTest {
         assertThat(options.profile())
                 .isEqualTo(
                         new NodeProfile("x-", 500, 1L << 30, 20, 40, 300_000, 2_000, 100, false, "127.0.0.1", 10250,
-                                List.of()));
+                                List.of(), false));
     }
 
     @Test
@@ -110,7 +110,8 @@ class HollowNodeOptionsTest {
     @CsvSource({"--nonsense=1,--nonsense", "--nodes=-1,--nodes", "--nodes=x,--nodes", "--nodes=600000,--nodes",
             "--cpu=much,--cpu", "--memory=0,--memory", "--pods=0,--pods", "--pod-start-delay=soon,--pod-start-delay",
             "--servers=ftp://a,--servers", "--tls-cert-file=a,--tls-private-key-file", "--behavior=/none,--behavior",
-            "--pools=/none,--pools",
+            "--pools=/none,--pools", "--kubemark,requires --cluster-signing-cert-file",
+            "--cluster-signing-key-file=k,must be given together",
             "--cluster-cidr=10.0.0.0,--cluster-cidr", "'--cluster-cidr=10.0.0.0/8,11.0.0.0/8',each IP family",
             "--cluster-cidr=10.0.0.0/22,room for 4 nodes"})
     void namesTheFlagThatIsWrong(String flag, String named) {

@@ -49,7 +49,7 @@ public interface NodeApi {
     void nodeEventOnce(String node, String uid, EventType type, String reason, String message);
 
     /** Tells that a kubelet has started, and will send requests until {@link #closeNode}. */
-    void openNode(int node);
+    void openNode(int node, String name);
 
     /** Releases the connection of a kubelet that has ended, if it has its own. */
     void closeNode(int node);

@@ -21,10 +21,11 @@ import io.myriad.api.value.Quantity;
  * @param kubeletHost the host of the kubelet API that all nodes share, or empty if there is none
  * @param kubeletPort the port of the kubelet API
  * @param clusterRanges the cluster CIDRs from which new nodes take their pod CIDRs, one per IP family; may be empty
+ * @param kubemark whether each kubelet acts independently of the others, so that nothing is batched or shared
  */
 public record NodeProfile(String namePrefix, long milliCpu, long memoryBytes, int pods, int leaseDurationSeconds,
         long statusIntervalMillis, long podStartMillis, long podStopMillis, boolean tainted,
-        String kubeletHost, int kubeletPort, List<Cidr> clusterRanges) {
+        String kubeletHost, int kubeletPort, List<Cidr> clusterRanges, boolean kubemark) {
     /** The kubelet version that the nodes report. */
     public static final String KUBELET_VERSION = "v1.37.2";
 

@@ -20,6 +20,11 @@ public record ObjectName(Kind kind, String namespace, String name) {
             this.text = text;
             this.resource = resource;
         }
+
+        /** Whether a real kubelet has a watch of each object of this kind that its pods reference. */
+        public boolean isWatched() {
+            return this == CONFIG_MAP || this == SECRET;
+        }
     }
 
     /** Whether the name is safe as a URL path segment. Pods can reference names that would alter the request path. */

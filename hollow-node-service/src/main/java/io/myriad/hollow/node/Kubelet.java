@@ -79,7 +79,7 @@ final class Kubelet implements NodePods.Host {
 
     /** @param afterLoss whether this kubelet replaces one that has lost the Lease */
     void start(boolean afterLoss) {
-        context.api().openNode(index);
+        context.api().openNode(index, name);
         if (afterLoss) {
             lease.lost();
         }

@@ -2,9 +2,11 @@ package io.myriad.hollow.node;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.wait.Backoff;
 import io.myriad.hollow.api.NodeInput;
 import io.myriad.hollow.api.ResponseCodes;
 import io.myriad.hollow.model.NodeState;
@@ -24,6 +26,8 @@ final class NodeLease {
     private static final double RENEWAL_JITTER = 0.04;
     /** Lease renewals due within this window are batched, which saves thread wake-ups. */
     private static final long RENEWALS_TOGETHER_MILLIS = 50;
+    /** The delays after failed requests in Kubemark mode, which grow as far as the kubelet's. */
+    private static final Backoff KUBEMARK_BACKOFF = new Backoff(1_000, 7_000);
     /** How long another simulator has to create the Lease of a Node that it has registered. */
     private static final long OTHER_SIMULATOR_MILLIS = 2_000;
     private static final byte[] NONE = {};
@@ -38,6 +42,8 @@ final class NodeLease {
     private byte[] lease;
     private Request inFlight = Request.NONE;
     private TimingWheel.@Nullable Timer timer;
+    /** The number of failed requests since the last successful one. */
+    private int failures;
     private boolean paused = true;
     private boolean held;
     /** Whether nothing has cast doubt on {@link #held} since the last successful write. */
@@ -153,6 +159,7 @@ final class NodeLease {
         Request request = inFlight;
         inFlight = Request.NONE;
         if (ResponseCodes.isSuccess(answer.code())) {
+            failures = 0;
             if (request == Request.READ) {
                 found(answer.lease());
             } else {
@@ -168,8 +175,15 @@ final class NodeLease {
             } else {
                 unanswered |= request != Request.READ;
             }
-            proceedAfter(context.retryMillis());
+            proceedAfter(retryMillis());
         }
+    }
+
+    private long retryMillis() {
+        return context.profile().kubemark()
+                ? TimeUnit.NANOSECONDS
+                        .toMillis(KUBEMARK_BACKOFF.jitteredNanos(failures++, 0.5, context.pods().random()))
+                : context.retryMillis();
     }
 
     private void written(byte[] result, boolean created) {
@@ -257,7 +271,9 @@ final class NodeLease {
     private void proceedAfter(long delayMillis) {
         cancelTimer();
         if (!paused) {
-            timer = context.wheel().afterAtLeast(delayMillis, RENEWALS_TOGETHER_MILLIS, this::proceed);
+            timer = context.profile().kubemark()
+                    ? context.wheel().after(delayMillis, this::proceed)
+                    : context.wheel().afterAtLeast(delayMillis, RENEWALS_TOGETHER_MILLIS, this::proceed);
         }
     }
 

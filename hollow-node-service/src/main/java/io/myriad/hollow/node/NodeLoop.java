@@ -31,6 +31,8 @@ public final class NodeLoop {
     private static final int MAILBOX_MAX = 65_536;
     /** Maximum number of in-flight pod writes; further ones are queued. */
     public static final int POD_CALLS_MAX = 128;
+    /** The same limit in Kubemark mode, where it only bounds the memory: each node sends one write at a time. */
+    private static final int KUBEMARK_POD_CALLS_MAX = 32_768;
     private static final int INPUTS_PER_STEP = 4_096;
 
     private final ArrayBlockingQueue<NodeInput> mailbox = new ArrayBlockingQueue<>(MAILBOX_MAX);
@@ -55,7 +57,8 @@ public final class NodeLoop {
         this.shard = shard;
         this.wheel = new TimingWheel(nowMillis);
         this.network = new SimulatedNetwork(profile.kubeletPort());
-        this.context = KubeletContext.of(profile, podApi, wheel, clock, random, POD_CALLS_MAX);
+        this.context = KubeletContext.of(profile, podApi, wheel, clock, random,
+                profile.kubemark() ? KUBEMARK_POD_CALLS_MAX : POD_CALLS_MAX);
         this.kubelets = new Kubelets(registrations, shard, context, api, network);
     }
 

@@ -14,7 +14,7 @@ public record KubeletContext(NodeProfile profile, PodApi api, TimingWheel wheel,
     /** Creates a context that allows at most {@code podCallsMax} in-flight pod writes. */
     public static KubeletContext of(NodeProfile profile, PodApi api, TimingWheel wheel, InstantSource clock,
             RandomGenerator random, int podCallsMax) {
-        ReferencedObjects objects = new ReferencedObjects(api, wheel);
+        ReferencedObjects objects = new ReferencedObjects(api, wheel, profile.kubemark());
         return new KubeletContext(profile, api, wheel, clock, random, objects, new VolumeMounts(objects, wheel),
                 new PodWriteQueue(podCallsMax), new CommandResults(api));
     }

@@ -85,7 +85,8 @@ final class PodSync implements SyncPass {
 
     @Override
     public boolean hasUnfitValue(List<Reference> references) {
-        return runtime.worker().node().context.objects().hasUnfitValue(references);
+        NodePods node = runtime.worker().node();
+        return node.context.objects().hasUnfitValue(node.index, references);
     }
 
     @Override

@@ -74,7 +74,7 @@ final class PodWrites {
         boolean first = !hasPatched && pod.pod().startTimeMillis() == 0;
         hasPatched = true;
         KubeletContext context = pod.node().context;
-        if (first && context.podWrites().isBurst(context.clock().millis())) {
+        if (first && !context.profile().kubemark() && context.podWrites().isBurst(context.clock().millis())) {
             context.wheel().after(BURST_DELAY_MILLIS, this::send);
         } else {
             send();

@@ -20,8 +20,8 @@ import io.myriad.hollow.preflight.ObjectKeys;
 import io.myriad.hollow.time.TimingWheel;
 
 /**
- * Checks whether the objects that pods reference exist. Each result is cached for a few seconds and shared by all pods.
- * Confined to the {@code NodeLoop} thread.
+ * Checks whether the objects that pods reference exist. Each result is cached for a few seconds and shared by all pods,
+ * except that nodes in Kubemark mode have their own Secrets and ConfigMaps. Confined to the {@code NodeLoop} thread.
  */
 final class ReferencedObjects {
     private static final Logger log = LoggerFactory.getLogger(ReferencedObjects.class);
@@ -30,6 +30,10 @@ final class ReferencedObjects {
     private static final long FRESH_MILLIS = 10_000;
     /** Missing objects and unbound claims are cached only briefly, since they may change soon. */
     private static final long MISSING_MILLIS = 1_000;
+    private static final int ALL_NODES = -1;
+
+    /** @param node the index of the node for which the object was read, or {@link #ALL_NODES} */
+    private record Key(int node, ObjectName object) {}
 
     /** The cached lookup result of an object, and the callbacks waiting for it. */
     private static final class Entry {
@@ -43,14 +47,20 @@ final class ReferencedObjects {
     }
 
     /** Not a Caffeine cache: an entry that is being read holds the waiting pods and must not be evicted. */
-    private final Map<ObjectName, Entry> known = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Key, Entry> known = new LinkedHashMap<>(16, 0.75f, true);
     private final PodApi api;
     private final TimingWheel wheel;
+    private final boolean kubemark;
     private boolean warned;
 
-    ReferencedObjects(PodApi api, TimingWheel wheel) {
+    ReferencedObjects(PodApi api, TimingWheel wheel, boolean kubemark) {
         this.api = api;
         this.wheel = wheel;
+        this.kubemark = kubemark;
+    }
+
+    private Key key(int node, ObjectName object) {
+        return new Key(kubemark && object.kind().isWatched() ? node : ALL_NODES, object);
     }
 
     /** Calls back, possibly later, with the kubelet's message for the first unresolved reference, or else empty. */
@@ -66,7 +76,7 @@ final class ReferencedObjects {
                 then.accept(reference.missingObject());
                 return;
             }
-            Entry entry = known.computeIfAbsent(reference.object(), added -> new Entry());
+            Entry entry = known.computeIfAbsent(key(node, reference.object()), added -> new Entry());
             if (entry.reading || entry.freshUntil <= wheel.millis()) {
                 entry.waiting.add(() -> check(node, references, index, then));
                 read(node, reference.object(), entry);
@@ -94,15 +104,15 @@ final class ReferencedObjects {
      */
     @Nullable
     String exclusiveVolume(ObjectName claim) {
-        Entry entry = known.get(claim);
+        Entry entry = known.get(new Key(ALL_NODES, claim));
         return entry == null || entry.code == 0 ? null : entry.exclusiveVolume;
     }
 
     /** See {@link SyncPass#hasUnfitValue}. */
-    boolean hasUnfitValue(List<Reference> references) {
+    boolean hasUnfitValue(int node, List<Reference> references) {
         for (int i = 0; i < references.size(); i++) {
             Reference reference = references.get(i);
-            Entry entry = known.get(reference.object());
+            Entry entry = known.get(key(node, reference.object()));
             Set<String> unfit = entry == null ? Set.of() : entry.keys.unfit();
             if (reference.key().isEmpty() ? !unfit.isEmpty() : unfit.contains(reference.key())) {
                 return true;
@@ -136,7 +146,7 @@ final class ReferencedObjects {
 
     /** Handles the result of reading an object. */
     void read(NodeInput.ObjectRead read) {
-        Entry entry = known.get(read.object());
+        Entry entry = known.get(key(read.node(), read.object()));
         if (entry == null) {
             return;
         }

@@ -30,6 +30,9 @@ public record NodeProperties(
         @Nullable Path behavior,
         boolean strictBehavior,
         boolean separateConnections,
+        boolean kubemark,
+        @Nullable Path clusterSigningCertFile,
+        @Nullable Path clusterSigningKeyFile,
         String advertiseAddress) {
     public NodeProperties {
         requireAtLeast("--nodes", nodes, 0);

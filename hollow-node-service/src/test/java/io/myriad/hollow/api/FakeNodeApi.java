@@ -79,7 +79,7 @@ public final class FakeNodeApi implements NodeApi, PodApi {
     }
 
     @Override
-    public void openNode(int node) {}
+    public void openNode(int node, String name) {}
 
     @Override
     public void closeNode(int node) {}

@@ -79,7 +79,7 @@ final class FakeCluster {
             registrations.add(new NodeRegistration(prefix + i, i, node -> {}));
         }
         return start(new NodeProfile(prefix, 32_000, 256L << 30, 110, 40, 300_000, 100, 100, false, "127.0.0.1", port,
-                List.of(clusterRanges).stream().map(Cidr::parse).toList()), shard, registrations);
+                List.of(clusterRanges).stream().map(Cidr::parse).toList(), false), shard, registrations);
     }
 
     Simulator start(NodeProfile profile, Shard shard, List<NodeRegistration> registrations) {
@@ -350,7 +350,7 @@ final class FakeCluster {
         }
 
         @Override
-        public void openNode(int node) {}
+        public void openNode(int node, String name) {}
 
         @Override
         public void closeNode(int node) {}

@@ -31,7 +31,7 @@ public abstract class NodeLoopFixture {
 
     public static NodeProfile profile(long podStartMillis, boolean tainted) {
         return new NodeProfile("node-", 32_000, 256L << 30, 110, 40, 300_000, podStartMillis, 200, tainted, "127.0.0.1",
-                10250, List.of());
+                10250, List.of(), false);
     }
 
     public void pass(long millis) {

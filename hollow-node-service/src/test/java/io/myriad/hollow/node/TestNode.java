@@ -61,7 +61,7 @@ public final class TestNode {
         reader = new PodViewReader(rules);
         NodeProfile profile = new NodeProfile("node-", 32_000, 256L << 30, 110, 40, 300_000, 100, 200, false,
                 "127.0.0.1",
-                10250, List.of());
+                10250, List.of(), false);
         loop = new NodeLoop(profile, Shard.ALL, FakeNodeApi.nodes(1), api, api,
                 () -> Instant.parse("2026-01-01T00:00:00Z").plusMillis(now + clockError),
                 new Random(1), now);

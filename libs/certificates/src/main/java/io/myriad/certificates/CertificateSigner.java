@@ -30,6 +30,7 @@ import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
@@ -80,13 +81,31 @@ public final class CertificateSigner {
             throws GeneralSecurityException {
         KeyUsages uses = KeyUsages.named(usages);
         request.verify();
+        GeneralName[] names = Stream.of(GeneralName.dNSName, GeneralName.rfc822Name, GeneralName.iPAddress,
+                GeneralName.uniformResourceIdentifier).flatMap(kind -> request.alternativeNames(kind).stream())
+                .toArray(GeneralName[]::new);
+        return sign(subject(request), request.publicKey(), names, uses, start, end);
+    }
+
+    /**
+     * Signs a client certificate for a user of the API server.
+     *
+     * @throws GeneralSecurityException if the CA's key cannot sign
+     */
+    public X509Certificate signClient(PublicKey key, String user, String group, Instant start, Instant end)
+            throws GeneralSecurityException {
+        return sign(new X500Name(new RDN[]{new RDN(BCStyle.O, text(group)), new RDN(BCStyle.CN, text(user))}),
+                SubjectPublicKeyInfo.getInstance(key.getEncoded()), new GeneralName[0],
+                KeyUsages.named(List.of("digital signature", "client auth")), start, end);
+    }
+
+    private X509Certificate sign(X500Name subject, SubjectPublicKeyInfo key, GeneralName[] names, KeyUsages uses,
+            Instant start, Instant end) throws GeneralSecurityException {
         X509Certificate issuer = authority.chain().getFirst();
-        X500Name subject = subject(request);
         try {
             X509v3CertificateBuilder builder = new X509v3CertificateBuilder(
                     X500Name.getInstance(issuer.getSubjectX500Principal().getEncoded()),
-                    new BigInteger(SERIAL_NUMBER_BITS, RANDOM), Date.from(start), Date.from(end), subject,
-                    request.publicKey());
+                    new BigInteger(SERIAL_NUMBER_BITS, RANDOM), Date.from(start), Date.from(end), subject, key);
             uses.addTo(builder);
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             byte[] keyIdentifier = issuer.getExtensionValue(Extension.subjectKeyIdentifier.getId());
@@ -95,9 +114,6 @@ public final class CertificateSigner {
                         SubjectKeyIdentifier.getInstance(ASN1OctetString.getInstance(keyIdentifier).getOctets())
                                 .getKeyIdentifier()));
             }
-            GeneralName[] names = Stream.of(GeneralName.dNSName, GeneralName.rfc822Name, GeneralName.iPAddress,
-                    GeneralName.uniformResourceIdentifier).flatMap(kind -> request.alternativeNames(kind).stream())
-                    .toArray(GeneralName[]::new);
             if (names.length > 0) {
                 builder.addExtension(Extension.subjectAlternativeName, subject.size() == 0, new GeneralNames(names));
             }

@@ -110,7 +110,7 @@ final class ExecutableJarsTest {
         return new ActuatorClient(port);
     }
 
-    private static Path jar(String module) throws IOException {
+    static Path jar(String module) throws IOException {
         try (Stream<Path> files = Files.list(MyriadCommand.checkout().resolve(module).resolve("target"))) {
             return files.filter(file -> file.toString().endsWith("-exec.jar")).findFirst().orElseThrow();
         }

@@ -29,8 +29,9 @@ final class RealControlPlane implements AutoCloseable {
      * Starts kube-apiserver, and etcd below it unless there is a store already.
      *
      * @param store the URL of a store that speaks etcd's protocol, or empty for an etcd of its own
+     * @param flags further flags of kube-apiserver, without spaces
      */
-    static RealControlPlane start(Path directory, String store) throws IOException {
+    static RealControlPlane start(Path directory, String store, String... flags) throws IOException {
         Peers.program("kube-apiserver");
         Peers.program("etcd");
         Files.createDirectories(directory);
@@ -38,6 +39,7 @@ final class RealControlPlane implements AutoCloseable {
         Map<String, String> variables = new HashMap<>();
         variables.put("PORT", Integer.toString(port));
         variables.put("GOMEMLIMIT", "512MiB");
+        variables.put("APISERVER_FLAGS", String.join(" ", flags));
         if (!store.isEmpty()) {
             variables.put("ETCD_SERVERS", store);
         }

@@ -119,6 +119,12 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
                 .filter(ranges -> ranges.contains(":"));
     }
 
+    /** Whether the simulated nodes have identities of their own, which they issue with the cluster's CA. */
+    boolean isKubemark() {
+        return extraFlag(ServiceKind.HOLLOW_NODES, "kubemark").filter(value -> value.matches("(?i)true|t|1"))
+                .isPresent();
+    }
+
     /** Returns the last value that the user gave for a flag. */
     private Optional<String> extraFlag(ServiceKind service, String flagName) {
         return extraFlags.of(service.key()).stream().filter(flag -> flag.name().equals(flagName))

@@ -114,8 +114,7 @@ public enum ServiceKind {
             own.add("--service-account-private-key-file=" + pki.serviceAccountKey());
             own.add("--root-ca-file=" + pki.certificate(Pki.Authority.CLUSTER));
             own.add("--simulated-load-balancers=true");
-            own.add("--cluster-signing-cert-file=" + pki.certificate(Pki.Authority.CLUSTER));
-            own.add("--cluster-signing-key-file=" + pki.key(Pki.Authority.CLUSTER));
+            own.addAll(signing(pki));
             return client(cluster, component, Pki.Identity.CONTROLLER, own);
         }
     },
@@ -157,6 +156,9 @@ public enum ServiceKind {
             }
             if (cluster.taint()) {
                 own.add("--taint=true");
+            }
+            if (cluster.isKubemark()) {
+                own.addAll(signing(cluster.directory().pki()));
             }
             cluster.simulatedPodRanges().ifPresent(ranges -> own.add("--cluster-cidr=" + ranges));
             Path behavior = cluster.directory().behavior();
@@ -224,6 +226,11 @@ public enum ServiceKind {
                 "--tls-private-key-file=" + pki.key(Pki.Identity.COMPONENT),
                 "--client-ca-file=" + pki.certificate(Pki.Authority.CLUSTER), management(cluster, component)));
         return flags;
+    }
+
+    private static List<String> signing(Pki pki) {
+        return List.of("--cluster-signing-cert-file=" + pki.certificate(Pki.Authority.CLUSTER),
+                "--cluster-signing-key-file=" + pki.key(Pki.Authority.CLUSTER));
     }
 
     private static String kubeconfig(Cluster cluster, Pki.Identity identity) {

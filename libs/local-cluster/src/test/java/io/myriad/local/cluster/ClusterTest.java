@@ -383,4 +383,13 @@ final class ClusterTest {
                 .filteredOn(one -> one.startsWith("--cluster-cidr="))
                 .isEqualTo(ranges == null ? List.of() : List.of("--cluster-cidr=" + ranges));
     }
+
+    @ParameterizedTest
+    @CsvSource({"kubemark,1", "kubemark=1,1", "kubemark=false,0", "separate-connections,0"})
+    void onlyNodesInKubemarkModeGetTheKeyOfTheAuthority(String flag, int keys) throws Exception {
+        Cluster cluster = create("local", new ClusterSize(1, 1, 1, 1, 1, false)).cluster()
+                .withDefault(ServiceKind.HOLLOW_NODES, ExtraFlags.Flag.parse(flag, "test"));
+        assertThat(cluster.flags(cluster.components(ServiceKind.HOLLOW_NODES).findFirst().orElseThrow()))
+                .filteredOn(one -> one.endsWith("/ca.key")).hasSize(keys);
+    }
 }
