@@ -23,19 +23,23 @@ import com.github.benmanes.caffeine.cache.Cache;
 import io.myriad.api.cache.Caches;
 
 /**
- * Verifies client certificates against the certificate authorities, including their extended key usage. Results are
- * cached for a minute, because requests share connections.
+ * Verifies client certificates against the certificate authorities, including their extended key usage. A valid result is
+ * cached until a certificate expires or the CAs change, since nothing is revoked; an invalid one for a minute.
  */
 public final class ClientCertificates {
     private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
     private static final String ANY_PURPOSE = "2.5.29.37.0";
     private static final int MAX_CACHED = 20_000;
-    private static final long CACHE_MILLIS = 60_000;
+    private static final long INVALID_MILLIS = 60_000;
 
-    private record Result(boolean valid, long atMillis) {
-        /** Whether the cached result is still valid. It is not if the clock has been set back since. */
+    /** A result, and the period for which it holds. It holds for no earlier time, in case the clock is set back. */
+    private record Result(boolean valid, long fromMillis, long untilMillis) {
+        static Result invalid(long nowMillis) {
+            return new Result(false, nowMillis, nowMillis + INVALID_MILLIS);
+        }
+
         boolean isFresh(long nowMillis) {
-            return nowMillis >= atMillis && nowMillis - atMillis < CACHE_MILLIS;
+            return nowMillis >= fromMillis && nowMillis < untilMillis;
         }
     }
 
@@ -82,9 +86,9 @@ public final class ClientCertificates {
         if (known != null && known.isFresh(now)) {
             return known.valid();
         }
-        boolean good = build(chain, current.anchors, now);
-        remembered.put(chain.getFirst(), new Result(good, now));
-        return good;
+        Result result = build(chain, current.anchors, now);
+        remembered.put(chain.getFirst(), result);
+        return result.valid();
     }
 
     /** Whether the extended key usage allows client authentication. This also applies to CA certificates. */
@@ -93,7 +97,7 @@ public final class ClientCertificates {
         return purposes == null || purposes.contains(CLIENT_AUTH) || purposes.contains(ANY_PURPOSE);
     }
 
-    private static boolean build(List<X509Certificate> chain, Set<TrustAnchor> anchors, long nowMillis) {
+    private static Result build(List<X509Certificate> chain, Set<TrustAnchor> anchors, long nowMillis) {
         try {
             X509CertSelector leaf = new X509CertSelector();
             leaf.setCertificate(chain.getFirst());
@@ -104,14 +108,18 @@ public final class ClientCertificates {
             parameters.setDate(new Date(nowMillis));
             PKIXCertPathBuilderResult result = (PKIXCertPathBuilderResult) CertPathBuilder.getInstance("PKIX")
                     .build(parameters);
+            long untilMillis = chain.getFirst().getNotAfter().getTime();
             for (Certificate certificate : result.getCertPath().getCertificates()) {
                 if (!isForClients((X509Certificate) certificate)) {
-                    return false;
+                    return Result.invalid(nowMillis);
                 }
+                untilMillis = Math.min(untilMillis, ((X509Certificate) certificate).getNotAfter().getTime());
             }
-            return isForClients(result.getTrustAnchor().getTrustedCert());
+            return isForClients(result.getTrustAnchor().getTrustedCert())
+                    ? new Result(true, nowMillis, untilMillis)
+                    : Result.invalid(nowMillis);
         } catch (GeneralSecurityException e) {
-            return false;
+            return Result.invalid(nowMillis);
         }
     }
 }

@@ -77,6 +77,18 @@ class ClientCertificatesTest {
         assertThat(certificates.verify(chain)).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"59,true", "61,false", "-61,false"})
+    void aCachedResultEndsWithTheCertificatesValidity(long minutes, boolean valid) throws Exception {
+        List<X509Certificate> chain = List.of(certificate("CN=x", "CN=root", false, "client"));
+        List<X509Certificate> roots = List.of(certificate("CN=root", "CN=root", true, "-"));
+        AtomicReference<Instant> clock = new AtomicReference<>(NOW);
+        ClientCertificates certificates = new ClientCertificates(() -> roots, () -> clock.get());
+        assertThat(certificates.verify(chain)).isTrue();
+        clock.set(NOW.plus(Duration.ofMinutes(minutes)));
+        assertThat(certificates.verify(chain)).isEqualTo(valid);
+    }
+
     @Test
     void otherAuthoritiesCountAtOnce() throws Exception {
         List<X509Certificate> chain = List.of(certificate("CN=x", "CN=root", false, "client"));
