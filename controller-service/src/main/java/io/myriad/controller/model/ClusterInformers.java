@@ -227,6 +227,11 @@ public final class ClusterInformers {
         return factory.informer(spec);
     }
 
+    /** Whether an informer has synced, and has caught up since its watch last failed. */
+    public boolean isCurrent(Informer<?> informer) {
+        return factory.isCurrent(informer);
+    }
+
     /**
      * Whether some controller watches the full objects of a resource, in which case informers for partial objects share
      * that watch.

@@ -25,6 +25,7 @@ final class Heartbeats {
     private final long disconnectedNanos;
     private final Map<String, Long> heartbeatNanos = new ConcurrentHashMap<>();
     private volatile long awakeNanos;
+    private volatile boolean interrupted;
     /** The time of the latest heartbeat from any node. */
     private volatile long newestNanos;
 
@@ -76,6 +77,21 @@ final class Heartbeats {
                     TimeUnit.NANOSECONDS.toSeconds(stoodStill));
             restart();
         }
+    }
+
+    /**
+     * Must be called regularly with the state of the Lease watch. While it is interrupted, and once more when it has
+     * resumed, all grace periods restart: the nodes have probably lost the same API server, and thousands of them need
+     * most of a grace period to reconnect.
+     */
+    void watching(boolean current) {
+        if (!current || interrupted) {
+            if (current) {
+                log.info("Lease watch has resumed, restarting the grace period of all nodes");
+            }
+            restart();
+        }
+        interrupted = !current;
     }
 
     void heard(String node) {

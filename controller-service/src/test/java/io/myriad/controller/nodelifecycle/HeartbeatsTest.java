@@ -44,6 +44,23 @@ class HeartbeatsTest {
     }
 
     @Test
+    void theGracePeriodRestartsWhenTheLeaseWatchResumes() {
+        heartbeats.heard("n");
+        later(10);
+        heartbeats.watching(true);
+        assertThat(silentSeconds()).isEqualTo(10);
+
+        heartbeats.watching(false);
+        later(5);
+        heartbeats.watching(true);
+        assertThat(silentSeconds()).isZero();
+
+        later(5);
+        heartbeats.watching(true);
+        assertThat(silentSeconds()).isEqualTo(5);
+    }
+
+    @Test
     void ourOwnWritesAreNot() {
         heartbeats.heard("n");
         later(60);
