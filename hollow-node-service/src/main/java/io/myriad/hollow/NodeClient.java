@@ -1,6 +1,5 @@
 package io.myriad.hollow;
 
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -18,10 +17,6 @@ import io.myriad.process.LogMarkers;
 /** The connection and the informers of one node, or of all nodes that share them. Thread-safe. */
 final class NodeClient implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(NodeClient.class);
-
-    /** The backoff of client-go's reflectors. */
-    private static final Duration WATCH_BACKOFF_FIRST = Duration.ofMillis(800);
-    private static final Duration WATCH_BACKOFF_MAX = Duration.ofSeconds(30);
 
     private final ApiClient client;
     private final InformerFactory informers;
@@ -41,12 +36,11 @@ final class NodeClient implements AutoCloseable {
 
     /** Creates a client that authenticates only with the given certificate, and retries watches as a kubelet does. */
     static NodeClient ofKubelet(ClientOptions options, CompletableFuture<CredentialChain> certificate,
-            MeterRegistry registry) {
+            InformerFactory shared, MeterRegistry registry) {
         ApiClient client = ApiClient.create(
                 options.withCredentials(new Credentials(certificate::join, options.credentials().trust(), () -> null)),
                 registry);
-        return new NodeClient(client, new InformerFactory(client, registry, WATCH_BACKOFF_FIRST, WATCH_BACKOFF_MAX),
-                certificate);
+        return new NodeClient(client, shared.sibling(client), certificate);
     }
 
     /** Sends a request as soon as the client has its certificate. Does not block. */

@@ -92,7 +92,7 @@ final class NodeClients implements AutoCloseable {
     void open(int node, String name) {
         NodeClient made;
         if (certificates != null) {
-            made = NodeClient.ofKubelet(kubeletOptions, certificates.issue(name), silent);
+            made = NodeClient.ofKubelet(kubeletOptions, certificates.issue(name), shared.informers(), silent);
             indexes.put(name, node);
         } else if (separate) {
             ApiClient connection = ApiClient.create(options.withConnections(1), silent);

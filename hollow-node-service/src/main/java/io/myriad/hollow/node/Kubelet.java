@@ -216,7 +216,8 @@ final class Kubelet implements NodePods.Host {
      * @param hadExpired whether it had expired since the previous renewal
      */
     void leaseRenewed(boolean created, boolean hadExpired) {
-        if (hadExpired) {
+        // A real kubelet writes no status until it has seen that the Node is marked NotReady.
+        if (hadExpired && !context.profile().kubemark()) {
             status.presumeNotReady();
         }
         if (isActive()) {

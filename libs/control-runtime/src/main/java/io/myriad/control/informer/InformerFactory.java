@@ -13,6 +13,7 @@ import java.util.random.RandomGenerator;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.control.client.ApiClient;
@@ -31,6 +32,8 @@ public final class InformerFactory implements AutoCloseable {
 
     private final ApiClient client;
     private final VersionQuery versions;
+    /** The query for the collections of all namespaces, which several factories may share. */
+    private final VersionQuery clusterVersions;
     private final MeterRegistry registry;
     private final Reflector.Timing timing;
     private final Map<InformerSpec<?>, Member> members = new HashMap<>();
@@ -45,21 +48,30 @@ public final class InformerFactory implements AutoCloseable {
 
     /** Creates a factory whose backoff after failed lists and watches grows up to the given time. */
     public InformerFactory(ApiClient client, MeterRegistry registry, Duration backoffMax) {
-        this(client, registry, Duration.ofMillis(100), backoffMax);
-    }
-
-    /** Creates a factory whose backoff after failed lists and watches doubles from one time to the other. */
-    public InformerFactory(ApiClient client, MeterRegistry registry, Duration backoffFirst, Duration backoffMax) {
-        this(client, registry, System::nanoTime, () -> ThreadLocalRandom.current().nextLong(), backoffFirst.toMillis(),
+        this(client, registry, System::nanoTime, () -> ThreadLocalRandom.current().nextLong(), 100,
                 backoffMax.toMillis());
     }
 
     InformerFactory(ApiClient client, MeterRegistry registry, LongSupplier nanoTime, RandomGenerator random,
             long backoffFirstMillis, long backoffMaxMillis) {
+        this(client, null, registry, nanoTime, random, backoffFirstMillis, backoffMaxMillis);
+    }
+
+    private InformerFactory(ApiClient client, @Nullable VersionQuery clusterVersions, MeterRegistry registry,
+            LongSupplier nanoTime, RandomGenerator random, long backoffFirstMillis, long backoffMaxMillis) {
         this.client = client;
         this.versions = new VersionQuery(client);
+        this.clusterVersions = clusterVersions == null ? versions : clusterVersions;
         this.registry = registry;
         this.timing = new Reflector.Timing(nanoTime, random, this::after, backoffFirstMillis, backoffMaxMillis);
+    }
+
+    /**
+     * Returns a factory for another client, with the backoff of client-go's reflectors. Before a watch of all namespaces
+     * resumes, this factory's client reads the server's resource version, once for all watches that broke together.
+     */
+    public InformerFactory sibling(ApiClient other) {
+        return new InformerFactory(other, clusterVersions, registry, timing.nanoTime(), timing.random(), 800, 30_000);
     }
 
     /** Sets the listener for objects that cannot be processed. They are logged in any case. */
@@ -79,7 +91,8 @@ public final class InformerFactory implements AutoCloseable {
         ApiPath path = ApiPath.of(spec.resource()).in(spec.namespace());
         Reflector reflector = pending.computeIfAbsent(
                 new Source(spec.resource(), spec.namespace(), spec.selection()),
-                source -> new Reflector(client, versions, path, source.selection, timing));
+                source -> new Reflector(client, spec.namespace().isEmpty() ? clusterVersions : versions, path,
+                        source.selection, timing));
         reflector.add(informer.sink);
         members.put(spec, new Member(informer, reflector));
         Tags tags = Tags.of("resource", spec.resource().groupResource(), "kept", Integer.toString(members.size()));
