@@ -27,6 +27,7 @@ class KubemarkRestartTest {
     private static final Duration STEADY = Duration.ofMinutes(Integer.getInteger("minutes", 1));
     /** The node lifecycle controller's grace period, and its monitoring period. */
     private static final Duration GRACE = Duration.ofSeconds(55);
+    private static final double OTHER_CONNECTIONS_MAX = 50;
     private static final Pattern NODE_WATCHES = Pattern
             .compile("(?m)^apiserver_longrunning_requests\\{.*resource=\"nodes\".*} (\\S+)");
 
@@ -61,6 +62,8 @@ class KubemarkRestartTest {
                                             .isAfter(restarted.plus(GRACE))));
             assertReadySince(client, ready);
             Web.awaitAvailable(client, NODES);
+            assertThat(ServerFigures.sum(KubemarkTest.CONNECTIONS, client.raw("/metrics"))).as("connections")
+                    .isBetween(1.0 * NODES, NODES + OTHER_CONNECTIONS_MAX);
         }
     }
 

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The requests of simulated nodes in Kubemark mode, as the API server's audit log shows them. */
 class KubemarkTest {
     private static final int NODES = 20;
-    private static final Pattern CONNECTIONS = Pattern.compile("(?m)^myriad_http_connections (\\S+)");
+    static final Pattern CONNECTIONS = Pattern.compile("(?m)^myriad_http_connections (\\S+)");
     private static final String POLICY = """
             apiVersion: audit.k8s.io/v1
             kind: Policy

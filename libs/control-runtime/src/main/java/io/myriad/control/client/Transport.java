@@ -104,7 +104,7 @@ final class Transport implements AutoCloseable {
     }
 
     private ServerConnection open(URI server, @Nullable CredentialChain identity) {
-        if (options.servers().size() == 1 && options.route().inProcess()) {
+        if (options.servers().size() == 1 && !options.route().kubelet()) {
             for (InProcessServers siblings : ServiceLoader.load(InProcessServers.class)) {
                 ServerConnection sibling = siblings.connect(server, options.credentials());
                 if (sibling != null) {
@@ -208,12 +208,9 @@ final class Transport implements AutoCloseable {
         return failure;
     }
 
-    /**
-     * Aborts an attempt that timed out. Its connection may be dead, so new requests use another one, unless it has not
-     * begun to connect.
-     */
+    /** Aborts an attempt that timed out. Its connection may be dead, so new requests use another, except a kubelet's. */
     void abandon(Attempt attempt) {
-        if (attempt.answer.cancel(true) && !attempt.connection.http.isQueued()) {
+        if (attempt.answer.cancel(true) && !options.route().kubelet()) {
             connections.replace(attempt.connection);
             servers.failed(attempt.server);
         }

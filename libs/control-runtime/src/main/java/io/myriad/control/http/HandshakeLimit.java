@@ -21,6 +21,11 @@ public final class HandshakeLimit {
         permits.acquireUninterruptibly();
     }
 
+    /** Returns the number of connections that wait for their turn. */
+    int waiting() {
+        return permits.getQueueLength();
+    }
+
     /** Called once for each {@link #acquire}, when the connection is established or has failed. */
     void release() {
         permits.release();

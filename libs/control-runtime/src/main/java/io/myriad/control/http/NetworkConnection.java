@@ -49,7 +49,6 @@ final class NetworkConnection implements ServerConnection {
     private boolean goAwayReceived;
     /** Whether the connection counts toward the {@link HandshakeLimit}. */
     private boolean handshaking;
-    private volatile boolean queued = true;
     private volatile int capacity = Integer.MAX_VALUE;
 
     /**
@@ -67,7 +66,6 @@ final class NetworkConnection implements ServerConnection {
         // The limit and name resolution block, so they must not run on the event loop.
         threads.execute(() -> {
             dialer.route().handshakes().acquire();
-            queued = false;
             InetSocketAddress resolved = dialer.resolve();
             loop.execute(() -> resolved(resolved));
         });
@@ -113,9 +111,6 @@ final class NetworkConnection implements ServerConnection {
     public int capacity() {
         return capacity;
     }
-
-    @Override
-    public boolean isQueued() { return queued; }
 
     @Override
     public void close() {

@@ -10,34 +10,36 @@ import org.jspecify.annotations.Nullable;
  * @param compression whether responses are requested with gzip
  * @param connectTimeoutMillis the timeout for connecting, and again for each TLS handshake
  * @param connectRetriesMax the maximum number of retries after which a request fails if it cannot connect
- * @param silenceSeconds the time without data after which a server is pinged; it has the same time to respond
  * @param handshakes the limit that this client shares with others
- * @param inProcess whether a server in this JVM is called without the network
+ * @param kubelet whether the client acts as a kubelet's: it uses the network even for a server in this JVM, and keeps a
+ *         connection after a request has timed out, for as long as the server answers pings
  */
 public record Route(@Nullable Proxy proxy, String serverName, boolean compression, int connectTimeoutMillis,
-        int connectRetriesMax, int silenceSeconds, HandshakeLimit handshakes, boolean inProcess) {
-    private static final int SILENCE_SECONDS = 10;
+        int connectRetriesMax, HandshakeLimit handshakes, boolean kubelet) {
     /** The route between the services of a cluster. */
     public static final Route DIRECT = nearby(null, "");
 
     /** Returns a route within a cluster, where compression does not pay and another server may take over. */
     public static Route nearby(@Nullable Proxy proxy, String serverName) {
-        return new Route(proxy, serverName, false, 5_000, Integer.MAX_VALUE, SILENCE_SECONDS, HandshakeLimit.NONE,
-                true);
+        return new Route(proxy, serverName, false, 5_000, Integer.MAX_VALUE, HandshakeLimit.NONE, false);
     }
 
     /** Returns a route to a user's cluster, which may be far away. A failure to connect is usually permanent. */
     public static Route remote(@Nullable Proxy proxy, String serverName, boolean compression) {
-        return new Route(proxy, serverName, compression, 10_000, 3, SILENCE_SECONDS, HandshakeLimit.NONE, true);
+        return new Route(proxy, serverName, compression, 10_000, 3, HandshakeLimit.NONE, false);
     }
 
     public Route withoutCompression() {
-        return new Route(proxy, serverName, false, connectTimeoutMillis, connectRetriesMax, silenceSeconds, handshakes,
-                inProcess);
+        return new Route(proxy, serverName, false, connectTimeoutMillis, connectRetriesMax, handshakes, kubelet);
     }
 
-    /** Returns this route with the timeouts of a kubelet's client, which always uses the network. */
+    /** Returns this route as a kubelet uses it, with client-go's timeouts. */
     public Route ofKubelet(HandshakeLimit sharedHandshakes) {
-        return new Route(proxy, serverName, compression, 10_000, 0, 30, sharedHandshakes, false);
+        return new Route(proxy, serverName, compression, 10_000, 0, sharedHandshakes, true);
+    }
+
+    /** Returns the time without data after which a server is pinged. It has the same time to respond. */
+    int silenceSeconds() {
+        return kubelet ? 30 : 10;
     }
 }

@@ -8,11 +8,6 @@ public interface ServerConnection extends AutoCloseable {
     /** Returns the maximum number of concurrent requests, or 0 if the connection accepts no new ones. */
     int capacity();
 
-    /** Whether the connection waits for its turn under a {@link HandshakeLimit}. */
-    default boolean isQueued() {
-        return false;
-    }
-
     /** Closes the connection immediately. In-flight requests fail. */
     @Override
     void close();

@@ -51,19 +51,19 @@ class NetworkConnectionTest {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             silent.setSoTimeout(20_000);
-            Network network = new Network(null, Route.DIRECT.ofKubelet(new HandshakeLimit(1)), threads);
+            HandshakeLimit limit = new HandshakeLimit(1);
+            Network network = new Network(null, Route.DIRECT.ofKubelet(limit), threads);
             URI server = URI.create("https://127.0.0.1:" + silent.getLocalPort());
-            try (ServerConnection first = network.connect(server, null, () -> {});
-                    Socket accepted = silent.accept()) {
+            try (ServerConnection _ = network.connect(server, null, () -> {}); Socket first = silent.accept()) {
                 network.connect(server, null, () -> {}).close();
-                try (ServerConnection last = network.connect(server, null, () -> {})) {
-                    assertThat(first.isQueued()).isFalse();
-                    assertThat(last.isQueued()).isTrue();
+                Await.until("the closed connection waits", () -> limit.waiting() == 1);
+                try (ServerConnection _ = network.connect(server, null, () -> {})) {
+                    Await.until("the last connection waits", () -> limit.waiting() == 2);
 
-                    accepted.shutdownOutput();
+                    first.shutdownOutput();
 
                     silent.accept().close();
-                    assertThat(last.isQueued()).isFalse();
+                    assertThat(limit.waiting()).isZero();
                 }
             }
         }
