@@ -18,9 +18,10 @@ public final class OptimisticUpdate {
     /** One attempt of an update. */
     public interface Attempt<T> {
         /**
+         * Returns the result, or null on a conflict.
+         *
          * @param current the object, or null if there is none
          * @param fresh whether it is the result of a consistent read
-         * @return the result, or null on a conflict
          */
         @Nullable
         T apply(@Nullable CachedObject current, boolean fresh);
@@ -56,6 +57,6 @@ public final class OptimisticUpdate {
     }
 
     static boolean sameVersion(@Nullable CachedObject one, @Nullable CachedObject other) {
-        return one == null || other == null ? one == other : one.resourceVersion() == other.resourceVersion();
+        return one == null ? other == null : (other != null && one.resourceVersion() == other.resourceVersion());
     }
 }
