@@ -42,6 +42,7 @@ import io.myriad.store.server.concurrency.BlockingCalls;
 import io.myriad.store.server.concurrency.ElectionService;
 import io.myriad.store.server.concurrency.LockService;
 import io.myriad.store.server.gateway.JsonGateway;
+import io.myriad.store.server.kv.BatchService;
 import io.myriad.store.server.kv.KvService;
 import io.myriad.store.server.kv.LeaseService;
 import io.myriad.store.server.member.StoreMember;
@@ -113,7 +114,9 @@ public final class GrpcEndpoint implements AutoCloseable {
                 member.options().clientCertificates());
         LearnerCalls learnerCalls = new LearnerCalls(member.cluster()::isLearner);
         BlockingCalls waiting = new BlockingCalls(member, tokens);
-        List<ServerServiceDefinition> services = List.of(new KvService(member, this::currentLoop).definition(),
+        KvService kv = new KvService(member, this::currentLoop);
+        List<ServerServiceDefinition> services = List.of(kv.definition(),
+                new BatchService(kv, metrics.inProcessTracer()).definition(),
                 new WatchService(member, tokens).definition(),
                 new LeaseService(member, tokens, this::currentLoop).definition(),
                 new ClusterService(member).definition(),

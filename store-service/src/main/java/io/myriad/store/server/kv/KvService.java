@@ -178,7 +178,25 @@ public final class KvService {
     }
 
     private void txn(byte[] request, Responder responder) {
+        txn(request, OperationDecoder.txn(request), responder);
+    }
+
+    /** Runs a transaction of a batch. It must write one key and return no values, which bounds the response. */
+    void blindWrite(byte[] request, Responder responder) {
         Operation.Txn txn = OperationDecoder.txn(request);
+        boolean blind = txn.failure().isEmpty() && txn.success().size() == 1 && switch (txn.success().getFirst()) {
+            case Operation.Put put -> !put.previous();
+            case Operation.DeleteRange delete -> !delete.previous() && delete.keys().isSingle();
+            default -> false;
+        };
+        if (blind) {
+            txn(request, txn, responder);
+        } else {
+            responder.fail(Statuses.invalid("a batched transaction must write one key and return no values"));
+        }
+    }
+
+    private void txn(byte[] request, Operation.Txn txn, Responder responder) {
         StoreError error = OperationRules.check(txn, member.options().requests().txnOperations());
         if (error != null) {
             responder.fail(error);

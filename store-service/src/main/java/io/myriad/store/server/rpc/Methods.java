@@ -103,7 +103,11 @@ public final class Methods {
         ServerCallStreamObserver<WireMessage> responses = (ServerCallStreamObserver<WireMessage>) observer;
         // Without a cancel handler, gRPC throws when a cancelled call is answered.
         responses.setOnCancelHandler(() -> {});
-        Responder responder = new Responder(responses, Identities.current().caller());
+        call(handler, request, new Responder(responses, Identities.current().caller()));
+    }
+
+    /** Runs a handler, and responds with an error if it throws. */
+    public static void call(Unary handler, byte[] request, Responder responder) {
         try {
             handler.call(request, responder);
         } catch (MalformedException e) {

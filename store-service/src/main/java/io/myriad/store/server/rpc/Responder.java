@@ -1,6 +1,7 @@
 package io.myriad.store.server.rpc;
 
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 import com.google.protobuf.MessageLite;
 import io.grpc.StatusException;
@@ -17,13 +18,43 @@ import io.myriad.store.wire.WireMessage;
 
 /** Sends the response of a unary call, once. */
 public final class Responder {
+    /** Receives the response. */
+    public interface Output {
+        void respond(WireMessage message);
 
-    private final ServerCallStreamObserver<WireMessage> observer;
+        void fail(StatusException status);
+    }
+
+    private record OfCall(ServerCallStreamObserver<WireMessage> observer) implements Output {
+        @Override
+        public void respond(WireMessage message) {
+            observer.onNext(message);
+            observer.onCompleted();
+        }
+
+        @Override
+        public void fail(StatusException status) {
+            observer.onError(status);
+        }
+    }
+
+    private final Output output;
+    private final BooleanSupplier cancelled;
     private final Caller caller;
 
     Responder(ServerCallStreamObserver<WireMessage> observer, Caller caller) {
-        this.observer = observer;
+        this(new OfCall(observer), observer::isCancelled, caller);
+    }
+
+    private Responder(Output output, BooleanSupplier cancelled, Caller caller) {
+        this.output = output;
+        this.cancelled = cancelled;
         this.caller = caller;
+    }
+
+    /** Returns a responder for one request of a batch. It has the same caller, and is cancelled with this call. */
+    public Responder forPart(Output part) {
+        return new Responder(part, cancelled, caller);
     }
 
     /** Returns the user that makes the call; anonymous if it is not authenticated. */
@@ -39,8 +70,7 @@ public final class Responder {
     }
 
     void answer(WireMessage message) {
-        observer.onNext(message);
-        observer.onCompleted();
+        output.respond(message);
     }
 
     public void answer(MessageLite message) {
@@ -48,18 +78,18 @@ public final class Responder {
     }
 
     public void fail(StoreError error) {
-        observer.onError(Statuses.of(error));
+        fail(Statuses.of(error));
     }
 
     public void fail(StatusException status) {
-        observer.onError(status);
+        output.fail(status);
     }
 
-    public boolean isCancelled() { return observer.isCancelled(); }
+    public boolean isCancelled() { return cancelled.getAsBoolean(); }
 
     /** Proposes the caller's operation and sends its reply on {@code origin}. */
     public void propose(StoreMember member, Command command, byte[] payload, @Nullable Operation decoded,
             @Nullable Executor origin) {
-        member.propose(command, payload, decoded, caller, origin, this::isCancelled, this::answer);
+        member.propose(command, payload, decoded, caller, origin, cancelled, this::answer);
     }
 }
