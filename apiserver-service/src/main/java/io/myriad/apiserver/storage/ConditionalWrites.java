@@ -1,19 +1,20 @@
 package io.myriad.apiserver.storage;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 import com.google.common.util.concurrent.ListenableFuture;
+import com.google.common.util.concurrent.SettableFuture;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 
 import io.myriad.store.api.Compare;
-import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.RequestOp;
 import io.myriad.store.api.TxnRequest;
 import io.myriad.store.api.TxnResponse;
@@ -29,16 +30,15 @@ import io.myriad.store.api.TxnResponse;
 final class ConditionalWrites {
     private static final long RETRY_MILLIS = 20;
 
-    private final KVGrpc.KVFutureStub store;
     private final StoreLeader leader;
-    private final WriteGroups groups = WriteGroups.ofVirtualThreads();
+    private final WriteGroups<TxnSender.Txn> groups;
     private final long timeoutMillis;
     private final Map<SentCall, ListenableFuture<TxnResponse>> unanswered = new ConcurrentHashMap<>();
 
     /** @param timeoutMillis the timeout for a write, including retries */
-    ConditionalWrites(KVGrpc.KVFutureStub store, StoreLeader leader, long timeoutMillis) {
+    ConditionalWrites(TxnSender sender, StoreLeader leader, long timeoutMillis) {
         this.leader = leader;
-        this.store = store;
+        this.groups = WriteGroups.ofVirtualThreads(sender::send);
         this.timeoutMillis = timeoutMillis;
     }
 
@@ -95,11 +95,11 @@ final class ConditionalWrites {
     /** Sends the transaction to one member. Fails with UNAVAILABLE if that member is lost before it responds. */
     private TxnResponse send(TxnRequest transaction, long deadlineNanos) {
         SentCall call = new SentCall(deadlineNanos, leader.id());
-        ListenableFuture<TxnResponse> answer = groups
-                .submit(() -> store.withOption(SentCall.OPTION, call).txn(transaction));
+        SettableFuture<TxnResponse> answer = SettableFuture.create();
+        groups.add(new TxnSender.Txn(transaction, call, answer));
         unanswered.put(call, answer);
         try {
-            TxnResponse response = answer.get();
+            TxnResponse response = Objects.requireNonNull(answer.get());
             call.answeredBy(response.getHeader().getMemberId());
             leader.observeTerm(response.getHeader().getRaftTerm());
             return response;

@@ -80,7 +80,7 @@ public final class EtcdStore implements KeyValueStore {
         this.timeoutMillis = connection.requestTimeoutMillis();
         this.keyValues = KVGrpc.newBlockingStub(channel).withWaitForReady();
         this.maintenance = MaintenanceGrpc.newBlockingStub(channel).withWaitForReady();
-        this.writes = new ConditionalWrites(KVGrpc.newFutureStub(channel).withWaitForReady(),
+        this.writes = new ConditionalWrites(new TxnSender(channel, System::nanoTime),
                 new StoreLeader(MaintenanceGrpc.newStub(channel).withWaitForReady()), timeoutMillis);
         this.watches = WatchGrpc.newStub(channel).withWaitForReady();
         LeaseGrpc.LeaseBlockingStub leaseStub = LeaseGrpc.newBlockingStub(channel).withWaitForReady();

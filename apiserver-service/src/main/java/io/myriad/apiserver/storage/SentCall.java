@@ -1,5 +1,7 @@
 package io.myriad.apiserver.storage;
 
+import java.util.List;
+
 import io.grpc.CallOptions;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ final class SentCall {
 
     private final long deadlineNanos;
     private final long leaderId;
+    private final List<SentCall> carried;
     private volatile @Nullable Recipient recipient;
 
     /**
@@ -25,8 +28,18 @@ final class SentCall {
      * @param leaderId the ID of the preferred member, or {@link StoreLeader#UNKNOWN}
      */
     SentCall(long deadlineNanos, long leaderId) {
+        this(deadlineNanos, leaderId, List.of());
+    }
+
+    private SentCall(long deadlineNanos, long leaderId, List<SentCall> carried) {
+        this.carried = carried;
         this.deadlineNanos = deadlineNanos;
         this.leaderId = leaderId;
+    }
+
+    /** Returns the state of a call that carries several writes, each of which learns where it was sent. */
+    static SentCall carrying(List<SentCall> writes) {
+        return new SentCall(writes.getLast().deadlineNanos, writes.getLast().leaderId, writes);
     }
 
     long leaderId() {
@@ -36,6 +49,7 @@ final class SentCall {
     /** Records the member that the call was sent to. */
     void sentTo(Recipient member) {
         recipient = member;
+        carried.forEach(write -> write.sentTo(member));
     }
 
     /** Records the ID of the member that responded. */

@@ -2,9 +2,7 @@ package io.myriad.apiserver.storage;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Future;
 
-import com.google.common.util.concurrent.Futures;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,18 +11,16 @@ class WriteGroupsTest {
     private long backlog = WriteGroups.MIN_BACKLOG;
     private final List<Runnable> timers = new ArrayList<>();
     private final List<Integer> sent = new ArrayList<>();
-    private final WriteGroups groups = new WriteGroups(() -> backlog, timers::add);
-
-    private Future<Boolean> write(int number) {
-        return groups.submit(() -> Futures.immediateFuture(sent.add(number)));
-    }
+    private final WriteGroups<Integer> groups = new WriteGroups<>(() -> backlog, timers::add, sent::addAll);
 
     @Test
     void aGroupIsSentWhenNoRequestWaitsForAProcessor() {
-        assertThat(write(1)).isNotDone();
+        groups.add(1);
+        assertThat(sent).isEmpty();
         backlog = 0;
-        assertThat(write(2)).isDone();
-        assertThat(write(3)).isDone();
+        groups.add(2);
+        groups.add(3);
+        assertThat(sent).containsExactly(1, 2, 3);
         timers.forEach(Runnable::run);
         assertThat(sent).containsExactly(1, 2, 3);
     }
@@ -32,18 +28,12 @@ class WriteGroupsTest {
     @Test
     void sizeAndDelayAreLimited() {
         for (int i = 1; i <= WriteGroups.MAX_GROUP_SIZE + 1; i++) {
-            assertThat(write(i).isDone()).isEqualTo(i == WriteGroups.MAX_GROUP_SIZE);
+            groups.add(i);
+            assertThat(sent.isEmpty()).isEqualTo(i < WriteGroups.MAX_GROUP_SIZE);
         }
         timers.getFirst().run();
         assertThat(sent).hasSize(WriteGroups.MAX_GROUP_SIZE);
         timers.getLast().run();
         assertThat(sent).hasSize(WriteGroups.MAX_GROUP_SIZE + 1);
-    }
-
-    @Test
-    void aCancelledWriteIsNotSent() {
-        write(1).cancel(true);
-        timers.forEach(Runnable::run);
-        assertThat(sent).isEmpty();
     }
 }
