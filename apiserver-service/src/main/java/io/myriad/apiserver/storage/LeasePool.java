@@ -2,6 +2,9 @@ package io.myriad.apiserver.storage;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
@@ -18,7 +21,16 @@ final class LeasePool {
     /** The maximum number of distinct TTLs to pool leases for. Exceeding it only causes more lease grants. */
     private static final int MAX_TIMES = 16;
 
-    private record Lease(long id, long endNanos, int objects) {}
+    /** A lease from the moment at which it is requested. */
+    private static final class Lease {
+        final CompletableFuture<Long> id = new CompletableFuture<>();
+        final long endNanos;
+        int objects;
+
+        Lease(long endNanos) {
+            this.endNanos = endNanos;
+        }
+    }
 
     private final LongSupplier nanoTime;
     private final LongUnaryOperator grant;
@@ -33,20 +45,62 @@ final class LeasePool {
         this.grant = grant;
     }
 
-    /** Returns the ID of a lease that expires in {@code ttlSeconds} or slightly later. */
-    synchronized long lease(long ttlSeconds) {
+    /**
+     * Returns the ID of a lease that expires in {@code ttlSeconds} or slightly later. No lock is held during a grant:
+     * the callers would then resume one at a time, each after waiting for a processor.
+     */
+    long lease(long ttlSeconds) {
+        long grantedSeconds = ttlSeconds + Math.min(REUSE_MAX_SECONDS, ttlSeconds * REUSE_PERCENT / 100);
+        while (true) {
+            Lease lease;
+            boolean first;
+            synchronized (this) {
+                lease = usable(ttlSeconds, grantedSeconds);
+                first = lease.objects++ == 0;
+            }
+            if (first) {
+                return grant(lease, ttlSeconds, grantedSeconds);
+            }
+            try {
+                return lease.id.join();
+            } catch (CancellationException e) {
+                // The request that asked for the lease has timed out, so another one asks again.
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof RuntimeException failure ? failure : e;
+            }
+        }
+    }
+
+    private Lease usable(long ttlSeconds, long grantedSeconds) {
         long now = nanoTime.getAsLong();
         Lease lease = byTimeSeconds.get(ttlSeconds);
-        if (lease == null || lease.objects() >= MAX_OBJECTS_PER_LEASE
-                || lease.endNanos() - now < TimeUnit.SECONDS.toNanos(ttlSeconds)) {
-            long grantedSeconds = ttlSeconds + Math.min(REUSE_MAX_SECONDS, ttlSeconds * REUSE_PERCENT / 100);
-            lease = new Lease(grant.applyAsLong(grantedSeconds), now + TimeUnit.SECONDS.toNanos(grantedSeconds), 0);
+        if (lease == null || lease.objects >= MAX_OBJECTS_PER_LEASE
+                || lease.endNanos - now < TimeUnit.SECONDS.toNanos(ttlSeconds)) {
+            lease = new Lease(now + TimeUnit.SECONDS.toNanos(grantedSeconds));
+            byTimeSeconds.put(ttlSeconds, lease);
+            if (byTimeSeconds.size() > MAX_TIMES) {
+                byTimeSeconds.remove(byTimeSeconds.keySet().iterator().next());
+            }
         }
-        byTimeSeconds.put(ttlSeconds, new Lease(lease.id(), lease.endNanos(), lease.objects() + 1));
-        if (byTimeSeconds.size() > MAX_TIMES) {
-            byTimeSeconds.remove(byTimeSeconds.keySet().iterator().next());
+        return lease;
+    }
+
+    private long grant(Lease lease, long ttlSeconds, long grantedSeconds) {
+        try {
+            long id = grant.applyAsLong(grantedSeconds);
+            lease.id.complete(id);
+            return id;
+        } catch (RuntimeException | Error e) {
+            synchronized (this) {
+                byTimeSeconds.remove(ttlSeconds, lease);
+            }
+            if (Thread.currentThread().isInterrupted()) {
+                lease.id.cancel(false);
+            } else {
+                lease.id.completeExceptionally(e);
+            }
+            throw e;
         }
-        return lease.id();
     }
 
     /** Discards the pooled lease for a TTL after the store reported it as not found. */

@@ -2,11 +2,17 @@ package io.myriad.apiserver.storage;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
 
+import io.myriad.testing.Await;
+
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class LeasePoolTest {
     private final List<Long> granted = new ArrayList<>();
@@ -15,6 +21,27 @@ class LeasePoolTest {
         granted.add(seconds);
         return granted.size();
     });
+
+    @Test
+    void callersShareAGrantAndItsFailure() throws Exception {
+        CompletableFuture<Long> granted = new CompletableFuture<>();
+        AtomicInteger calls = new AtomicInteger();
+        LeasePool slow = new LeasePool(() -> 0, ttl -> calls.incrementAndGet() == 1 ? granted.join() : 7);
+        List<FutureTask<Long>> callers = List.of(new FutureTask<>(() -> slow.lease(60)),
+                new FutureTask<>(() -> slow.lease(60)));
+        for (FutureTask<Long> caller : callers) {
+            Thread thread = Thread.startVirtualThread(caller);
+            Await.until("the caller waits", () -> thread.getState() == Thread.State.WAITING && calls.get() == 1);
+        }
+        assertThat(slow.lease(3_600)).as("another TTL is not blocked").isEqualTo(7);
+
+        granted.completeExceptionally(new IllegalStateException("no leader"));
+
+        for (FutureTask<Long> caller : callers) {
+            assertThatThrownBy(() -> caller.get(30, TimeUnit.SECONDS)).hasRootCauseMessage("no leader");
+        }
+        assertThat(slow.lease(60)).isEqualTo(7);
+    }
 
     @Test
     void aLeaseServesTheObjectsOfAMinute() {
