@@ -41,7 +41,7 @@ final class CacheCore {
     private final List<Change> buffered = new ArrayList<>();
     private long bufferedBytes;
     private boolean bufferComplete;
-    private long objectBytes;
+    private volatile long objectBytes;
     private boolean inBatch;
     private ObjectTree tree = ObjectTree.EMPTY;
     private final List<CacheEvent> batch = new ArrayList<>();
@@ -241,6 +241,12 @@ final class CacheCore {
         batch.add(event);
     }
 
+    /** Returns the estimated heap size of the current objects. */
+    long objectBytes() {
+        return objectBytes;
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only the writer thread updates it
     private void count(long bytes) {
         objectBytes += bytes;
         memory.addObjects(bytes);

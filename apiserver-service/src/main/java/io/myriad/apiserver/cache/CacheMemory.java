@@ -25,6 +25,8 @@ final class CacheMemory {
     private static final int FREE_GROWTH_BYTES = 1 << 10;
     /** Recovery from a full cache is logged once usage falls below this percentage of the limit. */
     private static final int RECOVERED_PERCENT = 95;
+    /** The share of the limit for objects that expire, which are Events. A burst of them must not displace others. */
+    private static final int EXPIRING_PERCENT = 40;
 
     private final long objectLimit;
     private final long historyLimit;
@@ -64,6 +66,26 @@ final class CacheMemory {
     /** Returns the estimated heap size of an object in bytes. */
     static long sizeOf(CachedObject object) {
         return object.bytes().length + OBJECT_BYTES;
+    }
+
+    /** Returns the encoded size of objects whose {@link #sizeOf} adds up to {@code heapBytes}. */
+    static long encodedBytes(long heapBytes, int count) {
+        return Math.max(0, heapBytes - (long) count * OBJECT_BYTES);
+    }
+
+    /**
+     * Checks that a resource whose objects expire may grow.
+     *
+     * @param used the memory that its objects use
+     * @throws io.myriad.api.StatusException 507 if they exceed their share
+     */
+    void requireRoomForExpiring(String groupResource, long used) {
+        long share = objectLimit / 100 * EXPIRING_PERCENT;
+        if (used > share) {
+            rejected.increment();
+            throw StorageStatus.insufficientStorage(groupResource + " use their limit of " + (share >> 20)
+                    + " MiB of the API server's memory: lower --event-ttl or increase the API server's heap");
+        }
     }
 
     /** Adds to the memory used by current objects; {@code bytes} may be negative. */

@@ -88,6 +88,8 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
         metrics.gauge("apiserver_watch_cache_resource_version", this, cache -> cache.core.state().revision());
         metrics.gauge("apiserver_watch_cache_topics", this, cache -> cache.core.topics().size());
         metrics.gauge("apiserver_resource_objects", this, cache -> cache.core.state().tree().size());
+        metrics.gauge("apiserver_resource_size_estimate_bytes", this,
+                cache -> CacheMemory.encodedBytes(cache.core.objectBytes(), cache.core.state().tree().size()));
     }
 
     CacheStatus status() {
@@ -437,6 +439,9 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
     @Override
     public CachedObject create(String namespace, String name, byte[] stored, long ttlSeconds) {
         beforeWrite();
+        if (ttlSeconds > 0) {
+            storeWatcher.memory().requireRoomForExpiring(groupResource, core.objectBytes());
+        }
         long admitted = storeWatcher.memory().reserve(stored);
         try {
             CachedObject created = store.create(namespace, name, stored, ttlSeconds);
