@@ -3,6 +3,7 @@ package io.myriad.controller.model;
 import java.util.List;
 import java.util.Map;
 
+import io.myriad.api.selector.LabelSelector;
 import io.myriad.control.events.ObjectReference;
 
 /**
@@ -43,7 +44,7 @@ public record Service(ObjectMeta meta, Map<String, String> selector, boolean hea
     }
 
     public boolean selects(Pod pod) {
-        return selectsPods() && pod.meta().labels().entrySet().containsAll(selector.entrySet());
+        return selectsPods() && LabelSelector.includes(pod.meta().labels(), selector);
     }
 
     /** Returns a reference to this Service for events. */

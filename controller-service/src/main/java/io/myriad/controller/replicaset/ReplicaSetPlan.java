@@ -9,6 +9,7 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.value.Timestamps;
 import io.myriad.controller.model.Conditions;
 import io.myriad.controller.model.Pod;
@@ -56,7 +57,7 @@ record ReplicaSetPlan(int create, List<Pod> delete) {
         int ready = 0;
         int available = 0;
         for (Pod pod : active) {
-            labelled += pod.meta().labels().entrySet().containsAll(templateLabels.entrySet()) ? 1 : 0;
+            labelled += LabelSelector.includes(pod.meta().labels(), templateLabels) ? 1 : 0;
             ready += pod.ready() ? 1 : 0;
             available += pod.available(minReadySeconds, now) ? 1 : 0;
         }

@@ -65,7 +65,7 @@ final class WorkloadSelectors {
         }
         Map<String, String> labels = new HashMap<>();
         for (Map<String, String> selector : namespace.services.values()) {
-            if (template.labels().entrySet().containsAll(selector.entrySet())) {
+            if (LabelSelector.includes(template.labels(), selector)) {
                 labels.putAll(selector);
             }
         }

@@ -62,6 +62,16 @@ public final class LabelSelector {
         return new LabelSelector(List.copyOf(sorted), false);
     }
 
+    /** Whether {@code labels} has all the required ones. Unlike {@code entrySet().containsAll}, this does not scan them. */
+    public static boolean includes(Map<String, String> labels, Map<String, String> required) {
+        for (Map.Entry<String, String> label : required.entrySet()) {
+            if (!label.getValue().equals(labels.get(label.getKey()))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Returns a selector for objects that have all these labels. */
     public static LabelSelector ofLabels(Map<String, String> labels) {
         List<Requirement> requirements = new ArrayList<>(labels.size());
