@@ -23,6 +23,16 @@ final class DiscardingReceiver extends BufferingReceiver {
     }
 
     @Override
+    public boolean discards(int status) {
+        return status == HttpURLConnection.HTTP_OK;
+    }
+
+    @Override
+    public void discarded(long bytes) {
+        discardedBytes.set(bytes);
+    }
+
+    @Override
     public void piece(byte[] data) {
         if (successful) {
             discardedBytes.addAndGet(data.length);

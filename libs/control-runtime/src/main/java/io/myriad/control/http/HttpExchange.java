@@ -40,9 +40,11 @@ final class HttpExchange implements HttpCall {
     private boolean delivering;
     private boolean creditWithheld;
     private boolean cancelled;
-    // This and the next field are confined to the event loop.
+    // This and the following fields are confined to the event loop.
     private @Nullable Stream stream;
     private boolean ended;
+    private boolean discarding;
+    private long discardedBytes;
 
     HttpExchange(HttpRequest request, HttpReceiver receiver, Executor threads, EventLoop loop) {
         this.request = request;
@@ -64,6 +66,7 @@ final class HttpExchange implements HttpCall {
     }
 
     void head(int status, Function<String, @Nullable String> fields) {
+        discarding = receiver.discards(status);
         note(0, () -> receiver.head(status, fields));
     }
 
@@ -72,7 +75,8 @@ final class HttpExchange implements HttpCall {
      */
     boolean data(ByteBuf data) {
         int length = data.readableBytes();
-        if (length == 0) {
+        if (length == 0 || discarding) {
+            discardedBytes += length;
             return true;
         }
         byte[] piece = ByteBufUtil.getBytes(data);
@@ -85,6 +89,10 @@ final class HttpExchange implements HttpCall {
     void end() {
         if (!ended) {
             ended = true;
+            if (discarding) {
+                long bytes = discardedBytes;
+                note(0, () -> receiver.discarded(bytes));
+            }
             note(0, receiver::end);
         }
     }

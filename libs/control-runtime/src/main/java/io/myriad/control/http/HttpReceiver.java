@@ -17,6 +17,16 @@ public interface HttpReceiver {
      */
     void head(int status, Function<String, @Nullable String> fields);
 
+    /**
+     * Whether the body of a response with this status is only counted, which saves copying it. Called on the event loop.
+     */
+    default boolean discards(int status) {
+        return false;
+    }
+
+    /** Receives the size of a discarded body, before {@link #end}. */
+    default void discarded(long bytes) {}
+
     /** Receives a chunk of the body. The receiver owns the array. */
     void piece(byte[] data);
 
