@@ -31,7 +31,7 @@ final class ClusterProcesses {
     }
 
     Optional<Figure> memory(String phase) {
-        double bytes = processes.stream().mapToDouble(process -> (double) process.residentBytes().orElse(0)).sum();
+        double bytes = processes.stream().mapToDouble(process -> (double) process.proportionalBytes().orElse(0)).sum();
         return figure("memory, " + phase, bytes / (1 << 20), Figure.Unit.MEBIBYTES);
     }
 

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.myriad.flags.FlagValues;
 import io.myriad.local.settings.ClusterSize;
 import io.myriad.local.settings.ExtraFlags;
 import io.myriad.local.settings.Setting;
@@ -121,8 +122,7 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
 
     /** Whether the simulated nodes have identities of their own, which they issue with the cluster's CA. */
     boolean isKubemark() {
-        return extraFlag(ServiceKind.HOLLOW_NODES, "kubemark").filter(value -> value.matches("(?i)true|t|1"))
-                .isPresent();
+        return extraFlag(ServiceKind.HOLLOW_NODES, "kubemark").map(FlagValues::parseBoolean).orElse(false);
     }
 
     /** Returns the last value that the user gave for a flag. */
@@ -220,10 +220,10 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
     public List<ProcessSpec> processes() {
         if (size.inOneProcess()) {
             return List.of(new ProcessSpec(ALL_IN_ONE, ALL_IN_ONE_MAIN_CLASS,
-                    List.of("--arguments=" + directory.arguments()), components().toList()));
+                    List.of("--arguments=" + directory.arguments()), components().toList(), isKubemark()));
         }
         return components().map(component -> new ProcessSpec(component.name(), component.kind().mainClass(),
-                flags(component), List.of(component))).toList();
+                flags(component), List.of(component), isKubemark())).toList();
     }
 
     /** Returns the process that an instance runs in. */
@@ -256,6 +256,8 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
      * @param mainClass its main class
      * @param arguments its arguments
      * @param components the instances that run in it
+     * @param kubemark whether the cluster's nodes run in Kubemark mode
      */
-    public record ProcessSpec(String name, String mainClass, List<String> arguments, List<Component> components) {}
+    public record ProcessSpec(String name, String mainClass, List<String> arguments, List<Component> components,
+            boolean kubemark) {}
 }

@@ -30,8 +30,8 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     /** The largest number of nodes for which a cluster counts as small. */
     public static final int SMALL_CLUSTER_NODES = 200;
     /**
-     * Up to this many nodes, services in separate processes use only the C1 compiler. C2 repeats the same work in each
-     * of them, which was measured to take half of all CPU time until tens of thousands of pods have started.
+     * Up to this many nodes, separate services other than the API server use only the C1 compiler. C2 repeats the same
+     * work in each of them, which was measured to take half of all CPU time until tens of thousands of pods have started.
      */
     private static final int FIRST_COMPILER_NODES = 2_000;
     /**
@@ -64,8 +64,16 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     /** Huge pages for the heap, and native memory that the C library would otherwise retain is returned. */
     private static final List<String> LINUX_MEMORY = List.of("-XX:+UseTransparentHugePages",
             "-XX:TrimNativeHeapInterval=15000", "-Xlog:trimnative=off");
-    /** The young generation has this size times the square root of the number of nodes. */
+    /** In one process, the young generation has this size times the square root of the number of nodes. */
     private static final int YOUNG_MEBIBYTES = 7;
+    private static final int MIN_YOUNG_MEBIBYTES = 32;
+    /** The young generation of a separate API server. Its pauses delay every request, so it does not grow. */
+    private static final int APISERVER_YOUNG_MEBIBYTES = 112;
+    /** The API server's objects that survive one collection are cached, so they are copied only once. */
+    private static final String PROMOTE_AT_ONCE = "-XX:MaxTenuringThreshold=0";
+    /** Maps the startup cache at its recorded address, so that separate services share the pages that they only read. */
+    private static final List<String> SHARED_CACHE = List.of("-XX:+UnlockDiagnosticVMOptions",
+            "-XX:ArchiveRelocationMode=0");
     private static final List<String> SMALL_COLLECTOR = List.of("-XX:+UseG1GC", "-XX:G1PeriodicGCInterval=20000");
     /**
      * Explicit heap sizes. The JVM's defaults depend on the machine, and either inflate a small cluster on a large
@@ -111,9 +119,20 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
         if (nodes <= SMALL_CLUSTER_NODES) {
             flags.addAll(smallProcessFlags());
             flags.addAll(SMALL_HEAP);
+        } else if (together || process.kubemark()) {
+            // The requests of Kubemark nodes wait in queues, and would outlive a small young generation.
+            flags.addAll(collector(Math.round(YOUNG_MEBIBYTES * Math.sqrt(together ? nodes : nodes / 4.0)), heap));
+            flags.addAll(SECOND_COMPILER);
+        } else if (process.components().getFirst().kind() == ServiceKind.APISERVER) {
+            flags.addAll(collector(APISERVER_YOUNG_MEBIBYTES, heap));
+            flags.add(PROMOTE_AT_ONCE);
+            flags.addAll(SECOND_COMPILER);
         } else {
-            flags.addAll(collector(together ? nodes : nodes / 4, heap));
-            flags.addAll(together || nodes > FIRST_COMPILER_NODES ? SECOND_COMPILER : FIRST_COMPILER.subList(0, 1));
+            flags.addAll(collector(Math.round(Math.sqrt(nodes)), heap));
+            flags.addAll(nodes > FIRST_COMPILER_NODES ? SECOND_COMPILER : FIRST_COMPILER.subList(0, 1));
+        }
+        if (!together) {
+            flags.addAll(SHARED_CACHE);
         }
         flags.add("-Xmx" + heap + "m");
         List<String> command = new ArrayList<>(start(flags, heap <= COMPRESSED_HEAP_MEBIBYTES));
@@ -122,8 +141,8 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
         return command;
     }
 
-    private static List<String> collector(int nodes, long heapMebibytes) {
-        long young = Math.min(heapMebibytes / 8, Math.round(YOUNG_MEBIBYTES * Math.sqrt(nodes)));
+    private static List<String> collector(long youngMebibytes, long heapMebibytes) {
+        long young = Math.min(heapMebibytes / 8, Math.max(MIN_YOUNG_MEBIBYTES, youngMebibytes));
         List<String> flags = new ArrayList<>(COLLECTOR);
         flags.addAll(List.of("-Xmn" + young + "m", "-Xms" + 2 * young + "m"));
         if (System.getProperty("os.name").equals("Linux")) {
@@ -229,7 +248,8 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
         int percent = process.name().equals(Cluster.ALL_IN_ONE)
                 ? 100
                 : process.components().stream()
-                        .mapToInt(component -> component.kind().heapPercent() / component.count()).sum();
+                        .mapToInt(component -> component.kind().heapPercent(process.kubemark()) / component.count())
+                        .sum();
         long heap = machineMebibytes * HEAP_PERCENT / 100 * percent / 100;
         return Math.max(heap, MIN_HEAP_MEBIBYTES);
     }

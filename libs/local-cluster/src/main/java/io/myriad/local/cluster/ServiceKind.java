@@ -194,9 +194,19 @@ public enum ServiceKind {
         return mainClass;
     }
 
-    /** Returns the share of the total heap budget for all its instances, if each runs in a separate process. */
-    int heapPercent() {
-        return heapPercent;
+    /**
+     * Returns the share of the total heap budget for all its instances, if each runs in a separate process.
+     *
+     * @param kubemark whether each node has its own connection and dozens of watches, which take memory at both ends
+     */
+    int heapPercent(boolean kubemark) {
+        return !kubemark ? heapPercent : switch (this) {
+            case STORE -> 15;
+            case APISERVER -> 45;
+            case CONTROLLER -> 12;
+            case SCHEDULER -> 8;
+            case HOLLOW_NODES -> 20;
+        };
     }
 
     /** Returns the ports that each instance listens on. */

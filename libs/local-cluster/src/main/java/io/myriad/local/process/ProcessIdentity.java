@@ -88,13 +88,26 @@ public record ProcessIdentity(long pid, String birth) {
 
     /** Returns the process's resident memory; empty if it has exited. */
     public OptionalLong residentBytes() {
+        return memory("status", "VmRSS:");
+    }
+
+    /**
+     * Like {@link #residentBytes}, but on Linux a page that several processes map is divided among them, so that the
+     * figures of processes can be added.
+     */
+    public OptionalLong proportionalBytes() {
+        OptionalLong proportional = memory("smaps_rollup", "Pss:");
+        return proportional.isPresent() ? proportional : residentBytes();
+    }
+
+    private OptionalLong memory(String file, String field) {
         if (!isAlive()) {
             return OptionalLong.empty();
         }
         try {
             if (HAS_PROC) {
-                for (String line : Files.readAllLines(PROC.resolve(pid + "/status"))) {
-                    if (line.startsWith("VmRSS:")) {
+                for (String line : Files.readAllLines(PROC.resolve(pid + "/" + file))) {
+                    if (line.startsWith(field)) {
                         return OptionalLong.of(Long.parseLong(line.replaceAll("\\D", "")) * 1024);
                     }
                 }

@@ -317,7 +317,8 @@ final class ClusterTest {
         Cluster huge = create("huge", new ClusterSize(2_001, 1, 1, 1, 1, true)).cluster();
 
         assertThat(large.processes()).allMatch(
-                process -> java.of(process, large).contains("-XX:TieredStopAtLevel=1"));
+                process -> java.of(process, large).contains("-XX:TieredStopAtLevel=1") != process.name()
+                        .equals("apiserver"));
         assertThat(huge.processes()).noneMatch(
                 process -> java.of(process, huge).contains("-XX:TieredStopAtLevel=1"));
     }
