@@ -14,7 +14,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.Envelope;
 import io.myriad.api.codec.ObjectBytes;
-import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ApiResponse;
@@ -55,8 +54,8 @@ final class ApiNodeWriter implements NodeApi {
      * matter more.
      */
     private static final int NODE_EVENT_CALLS_MAX = 2;
-    /** Maximum number of queued node events. Further ones are dropped. */
-    private static final int NODE_EVENTS_WAITING_MAX = 250_000;
+    /** The memory for queued node events: about 250,000. Further ones are dropped. */
+    private static final int NODE_EVENT_QUEUE_BYTES = 32 << 20;
     /** The total limit on in-flight requests. */
     static final int CALLS_MAX = NODE_CALLS_MAX + LEASE_CALLS_MAX + NODE_EVENT_CALLS_MAX;
     private static final long LEASE_TIMEOUT_MILLIS = 10_000;
@@ -64,6 +63,7 @@ final class ApiNodeWriter implements NodeApi {
 
     private final NodeClients clients;
     private final ApiSender sender;
+    private final KubeletEvents events;
     private final NodeStateReader reader = new NodeStateReader();
     private final Predicate<String> heldByStages;
     private final CallGate nodeCalls;
@@ -71,13 +71,14 @@ final class ApiNodeWriter implements NodeApi {
     private final CallGate nodeEventCalls;
 
     /** @param heldByStages tests whether stages control the conditions of the named Node */
-    ApiNodeWriter(NodeClients clients, ApiSender sender, Predicate<String> heldByStages) {
+    ApiNodeWriter(NodeClients clients, ApiSender sender, KubeletEvents events, Predicate<String> heldByStages) {
         this.clients = clients;
         this.sender = sender;
+        this.events = events;
         this.heldByStages = heldByStages;
         this.nodeCalls = sender.gate("node", NODE_CALLS_MAX, Integer.MAX_VALUE);
         this.leaseCalls = sender.gate("lease", LEASE_CALLS_MAX, Integer.MAX_VALUE);
-        this.nodeEventCalls = sender.gate("node-event", NODE_EVENT_CALLS_MAX, NODE_EVENTS_WAITING_MAX);
+        this.nodeEventCalls = sender.gate("node-event", NODE_EVENT_CALLS_MAX, NODE_EVENT_QUEUE_BYTES);
     }
 
     @Override
@@ -146,7 +147,7 @@ final class ApiNodeWriter implements NodeApi {
     }
 
     private void register(String name, ApiRequest request) {
-        sender.send(NO_NODE, nodeCalls, request.withAccept(ApiSender.CHEAPEST),
+        sender.send(NO_NODE, nodeCalls, request.withoutResponseBody(),
                 answer -> new NodeInput.Registered(name, logged(answer, "register", name)));
     }
 
@@ -213,11 +214,13 @@ final class ApiNodeWriter implements NodeApi {
     /** Logs why a node's own identity is refused. The Lease is the first object that a kubelet requests. */
     private static void explainRefusal(Answer answer) {
         if (answer.code() == 401) {
-            log.warn(LogMarkers.MAY_FLOOD, "The API server rejects the nodes' certificates: its --client-ca-file must "
+            log.warn(LogMarkers.MAY_FLOOD, "Failed to authenticate as a node: the API server's --client-ca-file must "
                     + "contain the CA of --cluster-signing-cert-file");
         } else if (answer.code() == 403) {
-            log.warn(LogMarkers.MAY_FLOOD, "A node may not use its Lease: the API server's --authorization-mode must "
-                    + "include Node: {}", answer.problem());
+            log.warn(LogMarkers.MAY_FLOOD,
+                    "Failed to access a node's Lease: the API server's --authorization-mode must "
+                            + "include Node: {}",
+                    answer.problem());
         }
     }
 
@@ -267,18 +270,11 @@ final class ApiNodeWriter implements NodeApi {
 
     @Override
     public void nodeEvent(String node, String uid, EventType type, String reason, String message) {
-        sender.event(nodeEventCalls, node, "default", node, reference(node, uid), type, reason, message);
+        events.ofNode(nodeEventCalls, node, uid, type, reason, message, false);
     }
 
-    /** The name of the Event is derived from the UID and the reason, so that a second one conflicts. */
     @Override
     public void nodeEventOnce(String node, String uid, EventType type, String reason, String message) {
-        sender.namedEvent(nodeEventCalls, node, "default", node + "." + Integer.toHexString((uid + reason).hashCode()),
-                reference(node, uid), type, reason, message);
-    }
-
-    private static ObjectNode reference(String node, String uid) {
-        return JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Node").put("name", node)
-                .put("uid", uid);
+        events.ofNode(nodeEventCalls, node, uid, type, reason, message, true);
     }
 }

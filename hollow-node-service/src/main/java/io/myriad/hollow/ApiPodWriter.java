@@ -15,7 +15,6 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.DeleteOptions;
@@ -30,6 +29,7 @@ import io.myriad.hollow.model.PodCommands;
 import io.myriad.hollow.model.PodView;
 import io.myriad.hollow.node.NodeLoop;
 import io.myriad.interpreter.limit.ProgramExecutor;
+import io.myriad.process.HeapShare;
 
 /** Sends the requests for the pods of simulated nodes, with a concurrency limit for each kind. Thread-safe. */
 @SuppressWarnings("FutureReturnValueIgnored") // results and failures reach the loop as messages
@@ -44,28 +44,29 @@ final class ApiPodWriter implements PodApi {
     private static final int EVENT_CALLS_MAX = 48;
     /** The total limit on in-flight requests. */
     static final int CALLS_MAX = NodeLoop.POD_CALLS_MAX + OBJECT_CALLS_MAX + EVENT_CALLS_MAX;
-    /** Maximum number of queued events. Beyond it, Normal events are dropped first. */
-    private static final int EVENTS_WAITING_MAX = 50_000;
 
     /** The status codes with which validation, authorization and admission refuse a write. */
     private static final Set<Integer> REFUSALS = Set.of(400, 403, 413, 422);
 
     private final NodeClients clients;
     private final ApiSender sender;
+    private final KubeletEvents events;
     private final PodWatches watches;
     private final ProgramExecutor programs;
     private final CallGate objectCalls;
     private final CallGate eventCalls;
     private final CallGate kubemarkWrites = new CallGate(1, Integer.MAX_VALUE);
 
-    ApiPodWriter(NodeClients clients, ApiSender sender, PodWatches watches, ProgramExecutor programs,
+    ApiPodWriter(NodeClients clients, ApiSender sender, KubeletEvents events, PodWatches watches,
+            ProgramExecutor programs,
             MeterRegistry registry) {
         this.clients = clients;
         this.sender = sender;
+        this.events = events;
         this.watches = watches;
         this.programs = programs;
         this.objectCalls = sender.gate("object", OBJECT_CALLS_MAX, Integer.MAX_VALUE);
-        this.eventCalls = sender.gate("event", EVENT_CALLS_MAX, EVENTS_WAITING_MAX);
+        this.eventCalls = sender.gate("event", EVENT_CALLS_MAX, HeapShare.NODE_EVENTS.bytes());
         registry.more().counter("hollow_events_dropped", Tags.empty(), eventCalls, CallGate::dropped);
     }
 
@@ -85,7 +86,7 @@ final class ApiPodWriter implements PodApi {
 
     @Override
     public void patchPod(int node, PodView pod, ObjectNode patch) {
-        ApiRequest request = ApiSender.patch(path(pod).sub("status"), patch).withAccept(ApiSender.CHEAPEST);
+        ApiRequest request = ApiSender.patch(path(pod).sub("status"), patch).withoutResponseBody();
         write(node, () -> sender.send(node, request, answer -> written(node, pod, answer)));
     }
 
@@ -169,11 +170,6 @@ final class ApiPodWriter implements PodApi {
 
     @Override
     public void podEvent(String node, PodView pod, String field, EventType type, String reason, String message) {
-        ObjectNode about = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Pod")
-                .put("namespace", pod.namespace()).put("name", pod.name()).put("uid", pod.uid());
-        if (!field.isEmpty()) {
-            about.put("fieldPath", field);
-        }
-        sender.event(eventCalls, node, pod.namespace(), pod.name(), about, type, reason, message);
+        events.ofPod(eventCalls, node, pod, field, type, reason, message);
     }
 }

@@ -1,8 +1,6 @@
 package io.myriad.hollow;
 
-import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,44 +14,28 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.tree.JsonNodes;
-import io.myriad.api.value.Timestamps;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ApiResponse;
 import io.myriad.control.client.Futures;
 import io.myriad.control.client.PatchType;
-import io.myriad.control.client.Resources;
-import io.myriad.control.events.RecordedReasons;
-import io.myriad.hollow.api.EventType;
 import io.myriad.hollow.api.NodeInput;
 
-/** Sends the simulated kubelets' requests and events, and passes the responses to their loop. Thread-safe. */
+/** Sends the simulated kubelets' requests, and passes the responses to their loop. Thread-safe. */
 final class ApiSender {
     private static final Logger log = LoggerFactory.getLogger(ApiSender.class);
 
-    /** The Accept header for responses that are not read. Protobuf needs no conversion on the server. */
-    static final String CHEAPEST = ApiRequest.PROTOBUF + "," + ApiRequest.JSON;
-    /** Limits event messages, which may quote very long pod fields. */
-    private static final int EVENT_MESSAGE_LENGTH_MAX = 4_096;
-    /** Maximum number of queued events of each kind for a node in Kubemark mode. Further ones are dropped. */
-    private static final int NODE_EVENTS_WAITING_MAX = 256;
-
     private final NodeClients clients;
-    private final InstantSource clock;
     private final MeterRegistry registry;
-    private final AtomicLong eventNumber;
     private Consumer<NodeInput> loop = input -> {};
 
-    ApiSender(NodeClients clients, InstantSource clock, MeterRegistry registry) {
+    ApiSender(NodeClients clients, MeterRegistry registry) {
         this.clients = clients;
-        this.clock = clock;
         this.registry = registry;
-        this.eventNumber = new AtomicLong(clock.millis() * 1_000_000);
     }
 
     /** Creates a concurrency limit for one kind of request, with its gauges. */
-    CallGate gate(String kind, int callsMax, int waitingMax) {
+    CallGate gate(String kind, int callsMax, long waitingMax) {
         CallGate gate = new CallGate(callsMax, waitingMax);
         registry.gauge("hollow_calls", Tags.of("kind", kind), gate, CallGate::calls);
         registry.gauge("hollow_calls_waiting", Tags.of("kind", kind), gate, CallGate::waiting);
@@ -130,38 +112,5 @@ final class ApiSender {
     /** Passes a message to the loop. Blocks while its mailbox is full, so the loop's own thread must not call it. */
     void tell(NodeInput input) {
         loop.accept(input);
-    }
-
-    /** Records an event from the kubelet of {@code node}. */
-    void event(CallGate gate, String node, String namespace, String name, ObjectNode about, EventType type,
-            String reason, String message) {
-        namedEvent(gate, node, namespace, name + "." + Long.toHexString(eventNumber.incrementAndGet()), about, type,
-                reason,
-                message);
-    }
-
-    /** Records an event with the given object name. It is dropped if that name is taken. */
-    void namedEvent(CallGate gate, String node, String namespace, String name, ObjectNode about, EventType type,
-            String reason, String message) {
-        if (!RecordedReasons.include(reason)) {
-            return;
-        }
-        String now = Timestamps.format(clock.instant());
-        String shortened = message.substring(0, Math.min(message.length(), EVENT_MESSAGE_LENGTH_MAX));
-        int kubelet = clients.withIdentity(node);
-        // The request is built when it is sent, so that queued events take little memory and dropped ones little time.
-        clients.gate(kubelet, gate, NODE_EVENTS_WAITING_MAX).call(type == EventType.WARNING, () -> {
-            ObjectNode event = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Event");
-            event.putObject("metadata").put("namespace", namespace).put("name", name);
-            event.set("involvedObject", about);
-            event.put("reason", reason)
-                    .put("message", shortened)
-                    .put("type", type.text);
-            event.putObject("source").put("component", "kubelet").put("host", node);
-            event.put("firstTimestamp", now).put("lastTimestamp", now).put("count", 1)
-                    .put("reportingComponent", "kubelet").put("reportingInstance", node);
-            ApiRequest request = json("POST", ApiPath.of(Resources.EVENTS).in(namespace), event).withAccept(CHEAPEST);
-            return clients.call(kubelet, client -> client.sendAsync(request));
-        });
     }
 }

@@ -21,6 +21,11 @@ final class CallGate {
     /** The figures of a gate and its siblings. */
     private record Totals(AtomicInteger calls, AtomicInteger waiting, AtomicLong dropped) {}
 
+    /** A request that takes more than one unit of the queue's capacity. */
+    interface Weighted extends Supplier<CompletableFuture<?>> {
+        int weight();
+    }
+
     private final Totals totals;
     private final int callsMax;
     private final SheddingQueue<Supplier<CompletableFuture<?>>> waiting;
@@ -28,16 +33,16 @@ final class CallGate {
 
     /**
      * @param callsMax the maximum number of in-flight requests
-     * @param waitingMax the maximum number of queued requests; further ones are dropped
+     * @param waitingMax the capacity of the queue, in requests or their {@link Weighted#weight}; further ones are dropped
      */
-    CallGate(int callsMax, int waitingMax) {
+    CallGate(int callsMax, long waitingMax) {
         this(callsMax, waitingMax, new Totals(new AtomicInteger(), new AtomicInteger(), new AtomicLong()));
     }
 
-    private CallGate(int callsMax, int waitingMax, Totals totals) {
+    private CallGate(int callsMax, long waitingMax, Totals totals) {
         this.totals = totals;
         this.callsMax = callsMax;
-        this.waiting = new SheddingQueue<>(waitingMax);
+        this.waiting = new SheddingQueue<>(waitingMax, call -> call instanceof Weighted large ? large.weight() : 1);
     }
 
     /** Returns a gate with its own limits, whose requests count in the figures of this one. */
@@ -54,11 +59,9 @@ final class CallGate {
     void call(boolean important, Supplier<CompletableFuture<?>> call) {
         synchronized (this) {
             if (calls >= callsMax) {
-                if (waiting.add(call, important)) {
-                    totals.waiting.incrementAndGet();
-                } else {
-                    totals.dropped.incrementAndGet();
-                }
+                int dropped = waiting.add(call, important);
+                totals.waiting.addAndGet(1 - dropped);
+                totals.dropped.addAndGet(dropped);
                 return;
             }
             calls++;

@@ -57,11 +57,12 @@ public final class HollowNodeService implements Service {
         this.metricsText = metricsText;
         this.registry = registry;
         this.clients = clients;
-        this.sender = new ApiSender(clients, Clock.systemUTC(), registry);
+        this.sender = new ApiSender(clients, registry);
+        KubeletEvents events = new KubeletEvents(clients, Clock.systemUTC());
         this.stages = new SimulatedStages(options, clients, sender, registry);
-        ApiPodWriter podWriter = new ApiPodWriter(clients, sender, stages.podWatches, programs, registry);
+        ApiPodWriter podWriter = new ApiPodWriter(clients, sender, events, stages.podWatches, programs, registry);
         this.loop = new NodeLoop(options.profile(), options.shard(), registrations(options),
-                new ApiNodeWriter(clients, sender, stages.controller::holdsNode), podWriter, Clock.systemUTC(),
+                new ApiNodeWriter(clients, sender, events, stages.controller::holdsNode), podWriter, Clock.systemUTC(),
                 ThreadLocalRandom.current(), millis());
         this.thread = Thread.ofPlatform().name("hollow-nodes").unstarted(() -> loop.run(HollowNodeService::millis));
         this.pools = new PoolSync(new PoolReconciler(PoolApi.of(clients.client()), options.pools(),

@@ -35,8 +35,8 @@ final class NodeCertificates implements AutoCloseable {
         this.signer = CertificateSigner.read(options.signingCertificate(), options.signingKey());
         this.clock = clock;
         if (signer.expires().isBefore(clock.instant())) {
-            throw new IOException("the CA certificate " + options.signingCertificate() + " expired at "
-                    + signer.expires());
+            throw new IOException("--cluster-signing-cert-file " + options.signingCertificate() + " expired at "
+                    + signer.expires() + ": renew the CA certificate");
         }
     }
 

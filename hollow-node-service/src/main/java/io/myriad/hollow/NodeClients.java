@@ -63,8 +63,10 @@ final class NodeClients implements AutoCloseable {
                 .withRoute(options.route().ofKubelet(new HandshakeLimit(HANDSHAKES_MAX)));
         this.separate = told.separateConnections();
         // The sum of all per-kind limits, so that no kind of request waits for another.
-        this.client = ApiClient.create(options.withConnections(REQUEST_CONNECTIONS)
-                .withRequestsMax(ApiNodeWriter.CALLS_MAX + ApiPodWriter.CALLS_MAX + PoolSync.CALLS_MAX), registry);
+        this.client = ApiClient.create(
+                options.withConnections(REQUEST_CONNECTIONS).withRoute(options.route().ofComponent())
+                        .withRequestsMax(ApiNodeWriter.CALLS_MAX + ApiPodWriter.CALLS_MAX + PoolSync.CALLS_MAX),
+                registry);
         // Disable metrics for the watch client: series for thousands of watches would swamp all others.
         silent.config().meterFilter(MeterFilter.deny());
         this.watchClient = ApiClient.create(options.withConnections(1), silent);
@@ -131,7 +133,7 @@ final class NodeClients implements AutoCloseable {
      * time, whatever the other nodes do.
      *
      * @param gate the limit that the other nodes share
-     * @param waitingMax the maximum number of the node's queued requests
+     * @param waitingMax the capacity of the node's queue
      */
     CallGate gate(int node, CallGate gate, int waitingMax) {
         Own one = isKubemark() ? own(node) : null;

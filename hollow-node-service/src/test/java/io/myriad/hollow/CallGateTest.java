@@ -10,6 +10,28 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class CallGateTest {
+    private record Heavy(int weight) implements CallGate.Weighted {
+        @Override
+        public CompletableFuture<?> get() {
+            return new CompletableFuture<>();
+        }
+    }
+
+    @Test
+    void theQueueIsLimitedByWeight() {
+        CallGate gate = new CallGate(1, 100);
+        for (int i = 0; i < 5; i++) {
+            gate.call(false, new Heavy(30));
+        }
+        assertThat(gate.waiting()).isEqualTo(3);
+        assertThat(gate.dropped()).isEqualTo(1);
+
+        gate.call(true, new Heavy(60));
+
+        assertThat(gate.waiting()).isEqualTo(2);
+        assertThat(gate.dropped()).isEqualTo(3);
+    }
+
     @Test
     void letsOnlySoManyCallsThroughAtATime() {
         CallGate gate = new CallGate(2, 3);

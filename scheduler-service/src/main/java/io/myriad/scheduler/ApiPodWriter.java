@@ -117,7 +117,7 @@ final class ApiPodWriter implements PodWriter {
         binding.putObject("metadata").put("name", pod.name()).put("namespace", pod.namespace()).put("uid", pod.uid());
         binding.putObject("target").put("kind", "Node").put("name", pod.node());
         ApiRequest request = ApiRequest.of("POST", path(pod).sub("binding").text()).withBody(ApiRequest.JSON,
-                JsonWriter.write(binding));
+                JsonWriter.write(binding)).withoutResponseBody();
         return client.sendAsync(request).thenAccept(answer -> {});
     }
 

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.component.ReplicatedComponent;
 import io.myriad.control.events.EventRecorder;
+import io.myriad.process.HeapShare;
 import io.myriad.scheduler.config.ExtenderSettings;
 import io.myriad.scheduler.config.Scheduling;
 import io.myriad.scheduler.core.ClusterState;
@@ -50,7 +51,8 @@ public final class SchedulerService implements Service, ReplicatedComponent.Work
         }
         ApiClient client = component.client();
         names.forEach(name -> events.put(name, new EventRecorder(client, EventRecorder.Api.EVENTS, name,
-                name + "-" + component.identity(), Clock.systemUTC(), registry)));
+                name + "-" + component.identity(), Clock.systemUTC(), registry,
+                HeapShare.SCHEDULER_EVENTS.bytes() / names.size())));
         ExtenderObjects objects = new ExtenderObjects(client);
         HttpExtenders extenders = scheduling.extenders().isEmpty()
                 ? null

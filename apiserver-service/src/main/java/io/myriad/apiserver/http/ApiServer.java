@@ -1,6 +1,7 @@
 package io.myriad.apiserver.http;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.internal.PlatformDependent;
+import jdk.management.VirtualThreadSchedulerMXBean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +41,7 @@ import io.myriad.apiserver.authorization.Impersonation;
 import io.myriad.apiserver.balance.ConnectionBalancer;
 import io.myriad.apiserver.discovery.DiscoveryDocuments;
 import io.myriad.apiserver.flowcontrol.FlowControl;
+import io.myriad.apiserver.http.batch.BatchHandler;
 import io.myriad.apiserver.http.call.CallHandler;
 import io.myriad.apiserver.http.call.RequestAuditor;
 import io.myriad.apiserver.http.call.RequestDeadlines;
@@ -257,12 +260,14 @@ public final class ApiServer implements AutoCloseable {
         MeterRequestMetrics metrics = new MeterRequestMetrics(content.metrics(), content.catalog(), clients, clock);
         this.deadlines = new RequestDeadlines(settings.requestTimeout());
         WriteGate gate = new WriteGate(settings.writeOrder(), Runtime.getRuntime().availableProcessors(),
+                ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class)::getQueuedVirtualThreadCount,
                 WriteGate.MAX_WAIT, content.metrics());
-        this.handler = new ApiFrontend(guards, interceptor, gate, limits,
+        ApiFrontend chain = new ApiFrontend(guards, interceptor, gate, limits,
                 new LargeRequests(HeapShare.API_REQUESTS.bytes() - waitingBytes, LARGE_REQUEST_WAIT), router, results,
                 metrics,
                 settings.goAwayChance(), verbosity, deadlines,
                 access.audit() == null ? null : new RequestAuditor(access.audit(), content.schema()), random);
+        this.handler = new BatchHandler(chain, results, Thread::startVirtualThread, meters);
     }
 
     /** Returns the costs of the largest clients. */

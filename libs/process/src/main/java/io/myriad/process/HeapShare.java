@@ -25,7 +25,11 @@ public enum HeapShare {
     /**
      * The informer caches of controllers, scheduler and nodes. Not enforced, since their size follows from the objects.
      */
-    INFORMERS(70, 12);
+    INFORMERS(70, 10),
+    /** The Events that the scheduler has yet to send. */
+    SCHEDULER_EVENTS(10, 1),
+    /** The Events that simulated nodes have yet to send. */
+    NODE_EVENTS(10, 1);
 
     private static final long PERCENT = 100;
     private static volatile boolean together;

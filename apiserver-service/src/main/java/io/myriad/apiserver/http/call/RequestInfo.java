@@ -99,6 +99,11 @@ public record RequestInfo(boolean isResource, String path, String verb, String p
         return namespace.isEmpty() ? "cluster" : "namespace";
     }
 
+    /** Returns the {@code scope} label of a running watch, for which a name in the field selector counts too. */
+    public String watchScope() {
+        return name.isEmpty() ? scope() : "resource";
+    }
+
     /** Returns the authorization attributes. For a Namespace object, the namespace attribute is its own name. */
     public Authorizer.Attributes attributes(User user) {
         boolean isNamespace = resource.equals("namespaces") && namespace.isEmpty() && named();

@@ -38,7 +38,7 @@ public final class Warnings implements WarningRecorder {
         waitedNanos += nanos;
     }
 
-    /** Returns the time spent waiting for admission webhooks. */
+    /** Returns the time spent waiting in the queues of flow control and for admission webhooks. */
     public long waitedNanos() {
         return waitedNanos;
     }

@@ -16,6 +16,7 @@ import io.myriad.api.codec.ObjectView;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.codec.Varints;
 import io.myriad.api.codec.WireReader;
+import io.myriad.api.codec.output.Omission;
 import io.myriad.api.codec.output.ProtobufToJson;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
@@ -32,6 +33,7 @@ public final class ObjectEncoder {
     public static final String META_GROUP = "meta.k8s.io";
     public static final String PARTIAL = "PartialObjectMetadata";
     private static final int METADATA_FIELD = 1;
+    private static final int MANAGED_FIELDS_FIELD = 17;
 
     private final ObjectType partialType;
     private final FieldPath metadata;
@@ -130,6 +132,34 @@ public final class ObjectEncoder {
             out.write(bytes, metadata.offset(), metadata.length());
         }
         return out.toByteArray();
+    }
+
+    /** Returns the protobuf message of an object or of its PartialObjectMetadata, as the format requires. */
+    public byte[] message(ServedResource resource, CachedObject object, OutputFormat format) {
+        byte[] message = format.view() == OutputFormat.View.METADATA
+                ? partialMessage(resource, object)
+                : message(resource, object);
+        return format.omission() == Omission.MANAGED_FIELDS ? withoutManagedFields(message) : message;
+    }
+
+    /** Removes the managed fields from a message that starts with its metadata, as all encoders write it. */
+    private static byte[] withoutManagedFields(byte[] message) {
+        WireReader top = new WireReader(message);
+        if (!top.next() || top.fieldNumber() != METADATA_FIELD) {
+            return message;
+        }
+        ByteArraySink metadata = new ByteArraySink(512);
+        for (WireReader field = top.message(); field.next();) {
+            if (field.fieldNumber() != MANAGED_FIELDS_FIELD) {
+                metadata.write(message, field.fieldOffset(), field.end() - field.fieldOffset());
+            }
+        }
+        int rest = message.length - top.end();
+        byte[] shorter = new byte[1 + Varints.size(metadata.size()) + metadata.size() + rest];
+        shorter[0] = (byte) Protobuf.lengthDelimitedTag(METADATA_FIELD);
+        System.arraycopy(metadata.array(), 0, shorter, Varints.put(shorter, 1, metadata.size()), metadata.size());
+        System.arraycopy(message, top.end(), shorter, shorter.length - rest, rest);
+        return shorter;
     }
 
     /** Encodes a tree as protobuf, wrapped in the {@code runtime.Unknown} envelope. */

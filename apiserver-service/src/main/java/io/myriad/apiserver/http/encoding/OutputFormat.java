@@ -11,6 +11,7 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.output.MediaType;
+import io.myriad.api.codec.output.Omission;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.StatusTree;
 
@@ -22,8 +23,10 @@ import io.myriad.apiserver.http.call.StatusTree;
  * @param viewVersion the {@code meta.k8s.io} version of the view
  * @param pretty whether JSON is indented
  * @param list whether PartialObjectMetadataList was requested
+ * @param omission what the client does not read
  */
-public record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pretty, boolean list) {
+public record OutputFormat(Encoding encoding, View view, String viewVersion, boolean pretty, boolean list,
+        Omission omission) {
     /** The supported response encodings. */
     public enum Encoding {
         JSON("application/json"), YAML("application/yaml"), PROTOBUF("application/vnd.kubernetes.protobuf");
@@ -55,7 +58,7 @@ public record OutputFormat(Encoding encoding, View view, String viewVersion, boo
     private static final Set<Encoding> TEXT = EnumSet.of(Encoding.JSON, Encoding.YAML);
 
     OutputFormat(Encoding encoding, View view, String viewVersion, boolean pretty) {
-        this(encoding, view, viewVersion, pretty, false);
+        this(encoding, view, viewVersion, pretty, false, Omission.NOTHING);
     }
 
     /**
@@ -145,7 +148,7 @@ public record OutputFormat(Encoding encoding, View view, String viewVersion, boo
         boolean indented = pretty || "1".equals(clause.parameters().get("pretty"));
         if (as == null) {
             boolean converts = clause.parameters().containsKey("g") || clause.parameters().containsKey("v");
-            return converts ? null : new OutputFormat(encoding, View.PLAIN, "v1", indented);
+            return converts ? null : new OutputFormat(encoding, View.PLAIN, "v1", indented, false, Omission.of(clause));
         }
         String version = clause.parameters().getOrDefault("v", "");
         if (!views || !"meta.k8s.io".equals(clause.parameters().get("g"))
@@ -157,7 +160,7 @@ public record OutputFormat(Encoding encoding, View view, String viewVersion, boo
                     ? null
                     : new OutputFormat(encoding, View.TABLE, version, indented);
             case "PartialObjectMetadata", "PartialObjectMetadataList" -> new OutputFormat(encoding, View.METADATA,
-                    version, indented, as.endsWith("List"));
+                    version, indented, as.endsWith("List"), Omission.of(clause));
             default -> null;
         };
     }

@@ -14,6 +14,7 @@ import io.myriad.api.codec.Envelope;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.ProtobufReader;
 import io.myriad.api.codec.ProtobufWriter;
+import io.myriad.api.codec.output.Omission;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.tree.JsonNodes;
@@ -27,6 +28,8 @@ import io.myriad.apiserver.table.PrinterColumns;
 
 /** Writes the result of an operation in the negotiated format. */
 public final class ResultWriter {
+    private static final byte[] NO_BODY = {};
+
     private final ObjectEncoder encoder;
     private final ListWriter lists;
     private final PrinterColumns columns;
@@ -74,6 +77,11 @@ public final class ResultWriter {
     public void write(HttpCall call, Result result, OutputFormat format) {
         if (!(result instanceof Result.Success)) {
             format.requireFit(result instanceof Result.Listing);
+        }
+        // The audit log may need the body.
+        if (format.omission() == Omission.BODY && call.audit() == null && result instanceof Result.Stored stored) {
+            call.respond(stored.code(), NO_BODY);
+            return;
         }
         switch (result) {
             case Result.Listing listing -> lists.write(call, listing.resource(), listing.list(), format);
@@ -132,7 +140,7 @@ public final class ResultWriter {
                 byte[] body;
                 if (protobuf) {
                     body = Envelope.wrap(ObjectEncoder.META_GROUP + "/" + format.viewVersion(), ObjectEncoder.PARTIAL,
-                            encoder.partialMessage(resource, stored.object()));
+                            encoder.message(resource, stored.object(), format));
                 } else {
                     ByteArraySink out = new ByteArraySink(1024);
                     encoder.partialJson(resource, stored.object(), format.viewVersion(), out);
@@ -145,7 +153,7 @@ public final class ResultWriter {
                 byte[] body;
                 if (protobuf) {
                     body = Envelope.wrap(resource.kind().apiVersion(), resource.kind().kind(),
-                            encoder.message(resource, stored.object()));
+                            encoder.message(resource, stored.object(), format));
                 } else {
                     ByteArraySink out = new ByteArraySink(stored.object().bytes().length * 3 + 256);
                     encoder.json(resource, stored.object(), true, out);

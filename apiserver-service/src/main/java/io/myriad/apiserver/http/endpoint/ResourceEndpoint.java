@@ -148,7 +148,7 @@ public final class ResourceEndpoint {
             if (stream == null) {
                 return;
             }
-            WatchMetrics.Meters counted = metrics.of(resource.name(), info.scope());
+            WatchMetrics.Meters counted = metrics.of(resource.name(), info.watchScope());
             WatchFrames frames = new WatchFrames(resource, format, results, call, !webSocket, counted);
             WatchResponse response = watches.add(counted.running(), call.account(),
                     done -> new WatchResponse(cursor, frames::append, stream, loops,

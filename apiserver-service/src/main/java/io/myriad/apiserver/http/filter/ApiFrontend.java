@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -190,7 +191,11 @@ public final class ApiFrontend implements CallHandler {
         Authorizer.Attributes attributes = info.attributes(user);
         Flow flow = limits.classify(attributes);
         // Before seats are acquired, so that a waiting write holds no seat that one of a higher priority needs.
+        long startNanos = System.nanoTime();
         boolean counted = gate.enter(info, flow.levelName(), call.body().length);
+        if (counted) {
+            call.warnings().waited(System.nanoTime() - startNanos);
+        }
         try {
             serveAs(call, info, attributes, flow);
         } finally {
@@ -305,8 +310,9 @@ public final class ApiFrontend implements CallHandler {
     private void report(HttpCall call, RequestInfo info) {
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - call.startNanos());
         int level = verbosity.level();
-        boolean wanted = call.status() >= 500 || level >= 6 || level >= 4 && call.status() >= 400;
-        if (wanted || millis >= SLOW_MILLIS && !info.verb().equals("watch")) {
+        boolean full = call.status() == HttpResponseStatus.INSUFFICIENT_STORAGE.code(); // as for every Event of a burst
+        boolean wanted = call.status() >= 500 && !full || level >= 6 || level >= 4 && call.status() >= 400;
+        if (wanted || full || millis >= SLOW_MILLIS && !info.verb().equals("watch")) {
             log.info(wanted ? null : LogMarkers.MAY_FLOOD, "{} {} {} in {} ms from {}", call.method(), call.path(),
                     call.status(), millis, call.remoteAddress());
         }

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -17,24 +18,35 @@ import io.myriad.apiserver.http.call.RequestInfo;
 
 /**
  * Starts writes in the order of their {@link WritePriority}. It only delays them: a write that has waited too long, or
- * finds its queue full, starts anyway. No priority starves, and slow webhooks cannot block the gate. Thread-safe.
+ * finds its queue full, starts anyway. No priority starves, and slow webhooks cannot block the gate. While requests wait
+ * for a processor, writes wait longer, since starting more of them would only delay all others. Thread-safe.
  */
 public final class WriteGate {
     /** Below the one second from which a request is logged as slow. */
     public static final Duration MAX_WAIT = Duration.ofMillis(750);
-    private static final int MAX_QUEUE_LENGTH = 1_024;
+    /** While the processors are busy, a write waits up to this many times {@link #MAX_WAIT}. */
+    static final int MAX_WAITS = 8;
+    /** The number of requests per core that wait for a processor, from which the processors count as busy. */
+    static final int BUSY_BACKLOG = 16;
+    /** Enough for a write of each kubelet in a large cluster. */
+    private static final int MAX_QUEUE_LENGTH = 8_192;
     private static final WritePriority[] PRIORITIES = WritePriority.values();
 
     private final WriteOrder order;
     private final int cores;
+    private final LongSupplier backlog;
     private final long maxWaitNanos;
     private final Map<WritePriority, ArrayDeque<CountDownLatch>> queues = new EnumMap<>(WritePriority.class);
     private int inFlight;
 
-    /** @param cores the number of processors, to which the limits on in-flight writes are proportional */
-    public WriteGate(WriteOrder order, int cores, Duration maxWait, MeterRegistry registry) {
+    /**
+     * @param cores the number of processors, to which the limits on in-flight writes are proportional
+     * @param backlog the number of requests that wait for a processor
+     */
+    public WriteGate(WriteOrder order, int cores, LongSupplier backlog, Duration maxWait, MeterRegistry registry) {
         this.order = order;
         this.cores = cores;
+        this.backlog = backlog;
         this.maxWaitNanos = maxWait.toNanos();
         for (WritePriority priority : EnumSet.complementOf(EnumSet.of(WritePriority.HEARTBEAT))) {
             Gauge.builder("myriad_waiting_writes", () -> waiting(priority))
@@ -59,9 +71,12 @@ public final class WriteGate {
     void enter(WritePriority priority) {
         CountDownLatch turn = enqueue(priority);
         try {
-            if (turn == null || turn.await(maxWaitNanos, TimeUnit.NANOSECONDS)) {
-                return;
-            }
+            int waits = 0;
+            do {
+                if (turn == null || turn.await(maxWaitNanos, TimeUnit.NANOSECONDS)) {
+                    return;
+                }
+            } while (++waits < MAX_WAITS && backlog.getAsLong() >= (long) BUSY_BACKLOG * cores);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the request has timed out, which its next blocking call reports
         }

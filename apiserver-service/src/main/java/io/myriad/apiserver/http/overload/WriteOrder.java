@@ -24,7 +24,7 @@ public record WriteOrder(List<String> nodeLevels, List<String> controllerLevels)
         }
         return switch (info.resource()) {
             case "leases" -> node && info.verb().equals("update") ? WritePriority.HEARTBEAT : null;
-            case "events" -> info.verb().equals("create") ? WritePriority.EVENT : null;
+            case "events" -> info.verb().equals("create") || info.verb().equals("patch") ? WritePriority.EVENT : null;
             case "pods" -> ofPod(info.verb(), info.subresource(), node);
             default -> null;
         };

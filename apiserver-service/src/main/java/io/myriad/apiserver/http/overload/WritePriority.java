@@ -12,7 +12,7 @@ public enum WritePriority {
     COMPLETION(64),
     /** Writes by which a controller causes further ones: creations and deletions of pods. */
     CREATION(48),
-    /** Creations of Events. */
+    /** Creations and patches of Events. */
     EVENT(24);
 
     private final long inFlightPerCore;

@@ -155,9 +155,7 @@ public final class WatchFrames {
         CachedObject object = event.object();
         boolean partial = format.view() == OutputFormat.View.METADATA;
         if (object != null) {
-            appendProtobuf(event.type(), envelope, partial
-                    ? results.encoder().partialMessage(resource, object)
-                    : results.encoder().message(resource, object), out);
+            appendProtobuf(event.type(), envelope, results.encoder().message(resource, object, format), out);
         } else if (event.type() == EventType.ERROR) {
             appendProtobuf(event.type(), new StreamingEnvelope(StatusTree.KIND),
                     ProtobufWriter.write(tree(event), statusType), out);

@@ -5,7 +5,9 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 
 import io.netty.channel.EventLoop;
 import org.slf4j.Logger;
@@ -38,12 +40,40 @@ public final class WatchLoops {
 
     private static final Logger log = LoggerFactory.getLogger(WatchLoops.class);
 
+    /** Under load, an event loop sends new events at most this often. */
+    static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    /** The number of times that it may send them at shorter intervals, so that a chain of writes is not slowed down. */
+    static final int BURST = 40;
+
     private final Map<EventLoop, Loop> loops = new ConcurrentHashMap<>();
+    private final LongSupplier nanoTime;
+
+    public WatchLoops() {
+        this(System::nanoTime);
+    }
+
+    WatchLoops(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    /**
+     * Schedules a watch that has new events. If they are frequent, it waits for further ones, which then share its
+     * writes. May be called from any thread; does not block.
+     */
+    void scheduleForEvents(Task turn) {
+        if (turn.scheduled().compareAndSet(false, true)) {
+            loopOf(turn).scheduleForEvents(turn);
+        }
+    }
+
+    private Loop loopOf(Task turn) {
+        return loops.computeIfAbsent(turn.stream().loop(), loop -> new Loop(loop, nanoTime));
+    }
 
     /** Schedules a watch unless it is already scheduled. May be called from any thread; does not block. */
     void schedule(Task turn) {
         if (turn.scheduled().compareAndSet(false, true)) {
-            loops.computeIfAbsent(turn.stream().loop(), Loop::new).schedule(turn);
+            loopOf(turn).schedule(turn);
         }
     }
 
@@ -52,20 +82,47 @@ public final class WatchLoops {
         private final Queue<Task> pending = new ConcurrentLinkedQueue<>();
         private final AtomicBoolean scheduled = new AtomicBoolean();
         private final Map<Object, ResponseStream> toFlush = new HashMap<>();
+        private final AtomicBoolean paced = new AtomicBoolean();
+        private final LongSupplier nanoTime;
+        /** When new events may be sent next. Only the thread that sets {@link #paced} accesses it. */
+        private long nextNanos;
 
-        Loop(EventLoop loop) {
+        Loop(EventLoop loop, LongSupplier nanoTime) {
             this.loop = loop;
+            this.nanoTime = nanoTime;
+            this.nextNanos = nanoTime.getAsLong() - BURST * INTERVAL_NANOS;
+        }
+
+        void scheduleForEvents(Task turn) {
+            pending.add(turn);
+            if (!paced.compareAndSet(false, true)) {
+                return;
+            }
+            long now = nanoTime.getAsLong();
+            long delay = Math.max(nextNanos - now, -BURST * INTERVAL_NANOS) + INTERVAL_NANOS;
+            nextNanos = now + delay;
+            Runnable task = () -> {
+                paced.set(false);
+                serve();
+            };
+            if (delay > 0) {
+                var _ = loop.schedule(task, delay, TimeUnit.NANOSECONDS);
+            } else {
+                loop.execute(task);
+            }
         }
 
         void schedule(Task turn) {
             pending.add(turn);
             if (scheduled.compareAndSet(false, true)) {
-                loop.execute(this::serve);
+                loop.execute(() -> {
+                    scheduled.set(false);
+                    serve();
+                });
             }
         }
 
         private void serve() {
-            scheduled.set(false);
             // Run only the watches scheduled so far. Rescheduled ones run in the next task, after other work on the
             // loop.
             for (int left = pending.size(); left > 0; left--) {

@@ -17,7 +17,7 @@ public final class WatchSlot {
     public void ready() {
         WatchResponse current = response;
         if (current != null) {
-            loops.schedule(current);
+            loops.scheduleForEvents(current);
         }
     }
 

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
@@ -27,7 +29,11 @@ class WriteGateTest {
     private static final WriteOrder ORDER = new WriteOrder(List.of("node-high", "system"), List.of("workload-high"));
 
     private static WriteGate saturated(int cores, Duration maxWait) {
-        WriteGate gate = new WriteGate(ORDER, cores, maxWait, new SimpleMeterRegistry());
+        return saturated(cores, maxWait, () -> 0);
+    }
+
+    private static WriteGate saturated(int cores, Duration maxWait, LongSupplier backlog) {
+        WriteGate gate = new WriteGate(ORDER, cores, backlog, maxWait, new SimpleMeterRegistry());
         for (int i = 0; i < 200; i++) {
             gate.enter(WritePriority.HEARTBEAT);
         }
@@ -65,6 +71,15 @@ class WriteGateTest {
         WriteGate gate = saturated(2, Duration.ofMillis(1));
         gate.enter(WritePriority.EVENT);
         assertThat(gate.waiting(WritePriority.EVENT)).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,1", "2,3", "100,7"})
+    void writesWaitLongerWhileTheProcessorsAreBusy(int busyChecks, int expectedChecks) {
+        AtomicInteger checks = new AtomicInteger();
+        saturated(1, Duration.ofMillis(1), () -> checks.incrementAndGet() <= busyChecks ? WriteGate.BUSY_BACKLOG : 0)
+                .enter(WritePriority.EVENT);
+        assertThat(checks).hasValue(expectedChecks);
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.myriad.apiserver.http.watch;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
@@ -43,6 +44,23 @@ class WatchLoopsTest {
             }
         };
         return new Watch(turn, stream, new AtomicBoolean());
+    }
+
+    @Test
+    void frequentEventsAreSentTogether() {
+        channel.freezeTime();
+        WatchLoops loops = new WatchLoops(() -> 0);
+        Watch watch = watch("busy", () -> true);
+        for (int i = 0; i < WatchLoops.BURST + 10; i++) {
+            loops.scheduleForEvents(watch);
+            channel.runPendingTasks();
+        }
+        assertThat(calls).hasSize(WatchLoops.BURST);
+
+        channel.advanceTimeBy(WatchLoops.INTERVAL_NANOS, TimeUnit.NANOSECONDS);
+        channel.runPendingTasks();
+
+        assertThat(calls).hasSize(WatchLoops.BURST + 1);
     }
 
     @Test

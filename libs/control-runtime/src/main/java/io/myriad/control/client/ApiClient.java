@@ -18,6 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.codec.output.Omission;
 import io.myriad.api.schema.Schema;
 
 /**
@@ -229,10 +230,11 @@ public final class ApiClient implements AutoCloseable {
      * Returns the Accept header: protobuf for built-in types, which is much cheaper for both sides, and JSON for custom
      * resources.
      */
-    private static String accept(ApiPath path, String parameters) {
+    private String accept(ApiPath path, String parameters) {
         boolean builtin = Schema.builtin().resource(path.resource()) != null;
+        Omission unread = transport.options().route().isComponent() ? Omission.MANAGED_FIELDS : Omission.NOTHING;
         return builtin
-                ? ApiRequest.PROTOBUF + parameters + "," + ApiRequest.JSON + parameters
+                ? ApiRequest.PROTOBUF + parameters + unread.parameter() + "," + ApiRequest.JSON + parameters
                 : ApiRequest.JSON + parameters;
     }
 

@@ -6,6 +6,8 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.codec.output.Omission;
+
 /**
  * An API request, independent of the server that will handle it.
  *
@@ -23,6 +25,8 @@ public record ApiRequest(String method, String path, String query, String conten
         String accept, long timeoutMillis, String impersonated) {
     public static final String JSON = "application/json";
     public static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
+    /** If the server sends a body all the same, protobuf needs no conversion. */
+    private static final String NO_BODY = PROTOBUF + Omission.BODY.parameter() + "," + JSON;
 
     /** Creates a request without a body that accepts JSON. */
     public static ApiRequest of(String method, String path) {
@@ -39,6 +43,11 @@ public record ApiRequest(String method, String path, String query, String conten
 
     public ApiRequest withAccept(String newAccept) {
         return new ApiRequest(method, path, query, contentType, body, newAccept, timeoutMillis, impersonated);
+    }
+
+    /** Returns this request for a caller that reads only the status code of a successful response. */
+    public ApiRequest withoutResponseBody() {
+        return withAccept(NO_BODY);
     }
 
     public ApiRequest withTimeoutMillis(long newTimeoutMillis) {

@@ -58,6 +58,15 @@ final class Connections implements AutoCloseable {
      * all are full. The caller must {@link #release} it.
      */
     Connection acquire(URI server) {
+        return acquire(server, false);
+    }
+
+    /** Like {@link #acquire(URI)}, but prefers one connection for all writes, so that they share its batches. */
+    Connection acquireForBatch(URI server) {
+        return acquire(server, true);
+    }
+
+    private Connection acquire(URI server, boolean batchable) {
         CredentialChain identity = options.credentials().identity().get();
         synchronized (this) {
             if (closed) {
@@ -66,6 +75,13 @@ final class Connections implements AutoCloseable {
             for (int i = open.size() - 1; i >= 0; i--) { // backwards, since retiring may remove the element
                 if (open.get(i).identity != identity) {
                     retire(open.get(i));
+                }
+            }
+            for (int i = 0; batchable && i < open.size(); i++) {
+                Connection one = open.get(i);
+                if (one.http.isBatching() && isUsable(one, server)) {
+                    one.streams++;
+                    return one;
                 }
             }
             Connection best = leastLoaded(server);

@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.api.batch.Batch;
 import io.myriad.certificates.CredentialChain;
+import io.myriad.control.http.BatchingConnection;
 import io.myriad.control.http.HttpCall;
 import io.myriad.control.http.HttpRequest;
 import io.myriad.control.http.Network;
@@ -104,7 +106,7 @@ final class Transport implements AutoCloseable {
     }
 
     private ServerConnection open(URI server, @Nullable CredentialChain identity) {
-        if (options.servers().size() == 1 && !options.route().kubelet()) {
+        if (options.servers().size() == 1 && !options.route().isKubelet()) {
             for (InProcessServers siblings : ServiceLoader.load(InProcessServers.class)) {
                 ServerConnection sibling = siblings.connect(server, options.credentials());
                 if (sibling != null) {
@@ -113,7 +115,11 @@ final class Transport implements AutoCloseable {
             }
         }
         try {
-            return network.connect(server, identity, () -> servers.onGoAway(server));
+            ServerConnection connection = network.connect(server, identity, () -> servers.onGoAway(server));
+            return options.route().isComponent()
+                    ? new BatchingConnection(connection, executor, flush -> ClientTimer
+                            .after(TimeUnit.MILLISECONDS.toNanos(BatchingConnection.MAX_DELAY_MILLIS), flush))
+                    : connection;
         } catch (SSLException e) {
             throw new TransportException("cannot use the client's certificate: " + e.getMessage(), false, e);
         }
@@ -132,7 +138,9 @@ final class Transport implements AutoCloseable {
     Attempt attempt(ApiRequest request, String redirect, boolean compress, BufferingReceiver receiver) {
         String token = options.credentials().bearerToken().get();
         ServerPool.Server server = servers.current();
-        Connections.Connection connection = connections.acquire(server.uri());
+        Connections.Connection connection = options.route().isComponent() && isBatchable(request)
+                ? connections.acquireForBatch(server.uri())
+                : connections.acquire(server.uri());
         long startNanos = nanoTime();
         CompletableFuture<RawResponse> answer = receiver.answer;
         try {
@@ -150,6 +158,12 @@ final class Transport implements AutoCloseable {
         }
         answer.whenComplete((response, error) -> connections.release(connection));
         return new Attempt(answer, server, connection, startNanos, token);
+    }
+
+    private static boolean isBatchable(ApiRequest request) {
+        byte[] body = request.body();
+        return request.query().isEmpty()
+                && Batch.allows(request.method(), request.path(), body == null ? 0 : body.length);
     }
 
     /** Handles an attempt's 401, and returns whether there are other credentials now. May block. */
@@ -210,7 +224,7 @@ final class Transport implements AutoCloseable {
 
     /** Aborts an attempt that timed out. Its connection may be dead, so new requests use another, except a kubelet's. */
     void abandon(Attempt attempt) {
-        if (attempt.answer.cancel(true) && !options.route().kubelet()) {
+        if (attempt.answer.cancel(true) && !options.route().isKubelet()) {
             connections.replace(attempt.connection);
             servers.failed(attempt.server);
         }

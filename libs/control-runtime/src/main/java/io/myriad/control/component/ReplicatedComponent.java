@@ -126,7 +126,7 @@ public final class ReplicatedComponent implements AutoCloseable {
         this.kubeConfig = settings.api().config();
         ComponentCertificates.register(kubeConfig, settings.serving(), registry);
         ClientOptions options = kubeConfig.options(settings.api().servers(), settings.userAgent());
-        this.client = ApiClient.create(options, registry);
+        this.client = ApiClient.create(options.withRoute(options.route().ofComponent()), registry);
         // A separate client, so that lease renewals never queue behind other requests.
         this.electionClient = ApiClient.create(options.withUserAgent(settings.userAgent() + "/election")
                 .withConnections(1).withRequestTimeoutMillis(ELECTION_CALL_TIMEOUT_MILLIS).withRetriesMax(1),

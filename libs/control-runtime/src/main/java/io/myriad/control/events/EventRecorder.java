@@ -3,7 +3,6 @@ package io.myriad.control.events;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -38,10 +37,12 @@ import io.myriad.process.LogMarkers;
 public final class EventRecorder implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EventRecorder.class);
 
-    /** Maximum number of queued events. */
-    static final int QUEUE_MAX = 20_000;
+    /** The default memory for queued events: about 20,000. */
+    static final long QUEUE_BYTES = 6 << 20;
+    /** The approximate size of a queued event without its message. */
+    static final int EVENT_BYTES = 240;
     /** Maximum number of in-flight writes. The store commits concurrent writes together. */
-    static final int CALLS_MAX = 16;
+    static final int CALLS_MAX = 32;
 
     /** The events API to write to. Both serve the same objects. */
     public enum Api {
@@ -60,8 +61,7 @@ public final class EventRecorder implements AutoCloseable {
     private final InstantSource clock;
     private final EventCorrelator correlator = new EventCorrelator();
     /** Guarded by itself. */
-    private final SheddingQueue<Recorded> queue = new SheddingQueue<>(QUEUE_MAX);
-    private final Semaphore queued = new Semaphore(0);
+    private final SheddingQueue<Recorded> queue;
     /** The last in-flight write of each Event, after which its next one is sent. */
     private final Map<String, CompletableFuture<?>> inFlight = new ConcurrentHashMap<>();
     private final Semaphore calls = new Semaphore(CALLS_MAX);
@@ -75,6 +75,13 @@ public final class EventRecorder implements AutoCloseable {
      */
     public EventRecorder(ApiClient client, Api api, String component, String instance, InstantSource clock,
             MeterRegistry registry) {
+        this(client, api, component, instance, clock, registry, QUEUE_BYTES);
+    }
+
+    /** @param queueBytes the memory for queued events */
+    public EventRecorder(ApiClient client, Api api, String component, String instance, InstantSource clock,
+            MeterRegistry registry, long queueBytes) {
+        this.queue = new SheddingQueue<>(queueBytes, recorded -> EVENT_BYTES + recorded.event.message().length());
         this.client = client;
         this.api = api;
         this.component = component;
@@ -91,21 +98,19 @@ public final class EventRecorder implements AutoCloseable {
             return;
         }
         Recorded recorded = new Recorded(event, clock.instant());
-        boolean added;
         synchronized (queue) {
-            added = queue.add(recorded, event.warning());
-        }
-        if (added) {
-            queued.release();
-        } else {
-            dropped.increment();
+            dropped.increment(queue.add(recorded, event.warning()));
+            queue.notifyAll();
         }
     }
 
     private Recorded take() throws InterruptedException {
-        queued.acquire();
         synchronized (queue) {
-            return Objects.requireNonNull(queue.poll());
+            Recorded next;
+            while ((next = queue.poll()) == null) {
+                queue.wait();
+            }
+            return next;
         }
     }
 
@@ -163,10 +168,9 @@ public final class EventRecorder implements AutoCloseable {
         return request("POST", path(observation).named(""), ApiRequest.JSON, tree(observation));
     }
 
-    /** Sends a write. Its response is not read, so it is requested in the form that the server need not convert. */
     private CompletableFuture<ApiResponse> request(String method, ApiPath path, String contentType, ObjectNode body) {
         return client.sendAsync(ApiRequest.of(method, path.text()).withBody(contentType, JsonWriter.write(body))
-                .withAccept(ApiRequest.PROTOBUF + "," + ApiRequest.JSON));
+                .withoutResponseBody());
     }
 
     private ObjectNode tree(EventCorrelator.Observation observation) {

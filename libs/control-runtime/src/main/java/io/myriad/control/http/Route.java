@@ -11,35 +11,58 @@ import org.jspecify.annotations.Nullable;
  * @param connectTimeoutMillis the timeout for connecting, and again for each TLS handshake
  * @param connectRetriesMax the maximum number of retries after which a request fails if it cannot connect
  * @param handshakes the limit that this client shares with others
- * @param kubelet whether the client acts as a kubelet's: it uses the network even for a server in this JVM, and keeps a
- *         connection after a request has timed out, for as long as the server answers pings
+ * @param client the kind of client
  */
 public record Route(@Nullable Proxy proxy, String serverName, boolean compression, int connectTimeoutMillis,
-        int connectRetriesMax, HandshakeLimit handshakes, boolean kubelet) {
+        int connectRetriesMax, HandshakeLimit handshakes, Client client) {
+
+    /** The kinds of clients whose requests differ. */
+    public enum Client {
+        /** Sends each request as it is. */
+        PLAIN,
+        /** A service of the control plane. Myriad's API server gets its writes in batches, and omits managed fields. */
+        COMPONENT,
+        /**
+         * Uses the network even for a server in this JVM, and keeps a connection after a request has timed out, for as
+         * long as the server answers pings.
+         */
+        KUBELET
+    }
+
     /** The route between the services of a cluster. */
     public static final Route DIRECT = nearby(null, "");
 
     /** Returns a route within a cluster, where compression does not pay and another server may take over. */
     public static Route nearby(@Nullable Proxy proxy, String serverName) {
-        return new Route(proxy, serverName, false, 5_000, Integer.MAX_VALUE, HandshakeLimit.NONE, false);
+        return new Route(proxy, serverName, false, 5_000, Integer.MAX_VALUE, HandshakeLimit.NONE, Client.PLAIN);
     }
 
     /** Returns a route to a user's cluster, which may be far away. A failure to connect is usually permanent. */
     public static Route remote(@Nullable Proxy proxy, String serverName, boolean compression) {
-        return new Route(proxy, serverName, compression, 10_000, 3, HandshakeLimit.NONE, false);
+        return new Route(proxy, serverName, compression, 10_000, 3, HandshakeLimit.NONE, Client.PLAIN);
     }
 
     public Route withoutCompression() {
-        return new Route(proxy, serverName, false, connectTimeoutMillis, connectRetriesMax, handshakes, kubelet);
+        return new Route(proxy, serverName, false, connectTimeoutMillis, connectRetriesMax, handshakes, client);
     }
 
     /** Returns this route as a kubelet uses it, with client-go's timeouts. */
     public Route ofKubelet(HandshakeLimit sharedHandshakes) {
-        return new Route(proxy, serverName, compression, 10_000, 0, sharedHandshakes, true);
+        return new Route(proxy, serverName, compression, 10_000, 0, sharedHandshakes, Client.KUBELET);
     }
+
+    /** Returns this route as a service of the control plane uses it. */
+    public Route ofComponent() {
+        return new Route(proxy, serverName, compression, connectTimeoutMillis, connectRetriesMax, handshakes,
+                Client.COMPONENT);
+    }
+
+    public boolean isKubelet() { return client == Client.KUBELET; }
+
+    public boolean isComponent() { return client == Client.COMPONENT; }
 
     /** Returns the time without data after which a server is pinged. It has the same time to respond. */
     int silenceSeconds() {
-        return kubelet ? 30 : 10;
+        return isKubelet() ? 30 : 10;
     }
 }

@@ -8,6 +8,11 @@ public interface ServerConnection extends AutoCloseable {
     /** Returns the maximum number of concurrent requests, or 0 if the connection accepts no new ones. */
     int capacity();
 
+    /** Whether frequent writes are sent in batches, so that they need no stream each. */
+    default boolean isBatching() {
+        return false;
+    }
+
     /** Closes the connection immediately. In-flight requests fail. */
     @Override
     void close();

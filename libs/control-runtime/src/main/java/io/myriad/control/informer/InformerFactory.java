@@ -26,6 +26,10 @@ import io.myriad.control.client.Selection;
  * Informers are declared first, then {@link #start} starts those that are not running yet. Thread-safe.
  */
 public final class InformerFactory implements AutoCloseable {
+    /** The first and the longest backoff of client-go's reflectors. */
+    private static final int REFLECTOR_BACKOFF_MILLIS = 800;
+    private static final int REFLECTOR_BACKOFF_MAX_MILLIS = 30_000;
+
     private record Source(GroupVersionResource resource, String namespace, Selection selection) {}
 
     private record Member(Informer<?> informer, Reflector reflector) {}
@@ -71,7 +75,9 @@ public final class InformerFactory implements AutoCloseable {
      * resumes, this factory's client reads the server's resource version, once for all watches that broke together.
      */
     public InformerFactory sibling(ApiClient other) {
-        return new InformerFactory(other, clusterVersions, registry, timing.nanoTime(), timing.random(), 800, 30_000);
+        return new InformerFactory(other, clusterVersions, registry, timing.nanoTime(), timing.random(),
+                REFLECTOR_BACKOFF_MILLIS,
+                REFLECTOR_BACKOFF_MAX_MILLIS);
     }
 
     /** Sets the listener for objects that cannot be processed. They are logged in any case. */

@@ -1,6 +1,7 @@
 package io.myriad.control.queue;
 
 import java.util.ArrayDeque;
+import java.util.function.ToIntFunction;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,33 +10,47 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class SheddingQueue<T> {
-    private final int capacity;
-    private final ArrayDeque<T> important = new ArrayDeque<>();
-    private final ArrayDeque<T> ordinary = new ArrayDeque<>();
+    private final long capacity;
+    private final ToIntFunction<T> weigher;
+    private final ArrayDeque<T> important = new ArrayDeque<>(0);
+    private final ArrayDeque<T> ordinary = new ArrayDeque<>(0);
+    private long weight;
 
-    public SheddingQueue(int capacity) {
+    /**
+     * @param capacity the limit for the total weight of the elements
+     * @param weigher returns the constant weight of an element, such as its size in bytes
+     */
+    public SheddingQueue(long capacity, ToIntFunction<T> weigher) {
         this.capacity = capacity;
+        this.weigher = weigher;
     }
 
     /**
-     * Adds an element. In a full queue, an important one replaces the newest ordinary one.
+     * Adds an element. In a full queue, an important one replaces the newest ordinary ones.
      *
-     * @return false if an element was dropped: this one or another
+     * @return the number of dropped elements, which may include this one
      */
-    public boolean add(T element, boolean isImportant) {
-        boolean hasRoom = size() < capacity;
-        if (hasRoom || (isImportant && ordinary.pollLast() != null)) {
-            (isImportant ? important : ordinary).add(element);
+    public int add(T element, boolean isImportant) {
+        int added = weigher.applyAsInt(element);
+        int dropped = 0;
+        while (isImportant && weight + added > capacity && !ordinary.isEmpty()) {
+            weight -= weigher.applyAsInt(ordinary.removeLast());
+            dropped++;
         }
-        return hasRoom;
+        if (weight + added > capacity) {
+            return dropped + 1;
+        }
+        weight += added;
+        (isImportant ? important : ordinary).add(element);
+        return dropped;
     }
 
     /** Removes the oldest important element, or else the oldest ordinary one. Returns null if the queue is empty. */
     public @Nullable T poll() {
-        return important.isEmpty() ? ordinary.poll() : important.poll();
-    }
-
-    public int size() {
-        return important.size() + ordinary.size();
+        T next = important.isEmpty() ? ordinary.poll() : important.poll();
+        if (next != null) {
+            weight -= weigher.applyAsInt(next);
+        }
+        return next;
     }
 }

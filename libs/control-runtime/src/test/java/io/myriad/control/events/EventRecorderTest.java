@@ -33,7 +33,7 @@ class EventRecorderTest {
 
     @Test
     void aWarningOvertakesAFullQueueOfNormalEvents() throws Exception {
-        for (int i = 0; i < EventRecorder.QUEUE_MAX + 100; i++) {
+        for (int i = 0; i < EventRecorder.QUEUE_BYTES / EventRecorder.EVENT_BYTES + 100; i++) {
             recorder.record(Event.normal(pod(i), "Started", ""));
         }
         ScriptedServer.Call call = server.next();

@@ -1,0 +1,133 @@
+package io.myriad.control.http;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+
+import org.jspecify.annotations.Nullable;
+
+import io.myriad.api.batch.Batch;
+
+/**
+ * Sends frequent writes in batches while others are in flight, once the server has announced that it accepts batches.
+ * A client that sends few requests at a time is not delayed. Thread-safe.
+ */
+public final class BatchingConnection implements ServerConnection {
+    /** The longest time that a write waits for others. */
+    public static final long MAX_DELAY_MILLIS = 10;
+    /** The number of in-flight writes from which further ones are batched. */
+    static final int MIN_IN_FLIGHT = 4;
+
+    private final ServerConnection connection;
+    private final Executor threads;
+    private final Executor later;
+    /** The queued writes, by the headers that a batch shares. */
+    private final Map<List<String>, List<QueuedWrite>> queues = new HashMap<>();
+    private int queued;
+    /** The number of queued and in-flight writes. */
+    private int pending;
+    private boolean flushScheduled;
+    private volatile boolean announced;
+    private volatile boolean rejected;
+
+    /**
+     * @param threads runs receivers, which may block
+     * @param later runs a task after {@link #MAX_DELAY_MILLIS}
+     */
+    public BatchingConnection(ServerConnection connection, Executor threads, Executor later) {
+        this.connection = connection;
+        this.threads = threads;
+        this.later = later;
+    }
+
+    @Override
+    public boolean isBatching() { return announced && !rejected; }
+
+    @Override
+    public HttpCall send(HttpRequest request, HttpReceiver receiver) {
+        if (rejected || !Batch.allows(request.method(), request.target(), request.body().length)) {
+            return connection.send(request, receiver);
+        }
+        QueuedWrite write = new QueuedWrite(request, receiver, this::ended);
+        List<QueuedWrite> due = enqueue(write);
+        if (due != null) {
+            start(due);
+        }
+        return write;
+    }
+
+    /** Queues a write, and returns the writes to send now, if any. */
+    private synchronized @Nullable List<QueuedWrite> enqueue(QueuedWrite write) {
+        List<QueuedWrite> batch = queues.computeIfAbsent(write.sharedFields(), _ -> new ArrayList<>());
+        batch.add(write);
+        pending++;
+        queued++;
+        if (!announced || isAlmostIdle() || batch.size() == Batch.MAX_WRITES) {
+            queues.remove(write.sharedFields());
+            queued -= batch.size();
+            return batch;
+        }
+        if (!flushScheduled) {
+            flushScheduled = true;
+            later.execute(() -> flush(true));
+        }
+        return null;
+    }
+
+    private boolean isAlmostIdle() { return pending - queued < MIN_IN_FLIGHT; }
+
+    private void ended() {
+        synchronized (this) {
+            pending--;
+            if (queued == 0 || !isAlmostIdle()) {
+                return;
+            }
+        }
+        flush(false);
+    }
+
+    private void flush(boolean scheduled) {
+        List<List<QueuedWrite>> due;
+        synchronized (this) {
+            flushScheduled &= !scheduled;
+            due = List.copyOf(queues.values());
+            queues.clear();
+            queued = 0;
+        }
+        due.forEach(this::start);
+    }
+
+    private void start(List<QueuedWrite> writes) {
+        List<QueuedWrite> wanted = writes.stream().filter(QueuedWrite::isPending).toList();
+        if (wanted.size() > 1 && isBatching()) {
+            new BatchCall(wanted, threads, temporary -> resend(wanted, temporary)).send(connection);
+        } else {
+            wanted.forEach(this::sendAlone);
+        }
+    }
+
+    private void sendAlone(QueuedWrite write) {
+        write.sendAlone(connection, announced ? null : () -> announced = true);
+    }
+
+    /** Sends the writes of a rejected batch one by one. Behind a proxy that forwards no batches, so are all later ones. */
+    private void resend(List<QueuedWrite> writes, boolean temporary) {
+        if (!temporary) {
+            rejected = true;
+        }
+        writes.stream().filter(QueuedWrite::isPending).forEach(this::sendAlone);
+    }
+
+    @Override
+    public int capacity() {
+        return connection.capacity();
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+        flush(false); // The closed connection fails them.
+    }
+}
