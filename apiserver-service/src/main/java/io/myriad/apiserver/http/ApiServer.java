@@ -1,7 +1,6 @@
 package io.myriad.apiserver.http;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -19,7 +18,6 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.internal.PlatformDependent;
-import jdk.management.VirtualThreadSchedulerMXBean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,6 +97,7 @@ import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.table.PrinterColumns;
 import io.myriad.certificates.HttpTls;
 import io.myriad.metrics.BuildInfo;
+import io.myriad.process.Carriers;
 import io.myriad.process.HeapShare;
 
 /** The HTTP server as a whole: assembles its components, listens, and shuts down gracefully. */
@@ -260,7 +259,7 @@ public final class ApiServer implements AutoCloseable {
         MeterRequestMetrics metrics = new MeterRequestMetrics(content.metrics(), content.catalog(), clients, clock);
         this.deadlines = new RequestDeadlines(settings.requestTimeout());
         WriteGate gate = new WriteGate(settings.writeOrder(), Runtime.getRuntime().availableProcessors(),
-                ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class)::getQueuedVirtualThreadCount,
+                Carriers::backlog,
                 WriteGate.MAX_WAIT, content.metrics());
         ApiFrontend chain = new ApiFrontend(guards, interceptor, gate, limits,
                 new LargeRequests(HeapShare.API_REQUESTS.bytes() - waitingBytes, LARGE_REQUEST_WAIT), router, results,

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
@@ -62,11 +62,14 @@ final class LeasePool {
                 return grant(lease, ttlSeconds, grantedSeconds);
             }
             try {
-                return lease.id.join();
+                return lease.id.get();
             } catch (CancellationException e) {
                 // The request that asked for the lease has timed out, so another one asks again.
-            } catch (CompletionException e) {
-                throw e.getCause() instanceof RuntimeException failure ? failure : e;
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw StorageStatus.unavailable("interrupted");
             }
         }
     }

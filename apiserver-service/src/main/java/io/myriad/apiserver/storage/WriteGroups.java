@@ -1,6 +1,5 @@
 package io.myriad.apiserver.storage;
 
-import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -9,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-import jdk.management.VirtualThreadSchedulerMXBean;
+import io.myriad.process.Carriers;
 
 /**
  * Sends the writes of a saturated server in groups. While other requests wait for a processor, a write waits for
@@ -41,7 +40,7 @@ final class WriteGroups<T> {
     /** Creates groups for requests that run on virtual threads. */
     static <T> WriteGroups<T> ofVirtualThreads(Consumer<List<T>> sender) {
         return new WriteGroups<>(
-                ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class)::getQueuedVirtualThreadCount,
+                Carriers::backlog,
                 CompletableFuture.delayedExecutor(MAX_DELAY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run), sender);
     }
 

@@ -1,5 +1,8 @@
 package io.myriad.apiserver.storage;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -9,10 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
 
+import io.myriad.api.StatusException;
 import io.myriad.testing.Await;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class LeasePoolTest {
     private final List<Long> granted = new ArrayList<>();
@@ -41,6 +42,22 @@ class LeasePoolTest {
             assertThatThrownBy(() -> caller.get(30, TimeUnit.SECONDS)).hasRootCauseMessage("no leader");
         }
         assertThat(slow.lease(60)).isEqualTo(7);
+    }
+
+    @Test
+    void aRequestThatTimesOutStopsWaitingForTheGrantOfAnother() throws Exception {
+        CompletableFuture<Long> granted = new CompletableFuture<>();
+        LeasePool slow = new LeasePool(() -> 0, ttl -> granted.join());
+        FutureTask<Long> first = new FutureTask<>(() -> slow.lease(60));
+        Thread granting = Thread.startVirtualThread(first);
+        Await.until("the grant is in flight", () -> granting.getState() == Thread.State.WAITING);
+        FutureTask<Long> second = new FutureTask<>(() -> slow.lease(60));
+
+        Thread.startVirtualThread(second).interrupt();
+
+        assertThatThrownBy(() -> second.get(30, TimeUnit.SECONDS)).hasCauseInstanceOf(StatusException.class);
+        granted.complete(7L);
+        assertThat(first.get(30, TimeUnit.SECONDS)).isEqualTo(7);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.myriad.process;
 
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
 import jdk.management.VirtualThreadSchedulerMXBean;
@@ -18,8 +17,7 @@ public final class CarrierWatchdog {
 
     /** Call it before the first virtual thread starts, since it has to load classes too. */
     public static void start() {
-        VirtualThreadSchedulerMXBean scheduler = ManagementFactory
-                .getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+        VirtualThreadSchedulerMXBean scheduler = Carriers.SCHEDULER;
         Runnable probe = () -> {};
         Thread.ofPlatform().daemon().name("carrier-watchdog").start(() -> {
             try {

@@ -8,6 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.codec.ByteArraySink;
 import io.myriad.api.codec.ByteSink;
+import io.myriad.api.codec.Protobuf;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.codec.output.ConvertingSink;
 import io.myriad.api.codec.output.PrettyJson;

@@ -13,6 +13,7 @@ import io.myriad.api.codec.FieldPath;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.codec.ObjectView;
+import io.myriad.api.codec.Protobuf;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.codec.Varints;
 import io.myriad.api.codec.WireReader;

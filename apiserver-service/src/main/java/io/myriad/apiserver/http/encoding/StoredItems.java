@@ -9,6 +9,7 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.codec.ByteSink;
+import io.myriad.api.codec.Protobuf;
 import io.myriad.apiserver.http.stream.BodyChunk;
 import io.myriad.apiserver.http.stream.ChunkSink;
 import io.myriad.apiserver.http.stream.ChunkedBody;

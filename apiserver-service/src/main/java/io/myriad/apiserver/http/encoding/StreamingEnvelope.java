@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.codec.ByteArraySink;
 import io.myriad.api.codec.ByteSink;
+import io.myriad.api.codec.Protobuf;
 import io.myriad.api.codec.Varints;
 
 /**

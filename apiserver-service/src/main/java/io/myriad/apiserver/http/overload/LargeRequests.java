@@ -4,13 +4,15 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
+import io.myriad.api.batch.Batch;
+
 /**
  * Limits the concurrent processing of large request bodies, because the decoded and encoded forms of an object take
  * several times the memory of its text. Requests over the limit wait, including those of administrators. Thread-safe.
  */
 public final class LargeRequests {
     /** Bodies up to this size are not counted, since the limit on in-flight requests bounds their total. */
-    static final int SMALL_BYTES = 8 << 10;
+    static final int SMALL_BYTES = Batch.MAX_BODY_BYTES;
     /** The memory needed to process a body, as a multiple of its size. */
     private static final int FACTOR = 10;
 

@@ -22,7 +22,7 @@ import io.myriad.apiserver.http.call.RequestInfo;
  * for a processor, writes wait longer, since starting more of them would only delay all others. Thread-safe.
  */
 public final class WriteGate {
-    /** Below the one second from which a request is logged as slow. */
+    /** The longest wait while the processors are not busy: below the one second from which a request is logged as slow. */
     public static final Duration MAX_WAIT = Duration.ofMillis(750);
     /** While the processors are busy, a write waits up to this many times {@link #MAX_WAIT}. */
     static final int MAX_WAITS = 8;

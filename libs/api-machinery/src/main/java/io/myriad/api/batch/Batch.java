@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import io.myriad.api.codec.ByteArraySink;
+import io.myriad.api.codec.Protobuf;
 import io.myriad.api.codec.Varints;
 import io.myriad.api.codec.WireReader;
 
@@ -43,14 +44,8 @@ public final class Batch {
         return !collection || method.equals("POST");
     }
 
-    static void write(int field, byte[] value, ByteArraySink out) {
-        out.write(field << 3 | WireReader.LENGTH_DELIMITED);
-        Varints.write(value.length, out);
-        out.write(value, 0, value.length);
-    }
-
     static void write(int field, String value, ByteArraySink out) {
-        write(field, value.getBytes(StandardCharsets.ISO_8859_1), out);
+        Protobuf.field(field, value.getBytes(StandardCharsets.ISO_8859_1), out);
     }
 
     static void write(int field, int value, ByteArraySink out) {

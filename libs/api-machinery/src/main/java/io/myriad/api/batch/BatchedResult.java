@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 
 import io.myriad.api.codec.ByteArraySink;
 import io.myriad.api.codec.MalformedException;
+import io.myriad.api.codec.Protobuf;
 import io.myriad.api.codec.WireReader;
 
 /**
@@ -33,7 +34,7 @@ public record BatchedResult(int index, int status, String contentType, String re
             Batch.write(STATUS, result.status, out);
             Batch.write(CONTENT_TYPE, result.contentType, out);
             Batch.write(RETRY_AFTER, result.retryAfter, out);
-            Batch.write(BODY, result.body, out);
+            Protobuf.field(BODY, result.body, out);
             ByteBuffer.wrap(out.array()).putInt(start, out.size() - start - Integer.BYTES);
         }
         return out.toByteArray();

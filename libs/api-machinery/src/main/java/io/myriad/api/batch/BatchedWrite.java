@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.myriad.api.codec.ByteArraySink;
 import io.myriad.api.codec.MalformedException;
+import io.myriad.api.codec.Protobuf;
 import io.myriad.api.codec.WireReader;
 
 /**
@@ -32,8 +33,8 @@ public record BatchedWrite(String method, String path, String accept, String con
             Batch.write(PATH, write.path, item);
             Batch.write(ACCEPT, write.accept, item);
             Batch.write(CONTENT_TYPE, write.contentType, item);
-            Batch.write(BODY, write.body, item);
-            Batch.write(Batch.ITEM_FIELD, item.toByteArray(), batch);
+            Protobuf.field(BODY, write.body, item);
+            Protobuf.field(Batch.ITEM_FIELD, item.toByteArray(), batch);
         }
         return batch.toByteArray();
     }

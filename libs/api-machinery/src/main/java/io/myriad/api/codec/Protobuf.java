@@ -1,17 +1,12 @@
-package io.myriad.apiserver.http.encoding;
-
-import io.myriad.api.codec.ByteSink;
-import io.myriad.api.codec.Varints;
+package io.myriad.api.codec;
 
 /** The few protobuf primitives that framing needs. */
 public final class Protobuf {
-    private static final int LENGTH_DELIMITED = 2;
-
     private Protobuf() {}
 
     /** Returns the tag of a length-delimited field with a number below 16. */
     public static int lengthDelimitedTag(int field) {
-        return field << 3 | LENGTH_DELIMITED;
+        return field << 3 | WireReader.LENGTH_DELIMITED;
     }
 
     /** Writes a length-delimited field with a number below 16. */
