@@ -30,8 +30,9 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     /** The largest number of nodes for which a cluster counts as small. */
     public static final int SMALL_CLUSTER_NODES = 200;
     /**
-     * Up to this many nodes, separate services other than the API server use only the C1 compiler. C2 repeats the same
-     * work in each of them, which was measured to take half of all CPU time until tens of thousands of pods have started.
+     * Up to this many nodes, separate services other than the API server use only the C1 compiler, except in Kubemark
+     * mode. C2 repeats the same work in each of them, which was measured to take half of all CPU time until tens of
+     * thousands of pods have started.
      */
     private static final int FIRST_COMPILER_NODES = 2_000;
     /**
@@ -66,6 +67,10 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
             "-XX:TrimNativeHeapInterval=15000", "-Xlog:trimnative=off");
     /** In one process, the young generation has this size times the square root of the number of nodes. */
     private static final int YOUNG_MEBIBYTES = 7;
+    /** The same factor for each separate service in Kubemark mode, whose queued requests outlive a small young generation. */
+    private static final double KUBEMARK_YOUNG_MEBIBYTES = 3.5;
+    /** The same factor for the other separate services. */
+    private static final int SEPARATE_YOUNG_MEBIBYTES = 1;
     private static final int MIN_YOUNG_MEBIBYTES = 32;
     /** The young generation of a separate API server. Its pauses delay every request, so it does not grow. */
     private static final int APISERVER_YOUNG_MEBIBYTES = 112;
@@ -74,6 +79,11 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     /** Maps the startup cache at its recorded address, so that separate services share the pages that they only read. */
     private static final List<String> SHARED_CACHE = List.of("-XX:+UnlockDiagnosticVMOptions",
             "-XX:ArchiveRelocationMode=0");
+    /**
+     * In Kubemark mode, API server and store get the processors before their clients. A burst then waits in the clients'
+     * queues, instead of delaying every request in the server.
+     */
+    private static final List<String> LOWER_PRIORITY = List.of("nice", "-n", "10");
     private static final List<String> SMALL_COLLECTOR = List.of("-XX:+UseG1GC", "-XX:G1PeriodicGCInterval=20000");
     /**
      * Explicit heap sizes. The JVM's defaults depend on the machine, and either inflate a small cluster on a large
@@ -120,25 +130,34 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
             flags.addAll(smallProcessFlags());
             flags.addAll(SMALL_HEAP);
         } else if (together || process.kubemark()) {
-            // The requests of Kubemark nodes wait in queues, and would outlive a small young generation.
-            flags.addAll(collector(Math.round(YOUNG_MEBIBYTES * Math.sqrt(together ? nodes : nodes / 4.0)), heap));
+            flags.addAll(collector(young(together ? YOUNG_MEBIBYTES : KUBEMARK_YOUNG_MEBIBYTES, nodes), heap));
             flags.addAll(SECOND_COMPILER);
         } else if (process.components().getFirst().kind() == ServiceKind.APISERVER) {
             flags.addAll(collector(APISERVER_YOUNG_MEBIBYTES, heap));
             flags.add(PROMOTE_AT_ONCE);
             flags.addAll(SECOND_COMPILER);
         } else {
-            flags.addAll(collector(Math.round(Math.sqrt(nodes)), heap));
+            flags.addAll(collector(young(SEPARATE_YOUNG_MEBIBYTES, nodes), heap));
             flags.addAll(nodes > FIRST_COMPILER_NODES ? SECOND_COMPILER : FIRST_COMPILER.subList(0, 1));
         }
         if (!together) {
             flags.addAll(SHARED_CACHE);
         }
         flags.add("-Xmx" + heap + "m");
-        List<String> command = new ArrayList<>(start(flags, heap <= COMPRESSED_HEAP_MEBIBYTES));
+        List<String> command = new ArrayList<>(isKubemarkClient(process) ? LOWER_PRIORITY : List.of());
+        command.addAll(start(flags, heap <= COMPRESSED_HEAP_MEBIBYTES));
         command.add(process.mainClass());
         command.addAll(process.arguments());
         return command;
+    }
+
+    private static boolean isKubemarkClient(Cluster.ProcessSpec process) {
+        return process.kubemark() && process.components().stream().map(Component::kind)
+                .noneMatch(kind -> kind == ServiceKind.STORE || kind == ServiceKind.APISERVER);
+    }
+
+    private static long young(double factorMebibytes, int nodes) {
+        return Math.round(factorMebibytes * Math.sqrt(nodes));
     }
 
     private static List<String> collector(long youngMebibytes, long heapMebibytes) {
