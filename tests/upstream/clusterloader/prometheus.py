@@ -35,7 +35,6 @@ def start(clusterloader: Path, targets: list[Target], directory: Path) -> subpro
              "static_configs": [{"targets": [f"127.0.0.1:{target.port}"]}]} for target in targets]
     (directory / "prometheus.yaml").write_text(yaml.safe_dump({
         "global": {"scrape_interval": SCRAPE_INTERVAL, "evaluation_interval": "30s"}, "rule_files": ["rules.yaml"], "scrape_configs": jobs}))
-    subprocess.run(["ip", "address", "add", f"{ADDRESS}/32", "dev", "lo"], check=True)
     with (directory / "prometheus.log").open("w") as log:
         return subprocess.Popen(["prometheus", "--config.file=prometheus.yaml", "--storage.tsdb.path=prometheus",
                                  f"--web.listen-address={ADDRESS}:{PORT}"], cwd=directory, stdout=log, stderr=log)

@@ -90,14 +90,14 @@ def unstable(nodes: list[dict], begin: datetime.datetime) -> list[str]:
         for condition in node["status"].get("conditions", []))]
 
 
-def read(out: Path, exit_code: int, status: dict, nodes: list[dict], begin: datetime.datetime) -> Result:
-    """Judges a run by its reports, the output of `myriad status`, and the Nodes at its end."""
+def read(out: Path, exit_code: int, exits: list[dict], nodes: list[dict], begin: datetime.datetime) -> Result:
+    """Judges a run by its reports, the services that exited, and the Nodes at its end."""
     measured = figures(out)
     failures = failed_steps(out)
     if exit_code:
         failures.append(f"ClusterLoader2 exited with {exit_code}; see {out / LOG}")
     failures += [f"{figure.name}: {'not measured' if figure.value is None else 'objective missed'}" for figure in measured if not figure.met]
-    failures += [f"a service exited: {json.dumps(death)}" for death in status["deaths"]]
+    failures += [f"a service exited: {json.dumps(death)}" for death in exits]
     if names := unstable(nodes, begin):
         failures.append(f"{len(names)} nodes were not always ready, such as {names[0]}")
     return Result(measured, failures)

@@ -34,7 +34,7 @@ class ReportTest(unittest.TestCase):
         self.write("APIResponsivenessPrometheus_simple", {"dataItems": items or None})
 
     def failures(self, deaths=(), ready_since="2026-01-01T11:59:00Z"):
-        return report.read(self.out, 0, {"deaths": deaths}, [node(ready_since)], BEGIN).failures
+        return report.read(self.out, 0, deaths, [node(ready_since)], BEGIN).failures
 
     def test_a_run_that_meets_all_objectives_passes(self):
         self.assertEqual(self.failures(), [])
