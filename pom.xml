@@ -43,6 +43,8 @@
     <module>dashboard-service</module>
     <module>command/importer</module>
     <module>command/what-if</module>
+    <module>test-kit/cluster</module>
+    <module>command/check-operator</module>
     <module>command/bench</module>
     <module>command/cli</module>
     <module>dist</module>
@@ -74,7 +76,8 @@
     <exclude.containers>containers</exclude.containers>
     <exclude.examples>examples</exclude.examples>
     <exclude.clients>clients</exclude.clients>
-    <excludedGroups>${exclude.peers} | ${exclude.long} | ${exclude.faults} | ${exclude.imports} | ${exclude.browser} | ${exclude.replicated} | ${exclude.packages} | ${exclude.containers} | ${exclude.examples} | ${exclude.clients}</excludedGroups>
+    <exclude.operators>operators</exclude.operators>
+    <excludedGroups>${exclude.peers} | ${exclude.long} | ${exclude.faults} | ${exclude.imports} | ${exclude.browser} | ${exclude.replicated} | ${exclude.packages} | ${exclude.containers} | ${exclude.examples} | ${exclude.clients} | ${exclude.operators}</excludedGroups>
     <!-- Formats the sources; with -Dformatting=check, as in CI, unformatted code fails the build instead. -->
     <formatting>apply</formatting>
     <!-- Services set this to false, so that `-pl SERVICE -am spring-boot:run` passes over their libraries. -->
@@ -260,6 +263,16 @@
       <dependency>
         <groupId>io.myriad</groupId>
         <artifactId>dashboard-service</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.myriad</groupId>
+        <artifactId>test-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.myriad</groupId>
+        <artifactId>check-operator</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -979,6 +992,12 @@
         <exclude.clients>none</exclude.clients>
       </properties>
     </profile>
+    <profile>
+      <id>operators</id>
+      <properties>
+        <exclude.operators>none</exclude.operators>
+      </properties>
+    </profile>
     <!-- A test that -Dtest names needs no profile, unless it is tagged peers or long. -->
     <profile>
       <id>named-tests</id>
@@ -995,6 +1014,7 @@
         <exclude.containers>none</exclude.containers>
         <exclude.examples>none</exclude.examples>
         <exclude.clients>none</exclude.clients>
+        <exclude.operators>none</exclude.operators>
       </properties>
     </profile>
   </profiles>

@@ -26,6 +26,11 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
+      <artifactId>check-operator</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
       <artifactId>cli</artifactId>
       <scope>runtime</scope>
     </dependency>
@@ -83,6 +88,7 @@
                 <argument>services=../all-in-one/${target.directory}/all-in-one-${project.version}.jar</argument>
                 <argument>cli=../command/cli/${target.directory}/cli-${project.version}.jar</argument>
                 <argument>bench=../command/bench/${target.directory}/bench-${project.version}.jar</argument>
+                <argument>check-operator=../command/check-operator/${target.directory}/check-operator-${project.version}.jar</argument>
                 <argument>dashboard=../dashboard-service/${target.directory}/dashboard-service-${project.version}.jar</argument>
                 <argument>importer=../command/importer/${target.directory}/importer-${project.version}.jar</argument>
                 <argument>what-if=../command/what-if/${target.directory}/what-if-${project.version}.jar</argument>

@@ -71,6 +71,16 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>check-operator</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- For users' kubeconfig files and for host clusters; not loaded by the commands that manage a local cluster. -->
     <dependency>
       <groupId>io.fabric8</groupId>

@@ -17,11 +17,13 @@
   <dependencies>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>all-in-one</artifactId>
+      <artifactId>test-cluster</artifactId>
     </dependency>
+    <!-- The library starts its main class from the same installation. -->
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>local-cluster</artifactId>
+      <artifactId>check-operator</artifactId>
+      <scope>runtime</scope>
     </dependency>
   </dependencies>
 

@@ -1,8 +1,5 @@
 package io.myriad.apiserver.storage;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +11,9 @@ import org.junit.jupiter.api.Test;
 
 import io.myriad.api.StatusException;
 import io.myriad.testing.Await;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class LeasePoolTest {
     private final List<Long> granted = new ArrayList<>();

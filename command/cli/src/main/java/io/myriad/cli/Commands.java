@@ -12,6 +12,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import io.myriad.cli.assets.ExportAssetsCommand;
 import io.myriad.cli.assets.PrepareTestCommand;
 import io.myriad.cli.bench.BenchCommands;
+import io.myriad.cli.check.CheckOperatorCommand;
 import io.myriad.cli.cluster.CreateCommand;
 import io.myriad.cli.cluster.DeleteCommand;
 import io.myriad.cli.cluster.RestartCommand;
@@ -63,6 +64,10 @@ final class Commands {
                     "myriad what-if --upgrade pool=main --surge 1 --max-unavailable 0",
                     "myriad what-if --lose-each zone --fail-on new",
                     "myriad what-if --apply big-job.yaml --scheduling binpack.yaml --output json")),
+            Map.entry("check operator", List.of(
+                    "myriad check operator --manifests config/ --sample shop.yaml -- ./bin/manager",
+                    "myriad check operator --manifests k8s/ --sample shop.yaml --only permissions --write-rbac rbac.yaml -- java -jar operator.jar",
+                    "myriad check operator --manifests config/ --sample shop.yaml --replay crash:3 -- ./bin/manager")),
             Map.entry("explain pending",
                     List.of("myriad explain pending", "myriad explain pending --context prod --output json")),
             Map.entry("dashboard",
@@ -130,6 +135,7 @@ final class Commands {
                 group("scale", "Change the number of nodes.").addSubcommand("nodes", ScaleNodesCommand.spec()));
         root.addSubcommand("nodes", NodeCommands.spec());
         root.addSubcommand("what-if", WhatIfCommand.spec());
+        root.addSubcommand("check", CheckOperatorCommand.spec());
         root.addSubcommand("explain", ExplainPendingCommand.spec());
         root.addSubcommand("resume", ResumeCommand.spec());
         root.addSubcommand("snapshot", SnapshotCommands.spec());

@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import org.junit.jupiter.api.Test;
 
+import io.myriad.check.launch.CheckRequest;
 import io.myriad.importer.launch.ImportProcess;
 import io.myriad.whatif.launch.WhatIfRequest;
 
@@ -44,16 +45,18 @@ final class ArchitectureTest {
                 .resideInAPackage("io.fabric8..").check(CLASSES);
     }
 
-    /** Other classes of the importer and of what-if need the services, which the command's class path does not have. */
+    /** Other classes of the importer, what-if and the operator checks need the services, which the command's class path does not have. */
     @Test
     void usesOnlyTheLaunchPackagesOfItsEngines() {
-        DescribedPredicate<JavaClass> engines = resideInAnyPackage("io.myriad.importer..", "io.myriad.whatif..")
+        DescribedPredicate<JavaClass> engines = resideInAnyPackage("io.myriad.importer..", "io.myriad.whatif..",
+                "io.myriad.check..")
                 .and(not(resideInAnyPackage("..launch")));
         noClasses().should().dependOnClassesThat(engines).check(CLASSES);
         noClasses().should()
                 .dependOnClassesThat(engines.or(
                         resideInAnyPackage("io.myriad.store..", "io.myriad.apiserver..", "io.myriad.allinone..")))
-                .check(new ClassFileImporter().importPackagesOf(ImportProcess.class, WhatIfRequest.class));
+                .check(new ClassFileImporter().importPackagesOf(ImportProcess.class, WhatIfRequest.class,
+                        CheckRequest.class));
     }
 
     /** {@code StoreClient} calls the store, which is not an API server. */

@@ -49,11 +49,8 @@ final class ServerProcess implements AutoCloseable {
     }
 
     static ServerProcess start(Request start) {
-        String platform = ServerArtifact.platform(System.getProperty("os.name", ""), System.getProperty("os.arch", ""));
-        ServerArtifact artifact = ServerArtifact.find(Locations.classLoader(), platform,
-                ServerProcess.class.getPackage().getImplementationVersion());
         WorkDirectory work = WorkDirectory.configured();
-        Path installation = work.install(artifact);
+        Path installation = install(work);
         for (int attempt = 1;; attempt++) {
             ServerProcess server = launch(installation, work);
             try {
@@ -68,20 +65,33 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    private static ServerProcess launch(Path installation, WorkDirectory work) {
+    /** Returns the directory of the unpacked server. */
+    static Path install(WorkDirectory work) {
+        String platform = ServerArtifact.platform(System.getProperty("os.name", ""), System.getProperty("os.arch", ""));
+        Path installation = work.install(ServerArtifact.find(Locations.classLoader(), platform,
+                ServerProcess.class.getPackage().getImplementationVersion()));
         Path java = installation.resolve("runtime/bin/java");
         if (!Files.isExecutable(java)) {
             throw WorkDirectory.unusable("cannot run " + java, new IOException("its file system is mounted noexec"));
         }
-        Path directory = work.createClusterDirectory();
-        ProcessBuilder builder = new ProcessBuilder(java.toString(), "-cp",
+        return installation;
+    }
+
+    /** Returns the command for one of the server's main classes, whose argument is the cluster's directory. */
+    static ProcessBuilder command(Path installation, Path directory, String mainClass) {
+        ProcessBuilder builder = new ProcessBuilder(installation.resolve("runtime/bin/java").toString(), "-cp",
                 installation.resolve("test-server.jar").toString(),
                 "@" + installation.resolve("jvmargs"), "-XX:AOTCache=" + installation.resolve("test-server.aot"),
-                "-Djava.io.tmpdir=" + directory, "-Duser.home=" + directory, "io.myriad.testserver.TestServer",
-                directory.toString());
+                "-Djava.io.tmpdir=" + directory, "-Duser.home=" + directory, mainClass, directory.toString());
         // Variables such as JAVA_TOOL_OPTIONS and SPRING_PROFILES_ACTIVE are meant for the test.
         builder.environment().keySet().removeIf(name -> !isForDynamicLinker(name));
         builder.environment().put("LC_ALL", "C.UTF-8");
+        return builder;
+    }
+
+    private static ServerProcess launch(Path installation, WorkDirectory work) {
+        Path directory = work.createClusterDirectory();
+        ProcessBuilder builder = command(installation, directory, "io.myriad.testserver.TestServer");
         try {
             ServerProcess server = new ServerProcess(builder.start(), directory);
             server.follow();

@@ -21,6 +21,14 @@ import io.myriad.local.cluster.Pki;
 import io.myriad.model.pool.NodeSizes;
 import io.myriad.model.simulation.NodeOutage;
 import io.myriad.terminal.UserError;
+import io.myriad.testcluster.ClusterOptions;
+import io.myriad.testcluster.ControlPlane;
+import io.myriad.testcluster.Installer;
+import io.myriad.testcluster.Manifest;
+import io.myriad.testcluster.Namespaces;
+import io.myriad.testcluster.SourceFile;
+import io.myriad.testcluster.Undo;
+import io.myriad.testcluster.WebhookManifests;
 
 /**
  * The operations of the test library. The parameter {@code namespace} limits one to a namespace. One that has to be
@@ -68,7 +76,7 @@ final class Operations {
                     hold(nodes.fail(clientWithNodes(), in.all("selector"), NodeOutage.valueOf(in.text("failure")))));
             case "conflict" -> List.of(hold(interceptor.get().conflicts.add(matcher(in, namespace))));
             case "expire-watches" ->
-                List.of(Integer.toString(interceptor.get().watches.expire(matcher(in, namespace))));
+                List.of(Integer.toString(interceptor.get().watches.expire(matcher(in, namespace)::matches)));
             case "outage" -> List.of(hold(interceptor.get().outages.begin(Duration.parse(in.text("duration")))));
             case "requests" ->
                 interceptor.get().requests.in(namespace).stream().flatMap(RequestLog.Entry::values).toList();

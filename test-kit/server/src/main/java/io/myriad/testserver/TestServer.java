@@ -8,14 +8,15 @@ import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
-import io.myriad.allinone.AllInOneApplication;
 import io.myriad.api.StatusException;
 import io.myriad.apiserver.http.call.QueryParameters;
 import io.myriad.files.FileErrors;
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.terminal.UserError;
+import io.myriad.testcluster.ControlPlane;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -39,13 +40,7 @@ public final class TestServer {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(directory), "delete-directory"));
         Operations operations = new Operations(directory);
         Thread.ofPlatform().name("requests").start(() -> serve(directory, operations, replies));
-        runServices(directory, operations);
-    }
-
-    /** Runs the services as soon as their arguments are written. Does not return. */
-    static void runServices(ClusterDirectory directory, Operations operations) {
-        AllInOneApplication.run(operations::beans, "--arguments=" + directory.arguments(),
-                "--spring.main.web-application-type=none");
+        ControlPlane.runServices(directory, operations::beans);
     }
 
     private static void serve(ClusterDirectory directory, Operations operations, PrintStream replies) {
@@ -66,7 +61,10 @@ public final class TestServer {
         } catch (IOException e) {
             return line(words[0], "error", List.of(FileErrors.describe(e)));
         } catch (UserError | StatusException | IllegalArgumentException e) {
-            return line(words[0], "error", List.of(String.valueOf(e.getMessage())));
+            return line(words[0], "error", List.of(e.getMessage()
+                    + (e.getCause() instanceof TimeoutException
+                            ? "; -Dmyriad.test.log=true prints the server's log"
+                            : "")));
         } catch (InterruptedException | RuntimeException e) {
             return line(words[0], "error", List.of(words[1] + " failed: " + e));
         }

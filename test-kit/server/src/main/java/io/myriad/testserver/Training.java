@@ -13,6 +13,8 @@ import java.util.List;
 
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.Pki;
+import io.myriad.testcluster.Await;
+import io.myriad.testcluster.ControlPlane;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -30,7 +32,7 @@ public final class Training {
             train(operations, Path.of(arguments[1]));
             System.exit(0);
         });
-        TestServer.runServices(directory, operations);
+        ControlPlane.runServices(directory, operations::beans);
     }
 
     private static void train(Operations operations, Path manifests) {

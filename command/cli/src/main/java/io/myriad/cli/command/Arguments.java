@@ -1,6 +1,7 @@
 package io.myriad.cli.command;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -90,6 +91,15 @@ public final class Arguments {
     public static Optional<Path> file(ParseResult arguments, String option) {
         Path none = null;
         return Optional.ofNullable(arguments.matchedOptionValue(option, none));
+    }
+
+    /** Returns the absolute path of a file that a command will write, or fails before the command's work begins. */
+    public static Path writableFile(String option, Path path) {
+        Path file = path.toAbsolutePath();
+        if (Files.isDirectory(file) || !Files.isWritable(file.resolveSibling("."))) {
+            throw new UserError(option + ": " + file + " must be a file in a writable directory");
+        }
+        return file;
     }
 
     /** Returns the value of {@code --wait}: how long to wait for the cluster to become ready. */

@@ -46,6 +46,11 @@ public final class CommandSpecs {
         return OptionSpec.builder(name).type(String.class).paramLabel(label).description(description).build();
     }
 
+    public static OptionSpec repeated(String name, String label, String description) {
+        return OptionSpec.builder(name).type(List.class).auxiliaryTypes(String.class).arity("1").paramLabel(label)
+                .description(description + "; can be repeated").build();
+    }
+
     public static PositionalParamSpec positional(String label, String description) {
         return PositionalParamSpec.builder().paramLabel(label).type(String.class).index("0").arity("1").required(true)
                 .description(description).build();

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,16 +21,14 @@ import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.command.CommandSpecs;
 import io.myriad.cli.command.ProgramFailure;
-import io.myriad.cli.command.Undo;
+import io.myriad.cli.command.ThrowawayCluster;
 import io.myriad.files.TextFile;
 import io.myriad.importer.launch.ImportProcess;
 import io.myriad.importer.launch.ImportSource;
 import io.myriad.local.cluster.Cluster;
-import io.myriad.local.cluster.Clusters;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.lifecycle.ServiceCheck;
 import io.myriad.local.lifecycle.Session;
-import io.myriad.local.settings.ClusterSettings;
 import io.myriad.local.settings.ClusterSize;
 import io.myriad.local.settings.PoolSettings;
 import io.myriad.local.settings.Setting;
@@ -45,6 +42,7 @@ import io.myriad.whatif.launch.WhatIfResponse;
 import static io.myriad.cli.command.CommandSpecs.command;
 import static io.myriad.cli.command.CommandSpecs.named;
 import static io.myriad.cli.command.CommandSpecs.outputOption;
+import static io.myriad.cli.command.CommandSpecs.repeated;
 import static io.myriad.cli.command.CommandSpecs.text;
 
 /** {@code what-if}: runs its program in the directory of a copy, which is deleted however the command ends. */
@@ -106,11 +104,6 @@ public final class WhatIfCommand implements Action {
                 .addOption(CommandSpecs.sourceKubeconfig()).addOption(outputOption());
     }
 
-    private static OptionSpec repeated(String name, String label, String description) {
-        return OptionSpec.builder(name).type(List.class).auxiliaryTypes(String.class).arity("1").paramLabel(label)
-                .description(description + "; can be repeated").build();
-    }
-
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
         requireCompatibleFlags(arguments);
@@ -119,13 +112,11 @@ public final class WhatIfCommand implements Action {
                 ? Arguments.importSource(arguments, session)
                 : new ImportSource.Live(local.get().contextName(),
                         List.of(local.get().directory().pki().kubeconfig(Pki.Identity.ADMIN)));
-        Optional<Path> report = Arguments.file(arguments, REPORT).map(Path::toAbsolutePath);
-        if (report.isPresent()
-                && (Files.isDirectory(report.get()) || !Files.isWritable(report.get().resolveSibling(".")))) {
-            throw new UserError(REPORT + ": " + report.get() + " must be a file in a writable directory");
-        }
+        Optional<Path> report = Arguments.file(arguments, REPORT).map(file -> Arguments.writableFile(REPORT, file));
+        String scheduling = local.map(cluster -> cluster.directory().scheduling()).filter(Files::exists)
+                .map(Path::toString).orElse("");
         WhatIfResponse response = simulate(request(source, arguments, local, session),
-                settings(arguments, local, session), session);
+                arguments.matchedOptionValue(Setting.SCHEDULING.flag(), scheduling), session);
         if (report.isPresent()) {
             TextFile.replace(report.get(), response.html(), "rw-r--r--");
             session.progress().line("Wrote the report to " + report.get() + ".");
@@ -201,51 +192,19 @@ public final class WhatIfCommand implements Action {
                 arguments.hasMatchedOption(REPORT) ? "myriad " + String.join(" ", arguments.originalArgs()) : "");
     }
 
-    private static ClusterSettings settings(ParseResult arguments, Optional<Cluster> local, Session session) {
-        String scheduling = local.map(cluster -> cluster.directory().scheduling()).filter(Files::exists)
-                .map(Path::toString).orElse("");
-        return ClusterSettings
-                .resolve(Map.of(Setting.NAME, COPY_PREFIX + HexFormat.of().toHexDigits(session.random().nextInt()),
-                        Setting.NODES, "0", Setting.SCHEDULING,
-                        arguments.matchedOptionValue(Setting.SCHEDULING.flag(), scheduling)), Map.of(),
-                        Optional.empty());
-    }
-
-    private static WhatIfResponse simulate(WhatIfRequest request, ClusterSettings settings, Session session)
+    private static WhatIfResponse simulate(WhatIfRequest request, String scheduling, Session session)
             throws IOException, InterruptedException {
-        Clusters clusters = session.clusters();
-        discardAbandonedCopies(clusters);
-        try (Clusters.Lock _ = clusters.lock(settings.name()); Undo undo = new Undo()) {
-            undo.add(() -> clusters.deleteLockFile(settings.name()));
-            clusters.requireSpace();
-            // The copy is never marked as finished, and its context stays out of the user's kubeconfig.
-            Cluster copy = clusters.create(settings, clusters.directory(settings.name()).root().resolve("kubeconfig"),
-                    session.random()).cluster();
-            undo.add(() -> clusters.delete(settings.name()));
-            if (!settings.scheduling().isEmpty()) {
-                ServiceCheck.runForNew(session, copy, settings);
-            }
-            request.write(copy.directory());
-            List<String> command = new ArrayList<>(session.java().get().ofWhatIf(session.terminal().interactive()));
-            command.add(copy.directory().root().toString());
-            ImportProcess.run("the simulation", command, copy.directory());
-            return WhatIfResponse.read(copy.directory());
-        }
-    }
-
-    /** Deletes the copies of commands that were killed. */
-    private static void discardAbandonedCopies(Clusters clusters) throws IOException {
-        for (String name : clusters.namesWithRemnants()) {
-            if (name.startsWith(COPY_PREFIX)) {
-                try (Clusters.Lock _ = clusters.lock(name)) {
-                    if (clusters.directory(name).isRemnant()) {
-                        clusters.discard(name);
-                        clusters.deleteLockFile(name);
+        return ThrowawayCluster.use(COPY_PREFIX, Map.of(Setting.NODES, "0", Setting.SCHEDULING, scheduling), session,
+                (copy, settings) -> {
+                    if (!settings.scheduling().isEmpty()) {
+                        ServiceCheck.runForNew(session, copy, settings);
                     }
-                } catch (UserError e) {
-                    // Its command is still running.
-                }
-            }
-        }
+                    request.write(copy.directory());
+                    List<String> command = new ArrayList<>(
+                            session.java().get().ofWhatIf(session.terminal().interactive()));
+                    command.add(copy.directory().root().toString());
+                    ImportProcess.run("the simulation", command, copy.directory());
+                    return WhatIfResponse.read(copy.directory());
+                });
     }
 }

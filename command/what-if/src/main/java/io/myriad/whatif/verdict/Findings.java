@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.analysis.PendingGroup;
 import io.myriad.importer.launch.ImportReport;
+import io.myriad.terminal.Verdict;
 import io.myriad.whatif.change.CapacitySearch;
 import io.myriad.whatif.change.Drain;
 import io.myriad.whatif.change.Upgrade;

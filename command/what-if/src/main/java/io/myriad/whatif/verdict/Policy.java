@@ -4,6 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
+import io.myriad.terminal.Verdict;
+
 /**
  * What the user accepts.
  *

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import io.myriad.analysis.Workload;
 import io.myriad.scheduler.config.Scheduling;
+import io.myriad.terminal.Verdict;
 import io.myriad.whatif.FakeSimulator;
 import io.myriad.whatif.Fixture;
 import io.myriad.whatif.change.Plan;
@@ -18,7 +19,6 @@ import io.myriad.whatif.source.Source;
 import io.myriad.whatif.verdict.Assessment;
 import io.myriad.whatif.verdict.Findings;
 import io.myriad.whatif.verdict.Policy;
-import io.myriad.whatif.verdict.Verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;

@@ -13,6 +13,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.importer.copy.Gaps;
 import io.myriad.importer.copy.Key;
 import io.myriad.terminal.Json;
+import io.myriad.terminal.Verdict;
 import io.myriad.whatif.Fixture;
 import io.myriad.whatif.change.Outcome;
 import io.myriad.whatif.change.Scenario;

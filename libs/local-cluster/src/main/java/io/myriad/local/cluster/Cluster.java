@@ -69,7 +69,7 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
     }
 
     /** Returns a copy with another size and other ports. */
-    Cluster with(ClusterSize newSize, Ports newPorts) {
+    public Cluster with(ClusterSize newSize, Ports newPorts) {
         return new Cluster(name, newSize, listen, taint, extraFlags, newPorts, directory);
     }
 

@@ -234,6 +234,15 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
         return ofImport("what-if.jar", "io.myriad.whatif.WhatIf", interactive);
     }
 
+    /**
+     * Returns the command line of the program behind {@code check operator}, without arguments.
+     *
+     * @param interactive whether its stderr is a terminal with cursor control
+     */
+    public List<String> ofOperatorCheck(boolean interactive) {
+        return ofImport("check-operator.jar", "io.myriad.check.CheckOperator", interactive);
+    }
+
     private List<String> ofImport(String jar, String mainClass, boolean interactive) {
         String classPath = build.resolve("services.jar") + File.pathSeparator + build.resolve(jar);
         List<String> flags = new ArrayList<>(List.of("-XX:+UseParallelGC", "-XX:+UseCompressedOops", "-Xms768m",

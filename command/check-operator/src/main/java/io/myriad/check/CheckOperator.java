@@ -1,0 +1,117 @@
+package io.myriad.check;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+import org.springframework.util.function.SingletonSupplier;
+
+import io.myriad.api.StatusException;
+import io.myriad.check.checks.Checks;
+import io.myriad.check.checks.Runs;
+import io.myriad.check.input.Installation;
+import io.myriad.check.input.ManifestFiles;
+import io.myriad.check.input.Samples;
+import io.myriad.check.launch.Check;
+import io.myriad.check.launch.CheckRequest;
+import io.myriad.check.launch.CheckResponse;
+import io.myriad.check.model.Fault;
+import io.myriad.check.model.Listing;
+import io.myriad.check.report.Report;
+import io.myriad.check.run.ClusterRunner;
+import io.myriad.check.run.Traffic;
+import io.myriad.control.client.TransportException;
+import io.myriad.files.FileErrors;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.settings.ClusterSize;
+import io.myriad.local.settings.ExtraFlags;
+import io.myriad.model.pool.NodePools;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.Terminal;
+import io.myriad.terminal.UserError;
+import io.myriad.testcluster.ClusterOptions;
+import io.myriad.testcluster.ControlPlane;
+import io.myriad.testcluster.Manifest;
+
+/** Usage: {@code CheckOperator DIRECTORY}. Answers the request in that directory, with a cluster in this process. */
+public final class CheckOperator {
+    private static final int NODES = 10;
+
+    private CheckOperator() {}
+
+    public static void main(String... arguments) {
+        ClusterDirectory directory = new ClusterDirectory(Path.of(arguments[0]));
+        // Nothing is kept, and the operator ends with this process.
+        ProcessHandle.current().parent().ifPresent(caller -> Thread.ofPlatform().daemon().name("caller").start(() -> {
+            caller.onExit().join();
+            Runtime.getRuntime().halt(1);
+        }));
+        Terminal terminal = Terminal.ofProcess(System.getenv());
+        PrintStream log = System.getenv("MYRIAD_DEBUG") == null
+                ? new PrintStream(OutputStream.nullOutputStream())
+                : terminal.err();
+        System.setOut(log);
+        System.setErr(log);
+        // Created lazily, because loading it logs, which must not happen while Spring Boot sets up the logging.
+        Supplier<Traffic> traffic = SingletonSupplier.of(Traffic::new);
+        Thread.ofPlatform().name("checks").start(() -> {
+            try {
+                respond(directory, traffic, terminal).write(directory);
+            } catch (IOException | RuntimeException | Error e) {
+                e.printStackTrace(terminal.err());
+            }
+            Runtime.getRuntime().halt(0);
+        });
+        ControlPlane.runServices(directory, () -> List.of(traffic.get()));
+    }
+
+    private static CheckResponse respond(ClusterDirectory directory, Supplier<Traffic> traffic, Terminal terminal) {
+        try {
+            return answer(CheckRequest.read(directory), directory, traffic, new Progress(terminal));
+        } catch (UserError | StatusException | TransportException | InterruptedException e) {
+            return CheckResponse.error(e.getMessage()
+                    + (e.getCause() instanceof TimeoutException ? "; MYRIAD_DEBUG=1 prints the cluster's log" : ""));
+        } catch (IOException e) {
+            return CheckResponse.error(FileErrors.describe(e));
+        }
+    }
+
+    private static CheckResponse answer(CheckRequest request, ClusterDirectory directory, Supplier<Traffic> traffic,
+            Progress progress)
+            throws IOException, InterruptedException {
+        Fault replay = request.replay().isEmpty() ? Fault.NONE : Fault.parse(request.replay());
+        Set<Check> selected = replay.equals(Fault.NONE)
+                ? request.checks()
+                : Set.of(replay.kind() == Fault.Kind.CRASH ? Check.SURVIVES_CRASHES : Check.SURVIVES_STALE_CACHE);
+        ManifestFiles files = new ManifestFiles(directory.root());
+        Installation installation = Installation.of(files.read(request.manifests()), request.namespace(),
+                request.serviceAccount());
+        List<Manifest> documents = files.read(request.samples());
+        Samples samples = Samples.of(documents);
+        ClusterRunner runner = progress.step(
+                "Starting a cluster, and installing " + Listing.count(installation.manifests().size(), "manifest"),
+                _ -> {
+                    ControlPlane cluster = ControlPlane.start(directory,
+                            new ClusterOptions(NodePools.of(ClusterSize.defaultPool(NODES)), List.of("*"),
+                                    ExtraFlags.NONE));
+                    ClusterRunner started = new ClusterRunner(cluster, traffic.get(), installation, request,
+                            directory.root().resolve("operator"));
+                    started.install(documents);
+                    return started;
+                });
+        Checks checks = new Checks(new Runs(runner, samples, request.limits(), progress), installation);
+        Report report = new Report(checks.run(selected, replay),
+                runner.skipped().isEmpty()
+                        ? List.of()
+                        : List.of("not installed: " + String.join(", ", runner.skipped())),
+                request.replayCommands());
+        return new CheckResponse(report.verdict().exitCode(), report.format(request.output()), checks.rbac(),
+                report.results().stream().map(result -> result.check().text() + "=" + result.verdict().text())
+                        .toList());
+    }
+}

@@ -1,0 +1,50 @@
+package io.myriad.check.checks;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import io.myriad.check.input.Installation;
+import io.myriad.check.launch.Check;
+import io.myriad.check.model.Fault;
+import io.myriad.check.report.Result;
+
+/** Runs the selected checks, in an order in which they can share their runs. */
+public record Checks(Runs runs, Installation installation) {
+    /** Returns the results. With a {@code replay} other than {@link Fault#NONE}, only that fault is injected. */
+    public List<Result> run(Set<Check> selected, Fault replay) throws IOException, InterruptedException {
+        List<Result> results = new ArrayList<>();
+        Survives survives = new Survives(runs);
+        // The clean runs that confirm a denied request must precede the unrelated objects of 'scales'.
+        if (selected.contains(Check.PERMISSIONS) && !runs.clean(false).denied().isEmpty()) {
+            runs.clean(true);
+        }
+        for (Check check : List.of(Check.SETTLES, Check.CLEANS_UP, Check.SURVIVES_CRASHES, Check.SURVIVES_STALE_CACHE,
+                Check.SCALES,
+                Check.PERMISSIONS)) {
+            if (selected.contains(check)) {
+                results.add(switch (check) {
+                    case SETTLES -> Settles.check(runs);
+                    case PERMISSIONS -> Permissions.check(runs, installation.grants());
+                    case CLEANS_UP -> CleansUp.check(runs);
+                    case SCALES -> Scales.check(runs, installation.memoryLimitBytes());
+                    case SURVIVES_CRASHES, SURVIVES_STALE_CACHE -> survives.check(check, replay);
+                });
+            }
+        }
+        results.sort(Comparator.comparing(Result::check));
+        return results;
+    }
+
+    /** Returns the manifests of roles with the permissions that the runs so far have needed. */
+    public String rbac() throws IOException, InterruptedException {
+        Set<String> sampleNamespaces = runs.samples.objects().stream()
+                .map(sample -> sample.namespace().isEmpty() ? installation.defaultNamespace() : sample.namespace())
+                .collect(Collectors.toSet());
+        return RbacFile.of(Permissions.needed(runs), installation.serviceAccount(), installation.namespace(),
+                sampleNamespaces);
+    }
+}

@@ -1,0 +1,73 @@
+package io.myriad.check.checks;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import io.myriad.check.launch.Check;
+import io.myriad.check.model.ApiCall;
+import io.myriad.check.model.Fault;
+import io.myriad.check.model.Listing;
+import io.myriad.check.report.Finding;
+import io.myriad.check.report.Result;
+
+/** Collects the result of one check. A suspicion becomes a finding only if a second run shows it too. */
+final class Evidence {
+    private static final int SHOWN_REQUESTS = 8;
+    private static final int MAX_FINDINGS = 10;
+
+    final List<Finding> findings = new ArrayList<>();
+    final Set<String> unknowns = new LinkedHashSet<>();
+    final Set<String> notes = new LinkedHashSet<>();
+    private final Check check;
+
+    /** Looks for bugs in a run or in its repetition. */
+    interface Search {
+        List<Finding> in(boolean repetition) throws IOException, InterruptedException;
+    }
+
+    Evidence(Check check) {
+        this.check = check;
+    }
+
+    /** Returns a suspicion that shows the last of the given requests. */
+    Finding suspect(String subject, String message, List<String> details, List<ApiCall> requests) {
+        return new Finding(subject, message, details, lastOf(requests), Fault.NONE);
+    }
+
+    static List<String> lastOf(List<ApiCall> requests) {
+        return requests.stream().skip(Math.max(0, requests.size() - SHOWN_REQUESTS)).map(ApiCall::toString).toList();
+    }
+
+    /** Returns the suspicions that repeat, and records the others as unknown. */
+    List<Finding> repeated(Search search) throws IOException, InterruptedException {
+        List<Finding> suspected = search.in(false);
+        if (suspected.isEmpty()) {
+            return List.of();
+        }
+        Set<String> again = search.in(true).stream().map(Finding::subject).collect(Collectors.toSet());
+        suspected.stream().filter(finding -> !again.contains(finding.subject()))
+                .forEach(finding -> unknowns.add("seen in one of two runs: " + finding.message()));
+        return suspected.stream().filter(finding -> again.contains(finding.subject())).toList();
+    }
+
+    /** Adds findings, or records them as unknown if something that the cluster lacks would explain them. */
+    void add(List<Finding> confirmed, boolean explainable) {
+        if (explainable) {
+            confirmed.forEach(finding -> unknowns.add("possibly a consequence: " + finding.message()));
+        } else {
+            findings.addAll(confirmed);
+        }
+    }
+
+    Result result(String covered) {
+        if (findings.size() > MAX_FINDINGS) {
+            notes.add(Listing.count(findings.size() - MAX_FINDINGS, "further finding") + " not shown");
+        }
+        return new Result(check, covered, findings.stream().limit(MAX_FINDINGS).toList(), List.copyOf(unknowns),
+                List.copyOf(notes));
+    }
+}

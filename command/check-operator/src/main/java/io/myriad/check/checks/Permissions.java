@@ -1,0 +1,78 @@
+package io.myriad.check.checks;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+import io.myriad.check.launch.Check;
+import io.myriad.check.model.ApiCall;
+import io.myriad.check.model.Grant;
+import io.myriad.check.model.Listing;
+import io.myriad.check.model.Run;
+import io.myriad.check.report.Finding;
+import io.myriad.check.report.Result;
+
+/** Finds denied requests, and notes the grants that no request has used. */
+final class Permissions {
+    private static final int SHOWN_RESOURCES = 12;
+
+    private Permissions() {}
+
+    /** Call it after the other checks, whose runs may use further permissions. */
+    static Result check(Runs runs, List<Grant> granted) throws IOException, InterruptedException {
+        Evidence evidence = new Evidence(Check.PERMISSIONS);
+        Run first = runs.clean(false);
+        evidence.add(evidence.repeated(repetition -> denials(runs.clean(repetition), evidence)), false);
+        if (first.denied().isEmpty() || !first.exit().isEmpty()) {
+            evidence.unknowns.addAll(Obstacles.of(first).reasons());
+        }
+        Set<String> inCleanRun = first.denied().stream().map(ApiCall::action).collect(Collectors.toSet());
+        runs.denied().stream().filter(call -> !inCleanRun.contains(call.action()))
+                .forEach(call -> evidence.unknowns.add("denied only in a later run: " + call.request()));
+        Set<Grant> used = needed(runs);
+        Map<String, String> unused = granted.stream().filter(grant -> used.stream().noneMatch(grant::covers))
+                .collect(Collectors.groupingBy(Grant::groupResource, TreeMap::new, Collectors.collectingAndThen(
+                        Collectors.mapping(Grant::verb, Collectors.toCollection(TreeSet::new)),
+                        verbs -> String.join(" ", verbs))));
+        if (!unused.isEmpty()) {
+            evidence.notes.add("granted, but not used for these samples: " + Listing.of(
+                    unused.entrySet().stream().map(entry -> entry.getKey() + " (" + entry.getValue() + ")").toList(),
+                    SHOWN_RESOURCES));
+        }
+        return evidence.result("The operator ran with the roles of its ServiceAccount.");
+    }
+
+    private static List<Finding> denials(Run run, Evidence evidence) {
+        Map<String, Finding> findings = new LinkedHashMap<>();
+        for (ApiCall call : run.denied()) {
+            findings.computeIfAbsent(call.action(), action -> evidence.suspect(action,
+                    "the operator may not " + action
+                            + (call.object().namespace().isEmpty()
+                                    ? " in the whole cluster"
+                                    : " in " + call.object().namespace()),
+                    call.has(ApiCall.Trait.DENIED)
+                            ? List.of()
+                            : List.of("it tries to grant permissions that it does not have"),
+                    List.of(call)));
+        }
+        return List.copyOf(findings.values());
+    }
+
+    /** Returns the permissions of the operator's requests, and those of the roles that it writes, which it must hold too. */
+    static Set<Grant> needed(Runs runs) throws IOException, InterruptedException {
+        Set<Grant> needed = new HashSet<>(runs.used());
+        // Every user may ask about their own identity and permissions.
+        needed.removeIf(grant -> grant.resource().startsWith("selfsubject"));
+        // An informer that gets its initial objects from a watch lists them on servers that cannot do that.
+        needed.addAll(needed.stream().filter(grant -> grant.verb().equals("watch"))
+                .map(grant -> new Grant(grant.group(), grant.resource(), "list", grant.namespace())).toList());
+        runs.clean(false).steps().forEach(step -> needed.addAll(step.delegated()));
+        return needed;
+    }
+}

@@ -1,0 +1,33 @@
+package io.myriad.check.model;
+
+import java.util.Comparator;
+
+/**
+ * Identifies an object, or a collection if the name is empty.
+ *
+ * @param group the API group, empty for the core group
+ * @param namespace empty for a cluster-scoped object, or for all namespaces
+ */
+public record ObjectKey(String group, String resource, String namespace, String name) implements Comparable<ObjectKey> {
+    private static final Comparator<ObjectKey> ORDER = Comparator.comparing(ObjectKey::resource)
+            .thenComparing(ObjectKey::group).thenComparing(ObjectKey::namespace).thenComparing(ObjectKey::name);
+
+    /** Returns the resource with its group, such as {@code deployments.apps}. */
+    public String groupResource() {
+        return group.isEmpty() ? resource : resource + "." + group;
+    }
+
+    public ObjectKey named(String newName) {
+        return new ObjectKey(group, resource, namespace, newName);
+    }
+
+    @Override
+    public int compareTo(ObjectKey other) {
+        return ORDER.compare(this, other);
+    }
+
+    @Override
+    public String toString() {
+        return groupResource() + (name.isEmpty() ? "" : "/" + name) + (namespace.isEmpty() ? "" : " in " + namespace);
+    }
+}

@@ -1,0 +1,174 @@
+package io.myriad.check.run;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.myriad.check.input.Installation;
+import io.myriad.check.input.Samples;
+import io.myriad.check.launch.CheckRequest;
+import io.myriad.check.model.ObjectKey;
+import io.myriad.check.model.Run;
+import io.myriad.files.TextFile;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.Pki;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
+import io.myriad.testcluster.Await;
+import io.myriad.testcluster.ControlPlane;
+import io.myriad.testcluster.Installer;
+import io.myriad.testcluster.Manifest;
+import io.myriad.testcluster.WebhookManifests;
+
+/** Installs the operator's manifests in the cluster of this process, and runs the operator against it. */
+public final class ClusterRunner implements Runner {
+    private static final Duration BASELINE_QUIET = Duration.ofMillis(500);
+    /** Where controller-runtime looks for its certificate, below the temporary directory. */
+    private static final String CERTIFICATES = "k8s-webhook-server/serving-certs";
+    /** They configure the operator's pod or its monitoring, and their own operators are not installed. */
+    private static final Set<String> OPTIONAL_GROUPS = Set.of("cert-manager.io", "monitoring.coreos.com");
+
+    final ControlPlane cluster;
+    final Traffic traffic;
+    final Installation installation;
+    final CheckRequest.Limits limits;
+    final ClusterObjects objects;
+    /** 0 if the operator has no webhooks. */
+    final int webhookPort;
+    private final Path home;
+    private final Launch launch;
+    private final List<String> skipped = new ArrayList<>();
+    private List<Manifest> admissionWebhooks = List.of();
+    private Set<ObjectKey> written = Set.of();
+
+    /** Creates a runner whose operator gets the directory {@code home}, which is emptied before each start. */
+    public ClusterRunner(ControlPlane cluster, Traffic traffic, Installation installation, CheckRequest request,
+            Path home)
+            throws IOException {
+        this.cluster = cluster;
+        this.traffic = traffic;
+        this.installation = installation;
+        this.limits = request.limits();
+        this.objects = new ClusterObjects(cluster.client(), traffic);
+        this.webhookPort = installation.webhookPort().stream()
+                .map(port -> request.webhookPort() > 0 ? request.webhookPort() : port).findFirst().orElse(0);
+        this.home = home;
+        String proxy = RefusingProxy.start(traffic::contacted);
+        this.launch = Launch.of(request.program(), installation.environment(), Map.of("HOME", home.toString(),
+                "KUBECONFIG", kubeconfig().toString(), "TMPDIR", home.resolve("tmp").toString(),
+                "WEBHOOK_CERT_DIR", certificates().toString(), "WEBHOOK_PORT", Integer.toString(webhookPort),
+                "HTTP_PROXY", proxy, "HTTPS_PROXY", proxy, "http_proxy", proxy, "https_proxy", proxy));
+    }
+
+    private Path kubeconfig() {
+        return home.resolve(".kube/config");
+    }
+
+    private Path certificates() {
+        return home.resolve("tmp").resolve(CERTIFICATES);
+    }
+
+    /** Applies the manifests, and creates the namespaces that they or the samples only name. */
+    public void install(List<Manifest> sampleDocuments) throws IOException {
+        List<Manifest> manifests = new ArrayList<>(installation.manifests());
+        sampleDocuments.stream().filter(Samples::isPrerequisite).forEach(manifests::add);
+        Set<String> definedGroups = manifests.stream().filter(manifest -> manifest.kind().equals(Manifest.DEFINITION))
+                .map(manifest -> manifest.object().path("spec").path("group").stringValue(""))
+                .collect(Collectors.toSet());
+        // An APIService would have no backend, and so break discovery.
+        Predicate<Manifest> unusable = manifest -> manifest.kind().equals("APIService")
+                || (OPTIONAL_GROUPS.contains(manifest.type().group())
+                        && !definedGroups.contains(manifest.type().group()));
+        manifests.stream().filter(unusable).forEach(manifest -> skipped.add(manifest.kind() + " " + manifest.name()));
+        manifests.removeIf(unusable);
+        if (webhookPort > 0) {
+            if (isWebhookPortOpen()) {
+                throw new UserError("another program listens on the webhooks' port " + webhookPort
+                        + "; stop it, or give the operator another port and pass that with --webhook-port");
+            }
+            List<Manifest> redirected = WebhookManifests.redirect(manifests,
+                    "https://" + Cluster.ADDRESS + ":" + webhookPort,
+                    cluster.caBundle(), "");
+            admissionWebhooks = redirected.stream().filter(WebhookManifests::isConfiguration).toList();
+            manifests.removeIf(manifest -> WebhookManifests.webhooks(manifest).findAny().isPresent());
+            redirected.stream().filter(manifest -> !WebhookManifests.isConfiguration(manifest)).forEach(manifests::add);
+        }
+        List<String> namespaces = Stream.concat(Stream.of(installation.namespace(), installation.defaultNamespace()),
+                Stream.concat(manifests.stream(), sampleDocuments.stream()).map(Manifest::namespace))
+                .filter(name -> !name.isEmpty()).distinct().toList();
+        Manifest account = new Manifest("its binding",
+                Manifest.newObject("v1", "ServiceAccount", installation.serviceAccount()));
+        account.metadata().put("namespace", installation.namespace());
+        manifests.addFirst(account);
+        namespaces.forEach(
+                name -> manifests.addFirst(new Manifest("its name", Manifest.newObject("v1", "Namespace", name))));
+        new Installer(cluster.client()).apply(manifests, installation.defaultNamespace());
+        namespaces.forEach(cluster.namespaces()::awaitUsable);
+        takeBaseline();
+    }
+
+    /** Returns the manifests that were not installed. */
+    public List<String> skipped() {
+        return List.copyOf(skipped);
+    }
+
+    private void takeBaseline() {
+        Await.until("the manifests' own workloads keep changing",
+                () -> traffic.clusterQuiet().compareTo(BASELINE_QUIET) > 0);
+        objects.takeBaseline();
+    }
+
+    boolean isWebhookPortOpen() {
+        try (Socket _ = new Socket(InetAddress.ofLiteral(Cluster.ADDRESS), webhookPort)) {
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Starts the operator with new files, as a restarted container has. */
+    OperatorProcess startOperator() throws IOException {
+        if (Files.exists(home)) {
+            ClusterDirectory.delete(home);
+        }
+        Files.createDirectories(certificates());
+        Files.createDirectories(kubeconfig().resolveSibling("cache"));
+        TextFile.replace(kubeconfig(),
+                cluster.serviceAccountKubeconfig(installation.namespace(), installation.serviceAccount()));
+        TextFile.replace(certificates().resolve("tls.crt"),
+                Files.readString(cluster.pki().certificate(Pki.Identity.COMPONENT)));
+        TextFile.replace(certificates().resolve("tls.key"),
+                Files.readString(cluster.pki().key(Pki.Identity.COMPONENT)));
+        return OperatorProcess.start(launch);
+    }
+
+    @Override
+    public Run run(Plan plan) throws IOException, InterruptedException {
+        objects.revert(written);
+        new Installer(cluster.client()).apply(admissionWebhooks, "");
+        Scenario scenario = new Scenario(this, plan);
+        try {
+            return scenario.run();
+        } finally {
+            written = scenario.written();
+        }
+    }
+
+    @Override
+    public void addUnrelatedObjects(Progress.Step progress) throws IOException, InterruptedException {
+        objects.revert(written);
+        UnrelatedObjects.create(cluster, progress);
+        takeBaseline();
+    }
+}

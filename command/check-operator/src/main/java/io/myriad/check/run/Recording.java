@@ -1,0 +1,210 @@
+package io.myriad.check.run;
+
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.GroupVersionResource;
+import io.myriad.api.StatusException;
+import io.myriad.api.tree.JsonNodes;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.check.model.ApiCall.Trait;
+import io.myriad.check.model.Fields;
+import io.myriad.check.model.ObjectKey;
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiObject;
+import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.TransportException;
+import io.myriad.testcluster.Manifest;
+
+/** Records the operator's requests during one run, and passes its writes to the run's fault. Thread-safe. */
+final class Recording {
+    private static final int MAX_CONTACTS = 10;
+    private static final String LEADER_ANNOTATION = "control-plane.alpha.kubernetes.io/leader";
+    private static final Set<String> INCIDENTAL_GROUPS = Set.of("authentication.k8s.io", "authorization.k8s.io");
+    private static final GroupVersionResource ACCESS_REVIEWS = new GroupVersionResource("authorization.k8s.io", "v1",
+            "subjectaccessreviews");
+    private static final Set<String> INTO_PODS = Set.of("exec", "attach", "portforward", "proxy");
+
+    final Transfers transfers = new Transfers();
+    final CallLog log = new CallLog();
+    private final ApiClient client;
+    private final String operator;
+    private final boolean readsChanges;
+    private final Map<HttpCall, Exchange> inFlight = new ConcurrentHashMap<>();
+    private final Set<ApiPath> locks = ConcurrentHashMap.newKeySet();
+    private final Set<String> contacts = new LinkedHashSet<>();
+    private final Listener listener;
+
+    /** Is called on the thread of a write, and may block it. */
+    interface Listener {
+        void beforeConditionalWrite(ApiPath object);
+
+        /** The write is stored, and its response has not been sent. */
+        void afterEffectiveWrite();
+    }
+
+    /**
+     * @param operator the user name of the operator's ServiceAccount
+     * @param readsChanges whether to read each object before and after a write, to know what has changed
+     */
+    Recording(ApiClient client, String operator, boolean readsChanges, Listener listener) {
+        this.client = client;
+        this.operator = operator;
+        this.readsChanges = readsChanges;
+        this.listener = listener;
+    }
+
+    static ObjectKey keyOf(RequestInfo info) {
+        return new ObjectKey(info.group(), info.resource(), info.namespace(), info.name());
+    }
+
+    /** Returns the objects through which the operator has elected a leader. */
+    Set<ApiPath> locks() {
+        return Set.copyOf(locks);
+    }
+
+    synchronized void contacted(String how) {
+        if (contacts.size() < MAX_CONTACTS) {
+            contacts.add(how);
+        }
+    }
+
+    synchronized List<String> contacts() {
+        return List.copyOf(contacts);
+    }
+
+    void received(HttpCall call, RequestInfo info, String user) {
+        log.arrived(info.isResource() ? info.verb() + " " + info.resource() : info.path());
+        if (info.isResource()) {
+            Exchange exchange = new Exchange(call, info, user);
+            inFlight.put(call, exchange);
+            call.onStatus(code -> {
+                inFlight.remove(call);
+                exchange.completed(code);
+            });
+        }
+    }
+
+    void authorized(HttpCall call) {
+        Exchange exchange = inFlight.get(call);
+        if (exchange != null) {
+            exchange.authorized();
+        }
+    }
+
+    /** Returns the metadata in a request's body; a missing node if it has none, as in a JSON patch. */
+    private static JsonNode metadataIn(HttpCall call) {
+        try {
+            return ApiObject.of(call.body()).tree().path("metadata");
+        } catch (RuntimeException e) {
+            return JsonNodes.FACTORY.missingNode();
+        }
+    }
+
+    /** One request, from its authentication to its status. */
+    private final class Exchange {
+        private final HttpCall call;
+        private final RequestInfo info;
+        private final Set<Trait> traits = EnumSet.noneOf(Trait.class);
+        private ApiPath path;
+        private boolean authorized;
+        private @Nullable ObjectNode before;
+
+        Exchange(HttpCall call, RequestInfo info, String user) {
+            this.call = call;
+            this.info = info;
+            this.path = ApiPath.of(new GroupVersionResource(info.group(), info.version(), info.resource()))
+                    .in(info.namespace()).named(info.name());
+            if (!user.equals(operator)) {
+                traits.add(Trait.OTHER_USER);
+            }
+        }
+
+        void authorized() {
+            authorized = true;
+            if (INTO_PODS.contains(info.subresource())) {
+                contacted(info.subresource() + " to " + keyOf(info));
+            }
+            boolean updates = info.verb().equals("update") || info.verb().equals("patch");
+            if (!updates && !info.verb().equals("create")) {
+                return;
+            }
+            JsonNode metadata = metadataIn(call);
+            if (info.name().isEmpty()) {
+                path = path
+                        .named(metadata.path("name").stringValue(metadata.path("generateName").stringValue("") + "*"));
+            }
+            if (info.resource().equals("leases") || metadata.path("annotations").has(LEADER_ANNOTATION)) {
+                locks.add(path);
+            }
+            if (updates && !isIncidental()) {
+                if (!metadata.path("resourceVersion").stringValue("").isEmpty()) {
+                    traits.add(Trait.CONDITIONAL);
+                    listener.beforeConditionalWrite(path);
+                }
+                before = read();
+            }
+        }
+
+        private boolean isIncidental() {
+            return info.resource().equals("leases") || info.resource().equals("events") || locks.contains(path)
+                    || INCIDENTAL_GROUPS.contains(info.group()) || info.subresource().equals("token")
+                    || INTO_PODS.contains(info.subresource()) || call.query().has("dryRun");
+        }
+
+        /** Returns null if the object is absent, or if its conversion webhook does not answer. */
+        private @Nullable ObjectNode read() {
+            try {
+                return readsChanges && Thread.currentThread().isVirtual() ? client.find(path) : null;
+            } catch (StatusException | TransportException e) {
+                return null;
+            }
+        }
+
+        private boolean mayCreate() {
+            ObjectNode review = Manifest.newObject("authorization.k8s.io/v1", "SubjectAccessReview", "");
+            review.putObject("spec").put("user", operator).putObject("resourceAttributes").put("verb", "create")
+                    .put("group", info.group()).put("resource", info.resource()).put("namespace", info.namespace())
+                    .put("name", info.name());
+            return client.create(ApiPath.of(ACCESS_REVIEWS), review).path("status").path("allowed").asBoolean(false);
+        }
+
+        void completed(int code) {
+            if (code == 403 && !authorized) {
+                traits.add(Trait.DENIED);
+            }
+            if (isIncidental()) {
+                traits.add(Trait.INCIDENTAL);
+            }
+            if (info.verb().equals("list") && code == 200) {
+                transfers.listed(call, info);
+                if (call.query().text("continue").isEmpty() && !call.query().text("limit").equals("1")) {
+                    traits.add(Trait.FIRST_PAGE);
+                }
+            }
+            ObjectNode old = code / 100 == 2 ? before : null;
+            ObjectNode now = old == null ? null : read();
+            List<String> changed = old == null || now == null ? null : Fields.differing(Fields.of(old), Fields.of(now));
+            if (log.add(info.verb(), keyOf(info).named(path.name()), info.subresource(), Transfers.selectorOf(call),
+                    code,
+                    traits, changed).isEffective()) {
+                listener.afterEffectiveWrite();
+            }
+            // An apply that creates its object is authorized a second time.
+            if (code == 403 && authorized && call.header("Content-Type").startsWith("application/apply-patch")
+                    && info.subresource().isEmpty() && before == null && !traits.contains(Trait.OTHER_USER)
+                    && !mayCreate()) {
+                log.add("create", keyOf(info), "", "", code, Set.of(Trait.DENIED), null);
+            }
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package io.myriad.check.run;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+import io.myriad.control.client.DeleteOptions;
+import io.myriad.testcluster.Installer;
+
+/** The operator during one run. After a fault it is restarted, as a kubelet would do. */
+final class SupervisedOperator implements Injector.Target {
+    private static final int MAX_RESTARTS = 4;
+    /** An operator has started once it watches, and has sent no new kind of request for this time. */
+    private static final Duration START_QUIET = Duration.ofSeconds(1);
+    private static final Duration MEMORY_INTERVAL = Duration.ofMillis(400);
+    private static final Duration OUTAGE_POLL = Duration.ofMillis(20);
+    /** What clients of databases and other protocols log when they cannot reach an application. */
+    private static final Pattern CONNECTION_FAILURE = Pattern
+            .compile("(?i)(dial (tcp|udp)|no such host|UnknownHostException"
+                    + "|NoRouteToHost|ConnectException|connect(ion)? (refused|timed out)|network is unreachable)(?!.*(127\\.0\\.0\\.1|localhost)).{0,100}");
+
+    final Recording recording;
+    final Injector injector;
+    private final ClusterRunner runner;
+    private volatile @Nullable OperatorProcess process;
+    private volatile long faultMillis = -1;
+    /** Lies in the future during an outage. */
+    private volatile long disturbedNanos = System.nanoTime();
+    private volatile int expectedWatches;
+    private int restarts;
+    private long peakBytes;
+    private long measuredNanos = System.nanoTime();
+
+    /** The operator has exited, and is not restarted. */
+    static final class Exited extends Exception {
+        private static final long serialVersionUID = 1;
+
+        Exited(String message) {
+            super(message);
+        }
+    }
+
+    SupervisedOperator(ClusterRunner runner, Plan plan) {
+        this.runner = runner;
+        this.injector = new Injector(plan.fault(), runner.traffic, runner.cluster.client(), this);
+        this.recording = new Recording(runner.cluster.client(), runner.installation.user(), plan.readsChanges(),
+                injector);
+    }
+
+    /** Returns when the operator has started. */
+    void start() throws IOException, InterruptedException, Exited {
+        recording.transfers.forgetWatches();
+        recording.log.processStarts();
+        OperatorProcess started = runner.startOperator();
+        process = started;
+        long deadlineNanos = System.nanoTime() + runner.limits.step().toNanos();
+        while (started.isAlive() && !hasStarted()) {
+            if (System.nanoTime() - deadlineNanos > 0) {
+                requireUsable(started);
+                break;
+            }
+            Thread.sleep(Scenario.POLL_INTERVAL);
+            measure(started);
+        }
+        disturbedNanos = Math.max(disturbedNanos, System.nanoTime() - START_QUIET.toNanos());
+        supervise();
+    }
+
+    private boolean hasStarted() {
+        Duration needed = recording.transfers.openWatches() > 0 ? START_QUIET : runner.limits.quietPeriod();
+        return recording.log.hasRequestsOfProcess() && recording.log.sinceNewKind().compareTo(needed) > 0
+                && (runner.webhookPort == 0 || runner.isWebhookPortOpen());
+    }
+
+    private void requireUsable(OperatorProcess started) throws Exited {
+        String within = " within " + runner.limits.step().toSeconds() + " s; ";
+        if (!recording.log.hasRequestsOfProcess()) {
+            throw new Exited("the operator sent no request" + within + "it must use the kubeconfig in $KUBECONFIG. "
+                    + started.describeOutput());
+        }
+        if (runner.webhookPort > 0 && !runner.isWebhookPortOpen()) {
+            throw new Exited("the operator did not serve its webhooks on port " + runner.webhookPort + within
+                    + "its certificate is in $WEBHOOK_CERT_DIR, and --webhook-port names another port. "
+                    + started.describeOutput());
+        }
+    }
+
+    /** Measures the operator, and restarts it if it has exited after a fault. */
+    void supervise() throws IOException, InterruptedException, Exited {
+        OperatorProcess current = Objects.requireNonNull(process);
+        if (current.isAlive()) {
+            measure(current);
+            return;
+        }
+        if (faultMillis < 0 || ++restarts > MAX_RESTARTS) {
+            throw new Exited(current.describeExit());
+        }
+        current.stop();
+        while (sinceDisturbance().isNegative()) {
+            Thread.sleep(OUTAGE_POLL);
+        }
+        // The new process need not wait for the lease of the old one to expire.
+        recording.locks().forEach(
+                lock -> Installer.unlessDeleted(() -> runner.cluster.client().delete(lock, DeleteOptions.DEFAULT)));
+        start();
+    }
+
+    private void measure(OperatorProcess current) {
+        if (peakBytes == 0 || System.nanoTime() - measuredNanos > MEMORY_INTERVAL.toNanos()) {
+            peakBytes = Math.max(peakBytes, current.residentBytes());
+            measuredNanos = System.nanoTime();
+        }
+    }
+
+    /** Returns the highest memory usage since the last call. */
+    long takePeakBytes() {
+        long peak = Math.max(peakBytes, Objects.requireNonNull(process).residentBytes());
+        peakBytes = 0;
+        return peak;
+    }
+
+    /** Records the last failure to connect that the operator has logged. */
+    void readOutput() {
+        Objects.requireNonNull(process).output().reversed().stream().map(CONNECTION_FAILURE::matcher)
+                .filter(Matcher::find)
+                .findFirst().ifPresent(found -> recording.contacted("a connection that it logs as: " + found.group()));
+    }
+
+    /** Returns the time since the last start or fault has ended. */
+    Duration sinceDisturbance() {
+        return Duration.ofNanos(System.nanoTime() - disturbedNanos);
+    }
+
+    /** Whether the operator has as many watches as before it was cut off. */
+    boolean hasReconnected() {
+        return recording.transfers.openWatches() >= expectedWatches;
+    }
+
+    long faultMillis() {
+        return faultMillis;
+    }
+
+    @Override
+    public void kill() {
+        disturbedNanos = System.nanoTime();
+        Objects.requireNonNull(process).kill();
+    }
+
+    @Override
+    public void disconnecting(Duration duration) {
+        expectedWatches = recording.transfers.openWatches();
+        disturbedNanos = System.nanoTime() + duration.toNanos();
+    }
+
+    @Override
+    public void injected() {
+        if (faultMillis < 0) {
+            faultMillis = recording.log.millis();
+        }
+    }
+
+    void stop() throws IOException, InterruptedException {
+        OperatorProcess last = process;
+        if (last != null) {
+            last.stop();
+        }
+    }
+}

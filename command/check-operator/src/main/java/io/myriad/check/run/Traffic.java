@@ -1,0 +1,80 @@
+package io.myriad.check.run;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.netty.channel.Channel;
+import org.jspecify.annotations.Nullable;
+
+import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.apiserver.http.call.RequestInterceptor;
+import io.myriad.apiserver.storage.WatchCursor;
+import io.myriad.testcluster.OpenWatches;
+import io.myriad.testcluster.Outages;
+
+/** Sees every request of the API server. Only the operator connects to its port; all other clients call in process. */
+public final class Traffic implements RequestInterceptor {
+    private static final Set<String> HEARTBEATS = Set.of("leases", "events", "nodes");
+
+    final OpenWatches watches = new OpenWatches();
+    final Outages outages = new Outages();
+    /** The resources that any client has written to, with their groups. */
+    final Set<String> writtenResources = ConcurrentHashMap.newKeySet();
+    private volatile long clusterWriteNanos = System.nanoTime();
+    private volatile @Nullable Recording recording;
+
+    /** Passes the operator's requests to a recording, or to none. */
+    void recordTo(@Nullable Recording next) {
+        recording = next;
+    }
+
+    void contacted(String host) {
+        Recording current = recording;
+        if (current != null) {
+            current.contacted("an HTTP request to " + host);
+        }
+    }
+
+    /** Returns the time since controllers, scheduler or nodes have written anything but heartbeats and Events. */
+    Duration clusterQuiet() {
+        return Duration.ofNanos(System.nanoTime() - clusterWriteNanos);
+    }
+
+    @Override
+    public boolean accepts(Channel connection) {
+        return outages.accepts(connection);
+    }
+
+    @Override
+    public void authenticated(HttpCall call, RequestInfo info, User user) {
+        Recording current = recording;
+        if (current != null && !call.isInProcess()) {
+            current.received(call, info, user.name());
+        }
+    }
+
+    @Override
+    public void authorized(HttpCall call, RequestInfo info) {
+        if (info.isResource() && !call.method().equals("GET")) {
+            writtenResources.add(Recording.keyOf(info).groupResource());
+            if (call.isInProcess() && !HEARTBEATS.contains(info.resource())) {
+                clusterWriteNanos = System.nanoTime();
+            }
+        }
+        Recording current = recording;
+        if (current != null && !call.isInProcess()) {
+            current.authorized(call);
+        }
+    }
+
+    @Override
+    public WatchCursor watching(HttpCall call, RequestInfo info, WatchCursor cursor, Runnable onReady) {
+        Recording current = recording;
+        return current == null || call.isInProcess()
+                ? cursor
+                : current.transfers.count(call, info, watches.add(info, cursor, onReady));
+    }
+}

@@ -1,0 +1,106 @@
+package io.myriad.check.run;
+
+import java.io.IOException;
+import java.util.Base64;
+import java.util.SplittableRandom;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.Resources;
+import io.myriad.control.client.Selection;
+import io.myriad.local.settings.ClusterSize;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
+import io.myriad.testcluster.Await;
+import io.myriad.testcluster.ControlPlane;
+import io.myriad.testcluster.Manifest;
+
+/** Other people's Secrets, ConfigMaps and pods, as a large cluster has them. */
+public final class UnrelatedObjects {
+    public static final int NODES = 1_000;
+    public static final int COUNT = 20_000;
+    static final String LABEL = "myriad.io/unrelated";
+    private static final int NAMESPACES = 20;
+    /** About the size of a Helm release. */
+    private static final int DATA_BYTES = 12 << 10;
+    private static final String DATA_KEY = "content";
+    private static final int POD_VARIABLES = 24;
+    private static final int MAX_IN_FLIGHT = 64;
+
+    private UnrelatedObjects() {}
+
+    /** Creates them, half of them pods, and returns when those run. */
+    static void create(ControlPlane cluster, Progress.Step progress) throws IOException, InterruptedException {
+        ApiClient client = cluster.client();
+        cluster.growTo(NODES);
+        for (int i = 0; i < NAMESPACES; i++) {
+            client.create(ApiPath.of(Resources.NAMESPACES), object("Namespace", namespace(i)));
+        }
+        IntStream.range(0, NAMESPACES).forEach(i -> cluster.namespaces().awaitUsable(namespace(i)));
+        Semaphore slots = new Semaphore(MAX_IN_FLIGHT);
+        AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+        SplittableRandom random = new SplittableRandom(0);
+        for (int i = 0; i < COUNT && failure.get() == null; i++) {
+            String name = "unrelated-" + i;
+            ApiPath path = ApiPath
+                    .of(i % 2 == 0 ? Resources.PODS : i % 4 == 1 ? Resources.SECRETS : Resources.CONFIG_MAPS);
+            ObjectNode object = i % 2 == 0
+                    ? pod(name, i / 2 % NODES, random)
+                    : withData(object(i % 4 == 1 ? "Secret" : "ConfigMap", name), random);
+            slots.acquire();
+            var _ = client.createAsync(path.in(namespace(i / 4)), object).whenComplete((_, error) -> {
+                failure.compareAndSet(null, error);
+                slots.release();
+            });
+            progress.detail("(" + i + ")");
+        }
+        slots.acquire(MAX_IN_FLIGHT);
+        Throwable error = failure.get();
+        if (error != null) {
+            throw new UserError("cannot create the unrelated objects: " + error.getMessage()
+                    + "; remove the policy that rejects them from the manifests, or skip the check 'scales'", error);
+        }
+        Await.until("the unrelated pods do not run", () -> client
+                .list(ApiPath.of(Resources.PODS), new Selection(LABEL, "status.phase=Pending", true), 1, "").items()
+                .isEmpty());
+    }
+
+    private static String namespace(int index) {
+        return "unrelated-" + index % NAMESPACES;
+    }
+
+    private static ObjectNode object(String kind, String name) {
+        ObjectNode object = Manifest.newObject("v1", kind, name);
+        object.withObjectProperty("metadata").putObject("labels").put(LABEL, "true");
+        return object;
+    }
+
+    private static ObjectNode withData(ObjectNode object, SplittableRandom random) {
+        object.putObject("data").put(DATA_KEY, text(DATA_BYTES, random));
+        return object;
+    }
+
+    private static ObjectNode pod(String name, int node, SplittableRandom random) {
+        ObjectNode pod = object("Pod", name);
+        ArrayNode variables = pod.putObject("spec").put("nodeName", ClusterSize.NODE_NAME_PREFIX + node)
+                .putArray("containers").addObject().put("name", "app").put("image", "app").putArray("env");
+        for (int i = 0; i < POD_VARIABLES; i++) {
+            variables.addObject().put("name", "SETTING_" + i).put("value", text(POD_VARIABLES, random));
+        }
+        return pod;
+    }
+
+    /** Returns random bytes in Base64, which compression cannot hide from the count of transferred bytes. */
+    private static String text(int bytes, SplittableRandom random) {
+        byte[] data = new byte[bytes];
+        random.nextBytes(data);
+        return Base64.getEncoder().encodeToString(data);
+    }
+}

@@ -1,0 +1,5 @@
+/** Runs the operator through a scenario, records its requests, and injects faults. */
+@NullMarked
+package io.myriad.check.run;
+
+import org.jspecify.annotations.NullMarked;

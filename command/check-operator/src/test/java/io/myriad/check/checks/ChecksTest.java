@@ -1,0 +1,135 @@
+package io.myriad.check.checks;
+
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import io.myriad.api.tree.JsonNodes;
+import io.myriad.check.Yaml;
+import io.myriad.check.input.Installation;
+import io.myriad.check.input.Samples;
+import io.myriad.check.launch.Check;
+import io.myriad.check.launch.CheckRequest;
+import io.myriad.check.model.ApiCall;
+import io.myriad.check.model.Fault;
+import io.myriad.check.model.ObjectKey;
+import io.myriad.check.model.Run;
+import io.myriad.check.report.Finding;
+import io.myriad.check.report.Result;
+import io.myriad.check.run.Plan;
+import io.myriad.check.run.Runner;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.Terminal;
+import io.myriad.terminal.Verdict;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Judges scripted runs, for the cases that a real operator shows only by chance. */
+class ChecksTest {
+    private static final String SHOP = "{apiVersion: example.com/v1, kind: Shop, metadata: {name: books}, status: {size: %d}}";
+    private static final ObjectKey BOOKS = new ObjectKey("", "shops", "", "books");
+
+    private final List<Plan> plans = new ArrayList<>();
+
+    private static ApiCall write(int code, ApiCall.Trait... traits) {
+        return new ApiCall(1, 1, "update", BOOKS, "", "", code, Set.of(traits), null);
+    }
+
+    private static Run run(Plan plan, int size, ApiCall... calls) {
+        Function<Run.Action, Run.Step> step = action -> new Run.Step(action, "a step", true, 0,
+                action == Run.Action.APPLY ? Yaml.snapshot(SHOP.formatted(size)) : Yaml.snapshot(), List.of(),
+                List.of(), 0);
+        return new Run(Stream.of(Run.Action.values()).map(step).toList(), List.of(calls), Map.of(), Set.of(),
+                plan.fault().equals(Fault.NONE) ? -1 : 1, List.of(), "");
+    }
+
+    private Result check(Check check, int maxFaults, Function<Plan, Run> operator) throws Exception {
+        Runner runner = new Runner() {
+            @Override
+            public Run run(Plan plan) {
+                plans.add(plan);
+                return operator.apply(plan);
+            }
+
+            @Override
+            public void addUnrelatedObjects(Progress.Step progress) {
+                throw new UnsupportedOperationException();
+            }
+        };
+        PrintStream discarded = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
+        Runs runs = new Runs(runner, Samples.of(Yaml.manifests(SHOP.formatted(0))),
+                new CheckRequest.Limits(Duration.ofSeconds(1), Duration.ofSeconds(1), maxFaults),
+                new Progress(new Terminal(discarded, discarded, false, false)));
+        return new Checks(runs,
+                new Installation(List.of(), "default", "default", "operator", JsonNodes.FACTORY.missingNode()))
+                .run(Set.of(check), Fault.NONE).getFirst();
+    }
+
+    private long faultyRuns() {
+        return plans.stream().filter(plan -> !plan.fault().equals(Fault.NONE)).count();
+    }
+
+    @Test
+    void aDeviationThatRepeatsIsReportedOnce() throws Exception {
+        Result result = check(Check.SURVIVES_CRASHES, 9,
+                plan -> run(plan, plan.fault().equals(Fault.NONE) ? 1 : 2, write(200), write(200)));
+
+        assertThat(result.findings()).singleElement().extracting(Finding::fault).hasToString("crash:1");
+        assertThat(result.notes()).containsExactly("the same happens when the operator is killed after its write 2");
+    }
+
+    @Test
+    void aDeviationThatDoesNotRepeatIsUnknown() throws Exception {
+        Result result = check(Check.SURVIVES_CRASHES, 9,
+                plan -> run(plan, !plan.fault().equals(Fault.NONE) && faultyRuns() == 1 ? 2 : 1, write(200)));
+
+        assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(result.unknowns()).singleElement().asString().contains("crash:1");
+    }
+
+    @Test
+    void whatTheOperatorDoesLateIsNoDeviation() throws Exception {
+        assertThat(check(Check.SURVIVES_CRASHES, 9, plan -> run(plan, (int) plan.quietPeriod().toSeconds(), write(200)))
+                .verdict())
+                .isEqualTo(Verdict.SAFE);
+        assertThat(faultyRuns()).as("the interrupted run is repeated").isEqualTo(2);
+    }
+
+    @Test
+    void faultsThatWereLeftOutAreUnknown() throws Exception {
+        Result result = check(Check.SURVIVES_CRASHES, 2,
+                plan -> run(plan, 1, write(200), write(200), write(409), write(200), write(200)));
+
+        assertThat(plans).map(plan -> plan.fault().toString()).endsWith("crash:1", "crash:3");
+        assertThat(result.unknowns()).containsExactly("only 2 of 4 faults were chosen; raise --max-faults");
+    }
+
+    @Test
+    void aDenialInOneOfTwoRunsIsUnknown() throws Exception {
+        assertThat(check(Check.PERMISSIONS, 1,
+                plan -> run(plan, 1, plans.size() == 1 ? write(403, ApiCall.Trait.DENIED) : write(200)))
+                .verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    }
+
+    @Test
+    void aRejectionByAdmissionIsNoMissingPermission() throws Exception {
+        assertThat(check(Check.PERMISSIONS, 1, plan -> run(plan, 1, write(403))).verdict()).isEqualTo(Verdict.SAFE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SETTLES", "PERMISSIONS", "CLEANS_UP", "SURVIVES_CRASHES", "SURVIVES_STALE_CACHE"})
+    void anOperatorThatDoesNothingPassesNothing(Check check) throws Exception {
+        assertThat(check(check, 1, plan -> run(plan, 1)).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    }
+}

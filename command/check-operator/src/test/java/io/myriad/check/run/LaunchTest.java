@@ -1,0 +1,46 @@
+package io.myriad.check.run;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import io.myriad.check.launch.CheckRequest;
+import io.myriad.terminal.UserError;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class LaunchTest {
+    private static Launch launch(String command, String... environment) {
+        return Launch.of(new CheckRequest.Program(List.of(command.split(" ", -1)), Path.of("."), List.of(environment)),
+                Map.of("MODE", "fast", "LEVEL", "1", "KUBERNETES_SERVICE_PORT", "443"),
+                Map.of("KUBECONFIG", "/own", "HOME", "/scratch"));
+    }
+
+    @Test
+    void noVariableLeadsToTheUsersCluster() {
+        assertThat(launch("manager", "KUBECONFIG=/user", "HOME=/user", "KUBERNETES_SERVICE_HOST=host",
+                "all_proxy=proxy", "LEVEL=a=b",
+                "NO_PROXY=mock").environment())
+                .isEqualTo(Map.of("KUBECONFIG", "/own", "HOME", "/scratch", "MODE", "fast", "LEVEL", "a=b",
+                        "NO_PROXY", "127.0.0.1,localhost,mock", "no_proxy", "127.0.0.1,localhost,mock"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"manager --kubeconfig=/user", "manager -kubeconfig /user", "java -Dkubeconfig=/user",
+            "env KUBECONFIG=/user manager"})
+    void aKubeconfigInTheCommandIsRefused(String command) {
+        assertThatThrownBy(() -> launch(command)).isInstanceOf(UserError.class)
+                .hasMessageContaining("could lead it to a real cluster");
+    }
+
+    @Test
+    void onlyTheClustersVariablesAreExpanded() {
+        assertThat(launch("manager --kubeconfig $(KUBECONFIG) $(MODE)").command()).containsExactly("manager",
+                "--kubeconfig", "/own", "$(MODE)");
+    }
+}

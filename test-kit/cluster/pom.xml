@@ -1,0 +1,23 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.myriad</groupId>
+    <artifactId>myriad</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>test-cluster</artifactId>
+  <description>A cluster in one process, with manifests and faults for tests</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>all-in-one</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>local-cluster</artifactId>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,8 @@
+package io.myriad.testcluster;
+
+import java.io.IOException;
+
+/** Reverts what an operation has set up. */
+public interface Undo {
+    void run() throws IOException, InterruptedException;
+}

@@ -1,0 +1,8 @@
+/**
+ * A cluster in this process, with the means to install manifests and to inject faults. The test library's server and
+ * {@code check operator} share it; no service has it on its class path.
+ */
+@NullMarked
+package io.myriad.testcluster;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,170 @@
+package io.myriad.system;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import io.myriad.testing.Await;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** {@code check operator} finds each bug that is planted in a small operator, and none in the same operator without them. */
+@Tag("operators")
+class CheckOperatorTest {
+    private static final Path OPERATOR = MyriadCommand.checkout()
+            .resolve("tests/system-tests/src/test/resources/operator");
+    private static final Duration LIMIT = Duration.ofMinutes(15);
+
+    @TempDir
+    Path home;
+    private Program check;
+
+    @BeforeEach
+    void build() throws Exception {
+        new MyriadCommand(home).run("build");
+        // A path below the test's directory identifies the operator's processes.
+        Files.copy(OPERATOR.resolve("shop_operator.py"), home.resolve("operator.py"));
+        Files.writeString(home.resolve("kubeconfig"), "the user's own");
+        check = new Program(MyriadCommand.checkout().resolve("myriad"), home, MyriadCommand.TRAINING, "check",
+                "operator",
+                "--sample=" + OPERATOR.resolve("shop.yaml"), "--quiet-period=3s").within(LIMIT)
+                .with("MYRIAD_HOME", home.resolve("myriad").toString())
+                .with("KUBECONFIG", home.resolve("kubeconfig").toString());
+    }
+
+    @AfterEach
+    void nothingIsLeft() {
+        Await.until("no process is left", TestCluster.PATIENCE, () -> processes().isEmpty());
+        assertThat(home.resolve("myriad/clusters")).isEmptyDirectory();
+        assertThat(home.resolve("kubeconfig")).hasContent("the user's own");
+    }
+
+    private List<ProcessHandle> processes() {
+        return ProcessHandle.allProcesses()
+                .filter(process -> process.info().commandLine().orElse("").contains(home.toString())).toList();
+    }
+
+    private String[] arguments(String bug, String... flags) {
+        Stream<String> manifests = Stream.of(flags)
+                .anyMatch(flag -> flag.endsWith("rbac.yaml") && flag.startsWith("--manifests"))
+                        ? Stream.empty()
+                        : Stream.of("--manifests=" + OPERATOR.resolve("config"));
+        return Stream
+                .of(manifests, Stream.of(flags),
+                        Stream.of("--", "python3", home.resolve("operator.py").toString(), bug))
+                .flatMap(Function.identity()).toArray(String[]::new);
+    }
+
+    private String report(int exitCode, String bug, String... flags) {
+        Program.Output output = check.call(arguments(bug, flags));
+        assertThat(output.exitCode()).as(output.err() + output.out()).isEqualTo(exitCode);
+        return output.out();
+    }
+
+    @Test
+    void theCorrectOperatorPassesAllChecksBehindItsWebhook() throws Exception {
+        int port;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        Files.writeString(home.resolve("without-motto.yaml"),
+                "{apiVersion: example.com/v1, kind: Shop, metadata: {name: books}, spec: {replicas: 1}}");
+
+        JsonNode report = JsonMapper.shared()
+                .readTree(report(0, "none", "--manifests=" + OPERATOR.resolve("webhook.yaml"),
+                        "--webhook-port=" + port, "--sample=without-motto.yaml", "--output=json"));
+
+        assertThat(report.path("checks").findValuesAsString("verdict")).hasSize(6).containsOnly("safe");
+        assertThat(report.at("/checks/1/notes/0").asString()).contains("jobs.batch (create)");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            writes-the-time       | --only=settles                    | what keeps changing: status.syncedAt
+            keeps-its-finalizer   | --only=cleans-up                  | keeps the finalizer example.com/role
+            forgets-the-owner     | --only=cleans-up                  | configmaps/books in default is left behind
+            assumes-atomic-writes | --only=survives-crashes           | deployments.apps/books in default is missing
+            trusts-its-cache      | --replay=delay:secrets            | secrets/books-*2 in default exists
+            never-relists         | --replay=expire:shops.example.com | configmaps/books in default is missing
+            ignores-conflicts     | --only=survives-stale-cache       | data.motto is "read" instead of "read more"
+            """)
+    void findsAPlantedBug(String bug, String selection, String finding) {
+        assertThat(report(2, bug, selection))
+                .containsSubsequence("Finding: ", finding, "Requests:", "Replay: myriad check operator")
+                .contains("Verdict: problems.");
+    }
+
+    @Test
+    void findsWhatDoesNotScale() {
+        assertThat(report(2, "caches-all-secrets,polls,lists-everything,reads-all-siblings", "--only=scales"))
+                .contains("Finding: the operator polls: get configmaps/books in default",
+                        "Finding: requests grow faster than the number of samples: get deployments.apps",
+                        "Finding: the operator repeatedly lists all configmaps of the cluster",
+                        "Finding: memory grows with unrelated objects, since the operator reads secrets in the whole cluster",
+                        "that exceeds the limit of 64 MiB");
+    }
+
+    @Test
+    void anOperatorThatWaitsForItsApplicationIsInconclusive() {
+        assertThat(report(3, "waits-for-its-application,writes-the-time", "--skip=scales", "--output=junit"))
+                .contains("failures=\"0\" errors=\"5\" skipped=\"1\"", "an HTTP request to books.default.svc:8080");
+    }
+
+    @Test
+    void findsMissingPermissionsAndWritesRolesThatSuffice() throws Exception {
+        assertThat(report(2, "lacks-a-permission", "--only=permissions", "--write-rbac=rbac.yaml"))
+                .contains("may not list nodes in the whole cluster", "may not create services in default");
+        Files.writeString(home.resolve("definition.yaml"),
+                Files.readString(OPERATOR.resolve("config/operator.yaml")).split("---", 2)[0]);
+
+        assertThat(home.resolve("rbac.yaml")).content().contains("nodes").doesNotContain("jobs");
+        assertThat(report(0, "lacks-a-permission", "--only=permissions", "--manifests=rbac.yaml",
+                "--manifests=definition.yaml"))
+                .doesNotContain("not used");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            cat "$KUBECONFIG" ~/.kube/config; exit 7 | exited with code 7  | current-context: myriad-test
+            echo starting; exec tail -f operator.py  | sent no request     | main()
+            """)
+    void anErrorShowsTheLastOutput(String script, String problem, String printed) {
+        Program.Output output = check.call("--manifests=" + OPERATOR.resolve("config"), "--wait=3s", "--", "sh", "-c",
+                script);
+
+        assertThat(output.exitCode()).isEqualTo(1);
+        assertThat(output.err()).containsSubsequence(problem, printed).doesNotContain("the user's own");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TERM", "KILL"})
+    void theOperatorEndsWithTheCommand(String signal) throws Exception {
+        try (Running running = check.start(home.resolve("log"), arguments("none"))) {
+            Await.until("the operator runs", TestCluster.PATIENCE, () -> processes().stream()
+                    .anyMatch(process -> process.info().command().orElse("").contains("python")));
+            TestCluster.signal(signal, List.of(running.pid()));
+            running.end(TestCluster.PATIENCE);
+        }
+        if (signal.equals("KILL")) {
+            // The next command deletes the directory.
+            Await.until("no process is left", TestCluster.PATIENCE, () -> processes().isEmpty());
+            assertThat(check.call(arguments("none", "--replay=garbage")).err()).contains("'garbage' is not a fault");
+        }
+    }
+}
