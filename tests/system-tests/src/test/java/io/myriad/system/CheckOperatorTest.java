@@ -83,12 +83,10 @@ class CheckOperatorTest {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
-        Files.writeString(home.resolve("without-motto.yaml"),
-                "{apiVersion: example.com/v1, kind: Shop, metadata: {name: books}, spec: {replicas: 1}}");
 
         JsonNode report = JsonMapper.shared()
                 .readTree(report(0, "none", "--manifests=" + OPERATOR.resolve("webhook.yaml"),
-                        "--webhook-port=" + port, "--sample=without-motto.yaml", "--output=json"));
+                        "--webhook-port=" + port, "--output=json"));
 
         assertThat(report.path("checks").findValuesAsString("verdict")).hasSize(6).containsOnly("safe");
         assertThat(report.at("/checks/1/notes/0").asString()).contains("jobs.batch (create)");

@@ -172,6 +172,7 @@ final class Recording {
 
         private boolean mayCreate() {
             ObjectNode review = Manifest.newObject("authorization.k8s.io/v1", "SubjectAccessReview", "");
+            review.remove("metadata");
             review.putObject("spec").put("user", operator).putObject("resourceAttributes").put("verb", "create")
                     .put("group", info.group()).put("resource", info.resource()).put("namespace", info.namespace())
                     .put("name", info.name());
