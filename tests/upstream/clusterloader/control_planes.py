@@ -1,4 +1,5 @@
 """The control planes that the load test can run against: Myriad's separate services, and the real programs with KWOK."""
+import contextlib
 import json
 import os
 import re
@@ -26,6 +27,13 @@ def kubectl(*words: str, stdin: str = "") -> str:
     return command(PEERS / "kubectl", *words, stdin=stdin)
 
 
+def renice(process: Path) -> None:
+    """Lowers the priority of a client of the API server, given its directory in /proc."""
+    for thread in (process / "task").iterdir():
+        with contextlib.suppress(ProcessLookupError):
+            os.setpriority(os.PRIO_PROCESS, int(thread.name), CLIENT_NICENESS)
+
+
 class Myriad:
     """Separate services, with nodes in Kubemark mode."""
 
@@ -48,6 +56,8 @@ class Myriad:
         os.environ["MYRIAD_HOME"] = str(self.out / "home")
         command(MYRIAD, "create", "cluster", f"--nodes={nodes}", "--separate", "--node-flag=--kubemark", "--wait=10m",
                 f"--apiserver-flag=--event-ttl={EVENT_TTL}")
+        for client in ("controller", "scheduler", "hollow-nodes"):
+            renice(Path("/proc", (self.directory / f"run/{client}.pid").read_text().split()[0]))
         ports = {service["name"]: service["ports"] for service in self.status()["services"]}
         return [prometheus.Target("store", ports["store"]["client"], tls("etcd/ca", "apiserver-etcd-client")),
                 *(prometheus.Target(job, ports[job]["secure"], tls("ca", "monitoring")) for job in ("apiserver", "controller", "scheduler"))]
@@ -121,9 +131,8 @@ class Kwok:
         return Path("/proc", (self.directory / f"pids/{name}.pid").read_text().strip())
 
     def lower_priority(self, name: str) -> None:
-        """Does what Myriad does for the API server's clients. kwokctl starts each in a session, and thus an autogroup, of its own."""
-        for thread in (self.process(name) / "task").iterdir():
-            os.setpriority(os.PRIO_PROCESS, int(thread.name), CLIENT_NICENESS)
+        """Also lowers that of the autogroup, since kwokctl starts each program in a session of its own."""
+        renice(self.process(name))
         autogroup = self.process(name) / "autogroup"
         if autogroup.exists():
             time.sleep(AUTOGROUP_INTERVAL_SECONDS)

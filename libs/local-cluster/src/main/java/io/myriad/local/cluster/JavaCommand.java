@@ -79,11 +79,6 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     /** Maps the startup cache at its recorded address, so that separate services share the pages that they only read. */
     private static final List<String> SHARED_CACHE = List.of("-XX:+UnlockDiagnosticVMOptions",
             "-XX:ArchiveRelocationMode=0");
-    /**
-     * In Kubemark mode, API server and store get the processors before their clients. A burst then waits in the clients'
-     * queues, instead of delaying every request in the server.
-     */
-    private static final List<String> LOWER_PRIORITY = List.of("nice", "-n", "10");
     private static final List<String> SMALL_COLLECTOR = List.of("-XX:+UseG1GC", "-XX:G1PeriodicGCInterval=20000");
     /**
      * Explicit heap sizes. The JVM's defaults depend on the machine, and either inflate a small cluster on a large
@@ -144,16 +139,10 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
             flags.addAll(SHARED_CACHE);
         }
         flags.add("-Xmx" + heap + "m");
-        List<String> command = new ArrayList<>(isKubemarkClient(process) ? LOWER_PRIORITY : List.of());
-        command.addAll(start(flags, heap <= COMPRESSED_HEAP_MEBIBYTES));
+        List<String> command = new ArrayList<>(start(flags, heap <= COMPRESSED_HEAP_MEBIBYTES));
         command.add(process.mainClass());
         command.addAll(process.arguments());
         return command;
-    }
-
-    private static boolean isKubemarkClient(Cluster.ProcessSpec process) {
-        return process.kubemark() && process.components().stream().map(Component::kind)
-                .noneMatch(kind -> kind == ServiceKind.STORE || kind == ServiceKind.APISERVER);
     }
 
     private static long young(double factorMebibytes, int nodes) {

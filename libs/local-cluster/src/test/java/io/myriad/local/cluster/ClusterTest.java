@@ -393,17 +393,4 @@ final class ClusterTest {
         assertThat(cluster.flags(cluster.components(ServiceKind.HOLLOW_NODES).findFirst().orElseThrow()))
                 .filteredOn(one -> one.endsWith("/ca.key")).hasSize(keys);
     }
-
-    @ParameterizedTest
-    @CsvSource({"kubemark,true,controller scheduler hollow-nodes", "kubemark,false,''", "kubemark=false,true,''"})
-    void onlyTheSeparateClientsOfKubemarkModeHaveALowerPriority(String flag, boolean separate, String names)
-            throws Exception {
-        JavaCommand java = new JavaCommand(Path.of("java"), Path.of("build"));
-        Cluster cluster = create("local", new ClusterSize(1, 1, 1, 1, 1, separate)).cluster()
-                .withDefault(ServiceKind.HOLLOW_NODES, ExtraFlags.Flag.parse(flag, "test"));
-
-        assertThat(String.join(" ", cluster.processes().stream()
-                .filter(process -> java.of(process, cluster).getFirst().equals("nice")).map(Cluster.ProcessSpec::name)
-                .toList())).isEqualTo(names);
-    }
 }
