@@ -1,6 +1,7 @@
 package io.myriad.controller.nodelifecycle;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -19,11 +20,19 @@ import io.myriad.controller.model.Node;
 final class Heartbeats {
     private static final Logger log = LoggerFactory.getLogger(Heartbeats.class);
 
+    /** The longest time for which reconnecting nodes extend the grace period of those that are still missing. */
+    private static final long RECONNECTION_MAX_NANOS = TimeUnit.MINUTES.toNanos(5);
+
     private final LongSupplier nanoTime;
     private final long suspendedNanos;
     private final long unavailableNanos;
     private final long disconnectedNanos;
     private final Map<String, Long> heartbeatNanos = new ConcurrentHashMap<>();
+    /** The nodes without a heartbeat since the grace periods were restarted. */
+    private final Set<String> missing = ConcurrentHashMap.newKeySet();
+    private volatile long restartNanos;
+    /** When the grace period of the missing nodes began. */
+    private volatile long missingNanos;
     private volatile long awakeNanos;
     private volatile boolean interrupted;
     /** The time of the latest heartbeat from any node. */
@@ -81,8 +90,7 @@ final class Heartbeats {
 
     /**
      * Must be called regularly with the state of the Lease watch. While it is interrupted, and once more when it has
-     * resumed, all grace periods restart: the nodes have probably lost the same API server, and thousands of them need
-     * most of a grace period to reconnect.
+     * resumed, all grace periods restart: the nodes have probably lost the same API server.
      */
     void watching(boolean current) {
         if (!current || interrupted) {
@@ -99,6 +107,10 @@ final class Heartbeats {
         listen(now);
         newestNanos = now;
         heartbeatNanos.put(node, now);
+        if (missing.remove(node) && now - missingNanos < disconnectedNanos
+                && now - restartNanos < RECONNECTION_MAX_NANOS) {
+            missingNanos = now;
+        }
     }
 
     /** Returns the nanoseconds since a node's last heartbeat. For an unknown node, the time starts now. */
@@ -107,7 +119,7 @@ final class Heartbeats {
         if (now - awakeNanos >= suspendedNanos) {
             awake();
         }
-        return now - heartbeatNanos.computeIfAbsent(node, any -> now);
+        return now - (missing.contains(node) ? missingNanos : heartbeatNanos.computeIfAbsent(node, any -> now));
     }
 
     /**
@@ -125,10 +137,15 @@ final class Heartbeats {
         }
     }
 
-    /** Restarts the grace period of all nodes, after a period in which heartbeats could not be observed. */
+    /**
+     * Restarts the grace period of all nodes, after a period in which heartbeats could not be observed. Thousands of nodes
+     * can take longer than a grace period to reconnect, so it restarts for the missing ones as long as others keep returning.
+     */
     void restart() {
         long now = nanoTime.getAsLong();
-        heartbeatNanos.replaceAll((node, heard) -> now);
+        restartNanos = now;
+        missingNanos = now;
+        missing.addAll(heartbeatNanos.keySet());
     }
 
     InformerHandler<String> ofLeases() {
@@ -165,6 +182,7 @@ final class Heartbeats {
             @Override
             public void deleted(ObjectKey key, Node last) {
                 heartbeatNanos.remove(key.name());
+                missing.remove(key.name());
             }
         };
     }

@@ -1,7 +1,10 @@
 package io.myriad.controller.nodelifecycle;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +61,36 @@ class HeartbeatsTest {
         later(5);
         heartbeats.watching(true);
         assertThat(silentSeconds()).isEqualTo(5);
+    }
+
+    @Test
+    void theGracePeriodOfAMissingNodeRestartsWhileOthersReconnect() {
+        Stream.of("n", "a", "b", "c").forEach(heartbeats::heard);
+        heartbeats.restart();
+        later(60);
+        heartbeats.heard("a");
+        later(60);
+        heartbeats.heard("b");
+        assertThat(silentSeconds()).isZero();
+        later(60);
+        heartbeats.heard("a");
+        assertThat(silentSeconds()).as("a further heartbeat is no reconnection").isEqualTo(60);
+        later(60);
+        heartbeats.heard("c");
+        assertThat(silentSeconds()).as("nor is a node that returns long after the others").isEqualTo(120);
+    }
+
+    @Test
+    void reconnectionsExtendTheGracePeriodForFiveMinutesAtMost() {
+        List<String> others = IntStream.range(0, 10).mapToObj(index -> "other-" + index).toList();
+        heartbeats.heard("n");
+        others.forEach(heartbeats::heard);
+        heartbeats.restart();
+        for (String other : others) {
+            later(70);
+            heartbeats.heard(other);
+        }
+        assertThat(silentSeconds()).isEqualTo(700 - 280);
     }
 
     @Test
