@@ -65,8 +65,9 @@ public final class Reviews {
      * @throws StatusException 422 if the review is invalid
      */
     public void answer(String resource, ObjectNode review, User user, String namespace) {
-        // Reviews are not persisted, but clients expect an empty metadata object.
-        review.withObjectProperty("metadata");
+        // Reviews are not persisted, but clients expect an empty metadata object. As in Go, zero values count as unset.
+        review.withObjectProperty("metadata").removeIf(
+                value -> value.isString() ? value.stringValue().isEmpty() : value.isNumber() && value.longValue() == 0);
         switch (resource) {
             case "selfsubjectaccessreviews" -> {
                 requireValid(review, AccessReviewRules.ofSelf(review));
