@@ -31,6 +31,7 @@ import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.settings.ClusterSize;
 import io.myriad.local.settings.ExtraFlags;
 import io.myriad.model.pool.NodePools;
+import io.myriad.process.ParentProcess;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.Terminal;
 import io.myriad.terminal.UserError;
@@ -47,10 +48,7 @@ public final class CheckOperator {
     public static void main(String... arguments) {
         ClusterDirectory directory = new ClusterDirectory(Path.of(arguments[0]));
         // Nothing is kept, and the operator ends with this process.
-        ProcessHandle.current().parent().ifPresent(caller -> Thread.ofPlatform().daemon().name("caller").start(() -> {
-            caller.onExit().join();
-            Runtime.getRuntime().halt(1);
-        }));
+        ParentProcess.haltOnExit();
         Terminal terminal = Terminal.ofProcess(System.getenv());
         PrintStream log = System.getenv("MYRIAD_DEBUG") == null
                 ? new PrintStream(OutputStream.nullOutputStream())

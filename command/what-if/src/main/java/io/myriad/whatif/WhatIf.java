@@ -14,6 +14,7 @@ import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.ClusterState;
 import io.myriad.process.CarrierWatchdog;
 import io.myriad.process.HeapShare;
+import io.myriad.process.ParentProcess;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.Terminal;
 import io.myriad.terminal.UserError;
@@ -28,10 +29,7 @@ public final class WhatIf {
 
     public static void main(String... arguments) throws InterruptedException {
         // Nothing is kept, so neither the end of the command nor an answer waits for the services to stop.
-        ProcessHandle.current().parent().ifPresent(command -> Thread.ofPlatform().daemon().name("command").start(() -> {
-            command.onExit().join();
-            Runtime.getRuntime().halt(1);
-        }));
+        ParentProcess.haltOnExit();
         CarrierWatchdog.start();
         HeapShare.shareAmongServices();
         Terminal terminal = Terminal.ofProcess(System.getenv());

@@ -31,7 +31,7 @@ final class CheckProcess {
                 int exitCode = await(builder.redirectErrorStream(true).start());
                 Path response = directory.resolve("response");
                 if (!Files.exists(response)) {
-                    throw new MyriadException("the checks ended with code " + exitCode
+                    throw new MyriadException("the check process exited with code " + exitCode
                             + " and without a result; -Dmyriad.test.log=true prints the cluster's log");
                 }
                 return Pattern.compile("&").splitAsStream(Files.readString(response)).map(pair -> pair.split("=", 2))

@@ -2,10 +2,12 @@ package io.myriad.check.checks;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.myriad.check.launch.Check;
 import io.myriad.check.model.ApiCall;
@@ -48,10 +50,16 @@ final class Evidence {
         if (suspected.isEmpty()) {
             return List.of();
         }
-        Set<String> again = search.in(true).stream().map(Finding::subject).collect(Collectors.toSet());
-        suspected.stream().filter(finding -> !again.contains(finding.subject()))
+        List<Finding> again = search.in(true);
+        Set<String> inBoth = new HashSet<>(subjects(suspected));
+        inBoth.retainAll(subjects(again));
+        Stream.concat(suspected.stream(), again.stream()).filter(finding -> !inBoth.contains(finding.subject()))
                 .forEach(finding -> unknowns.add("seen in one of two runs: " + finding.message()));
-        return suspected.stream().filter(finding -> again.contains(finding.subject())).toList();
+        return suspected.stream().filter(finding -> inBoth.contains(finding.subject())).toList();
+    }
+
+    private static Set<String> subjects(List<Finding> findings) {
+        return findings.stream().map(Finding::subject).collect(Collectors.toSet());
     }
 
     /** Adds findings, or records them as unknown if something that the cluster lacks would explain them. */

@@ -40,23 +40,23 @@ final class Growth {
 
     /** Describes the memory of the two runs beside the limit. */
     String memory(Run small, Run large) {
-        return "Memory: " + mebibytes(small.peakBytes(1)) + " in the small cluster, " + mebibytes(large.peakBytes(1))
+        return "Memory: " + mebibytes(small.peakBytes()) + " in the small cluster, " + mebibytes(large.peakBytes())
                 + " in the large one; " + (limitBytes.isEmpty()
                         ? "the manifests set no limit"
-                        : (large.peakBytes(1) > limitBytes.getAsLong() ? "that exceeds the limit of " : "the limit is ")
+                        : (large.peakBytes() > limitBytes.getAsLong() ? "that exceeds the limit of " : "the limit is ")
                                 + mebibytes(limitBytes.getAsLong()));
     }
 
-    /** Compares the creation of the samples in a small cluster, and among unrelated objects. */
-    List<Finding> withCluster(Run small, Run large) {
+    /** Compares the memory in a small cluster, and among unrelated objects. */
+    List<Finding> memoryWithCluster(Run small, Run large) {
         List<Finding> findings = new ArrayList<>();
-        boolean grows = large.peakBytes(1) - small.peakBytes(1) >= NOTABLE_BYTES;
+        boolean grows = large.peakBytes() - small.peakBytes() >= NOTABLE_BYTES;
         List<Run.Transfer> growing = large.transfers().entrySet().stream()
                 .filter(entry -> entry.getValue()
                         - small.transfers().getOrDefault(entry.getKey(), 0L) >= NOTABLE_TRANSFER_BYTES)
                 .sorted(Map.Entry.<Run.Transfer, Long>comparingByValue().reversed()).map(Map.Entry::getKey).toList();
-        boolean exceeds = limitBytes.isPresent() && small.peakBytes(1) <= limitBytes.getAsLong()
-                && large.peakBytes(1) > limitBytes.getAsLong();
+        boolean exceeds = limitBytes.isPresent() && small.peakBytes() <= limitBytes.getAsLong()
+                && large.peakBytes() > limitBytes.getAsLong();
         for (Run.Transfer transfer : growing) {
             boolean modest = transfer.metadataOnly() || transfer.collection().resource().equals("nodes");
             if (grows && (!modest || exceeds)) {
@@ -69,12 +69,20 @@ final class Growth {
                 evidence.notes.add("the operator reads " + transfer + ", including unrelated objects");
             }
         }
+        return findings;
+    }
+
+    /** Compares the requests in a small cluster, and among unrelated objects. */
+    List<Finding> requestsWithCluster(Run small, Run large) {
+        List<Finding> findings = new ArrayList<>();
         Map<String, List<ApiCall>> before = byAction(small);
         byAction(large).forEach((action, calls) -> {
             int few = before.getOrDefault(action, List.of()).size();
             if (calls.size() >= NOTABLE_REQUESTS + 2 * few) {
-                findings.add(evidence.suspect(action, "requests grow with unrelated objects: " + action,
-                        List.of(few + " in the small cluster, " + calls.size() + " in the large one"), calls));
+                // An operator that works through its handlers one by one may reach other resources in another run.
+                findings.add(
+                        evidence.suspect(calls.getFirst().verb(), "requests grow with unrelated objects: " + action,
+                                List.of(few + " in the small cluster, " + calls.size() + " in the large one"), calls));
             }
         });
         return findings;
@@ -103,10 +111,10 @@ final class Growth {
         return findings;
     }
 
-    /** Groups the requests of the start and the creation, without retries after conflicts and without Events. */
+    /** Groups the requests, without retries after conflicts and without Events. */
     private static Map<String, List<ApiCall>> byAction(Run run) {
         return run.calls().stream()
-                .filter(call -> call.step() <= 1 && call.code() != 409 && !call.has(ApiCall.Trait.INCIDENTAL))
+                .filter(call -> call.code() != 409 && !call.has(ApiCall.Trait.INCIDENTAL))
                 .collect(Collectors.groupingBy(ApiCall::action, TreeMap::new, Collectors.toList()));
     }
 

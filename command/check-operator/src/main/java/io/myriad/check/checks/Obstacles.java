@@ -29,6 +29,7 @@ record Obstacles(List<String> reasons, boolean blocked) {
             reasons.add(run.exit());
         }
         boolean blocked = !reasons.isEmpty();
+        reasons.addAll(run.gaps());
         run.steps().stream().filter(step -> step.action() == Run.Action.APPLY && !step.unready().isEmpty()).findFirst()
                 .ifPresent(step -> reasons.add("after " + step.title() + ", " + Listing.of(step.unready(), SHOWN)));
         if (!blocked && run.calls().stream().noneMatch(call -> call.step() > 0 && call.isWrite())) {

@@ -40,7 +40,8 @@ final class Permissions {
                 .collect(Collectors.groupingBy(Grant::groupResource, TreeMap::new, Collectors.collectingAndThen(
                         Collectors.mapping(Grant::verb, Collectors.toCollection(TreeSet::new)),
                         verbs -> String.join(" ", verbs))));
-        if (!unused.isEmpty()) {
+        // An operator that is blocked has not reached the requests that would use them.
+        if (!unused.isEmpty() && !Obstacles.of(first).blocked()) {
             evidence.notes.add("granted, but not used for these samples: " + Listing.of(
                     unused.entrySet().stream().map(entry -> entry.getKey() + " (" + entry.getValue() + ")").toList(),
                     SHOWN_RESOURCES));

@@ -49,7 +49,7 @@ final class Scales {
         evidence.add(evidence.repeated(repetition -> growth.polling(runs.clean(repetition), runs.limits.quietPeriod())),
                 obstacles.any());
         // The number of requests of an operator that keeps writing or retrying depends on the time.
-        boolean steady = !obstacles.blocked() && small.steps().stream().allMatch(Run.Step::settled);
+        boolean steady = !obstacles.blocked() && small.settled();
         if (steady) {
             evidence.add(evidence.repeated(_ -> withSamples()), false);
         } else {
@@ -64,11 +64,14 @@ final class Scales {
                         });
         List<Run> large = new ArrayList<>();
         evidence.add(evidence.repeated(_ -> {
-            large.add(runs.run("Creating the samples among them",
-                    Plan.creating(runs.samples.revisions().getFirst(), quietPeriod)));
-            return growth.withCluster(small, large.getLast()).stream()
-                    .filter(finding -> steady || finding.message().startsWith("memory")).toList();
+            large.add(runs.run("Creating and deleting the samples among them",
+                    Plan.creatingAndDeleting(runs.samples.revisions().getFirst(), quietPeriod)));
+            return Stream.concat(growth.memoryWithCluster(small, large.getLast()).stream(),
+                    growth.requestsWithCluster(small, large.getLast()).stream().filter(_ -> steady)).toList();
         }), false);
+        if (steady && !large.getFirst().settled()) {
+            evidence.unknowns.add("in the large cluster: the operator keeps writing; it may need a longer --wait");
+        }
         evidence.unknowns.addAll(Obstacles.of(large.getFirst()).reasons().stream().filter(_ -> !obstacles.any())
                 .map(reason -> "in the large cluster: " + reason).toList());
         return evidence.result(growth.memory(small, large.getFirst()) + ".");
@@ -85,7 +88,9 @@ final class Scales {
                 return List.of();
             }
         }
-        if (copies.stream().flatMap(run -> run.steps().stream()).anyMatch(step -> !step.settled())) {
+        copies.stream().flatMap(run -> run.gaps().stream())
+                .forEach(gap -> evidence.unknowns.add("with copies of the last sample: " + gap));
+        if (!copies.stream().allMatch(Run::settled)) {
             evidence.unknowns.add(
                     "the operator did not finish the copies of the last sample; they may conflict, or need a longer --wait");
             return List.of();

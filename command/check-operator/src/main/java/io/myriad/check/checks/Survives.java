@@ -81,7 +81,7 @@ final class Survives {
     }
 
     private static boolean isComparable(Run run) {
-        return run.exit().isEmpty() && run.steps().stream().allMatch(Run.Step::settled);
+        return run.exit().isEmpty() && run.settled();
     }
 
     /** Returns the number of faults that took effect. The others name a write that their run did not reach. */
@@ -128,6 +128,10 @@ final class Survives {
                 .filter(difference -> again.contains(difference.subject()))
                 .map(Reference.Difference::text).toList();
         long faultMillis = deviation.run.faultMillis();
+        if (!deviation.run.gaps().isEmpty()) {
+            evidence.unknowns.add("a deviation " + fault.description() + ", but " + deviation.run.gaps().getFirst());
+            return;
+        }
         if (differences.isEmpty() || faultMillis < 0) {
             evidence.unknowns.add("a deviation that did not follow repeatably " + fault.description() + ": "
                     + deviation.differences.getFirst().text() + " (fault " + fault + ")");

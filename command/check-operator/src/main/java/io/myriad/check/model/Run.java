@@ -13,10 +13,11 @@ import java.util.stream.Stream;
  * @param changingWatches the resources whose watches delivered events after the start
  * @param faultMillis when the fault was first injected; -1 if it was not
  * @param contacts the operator's attempts to reach its application or other servers
+ * @param gaps what could not be observed completely
  * @param exit the operator's exit code and last output, if it exited and did not recover; otherwise empty
  */
 public record Run(List<Step> steps, List<ApiCall> calls, Map<Transfer, Long> transfers, Set<String> changingWatches,
-        long faultMillis, List<String> contacts, String exit) {
+        long faultMillis, List<String> contacts, List<String> gaps, String exit) {
     public enum Action {
         START, APPLY, DELETE
     }
@@ -57,6 +58,16 @@ public record Run(List<Step> steps, List<ApiCall> calls, Map<Transfer, Long> tra
         // RBAC also rejects a role or binding with permissions that its writer lacks.
         return calls.stream().filter(call -> !call.has(ApiCall.Trait.OTHER_USER) && (call.has(ApiCall.Trait.DENIED)
                 || (call.code() == 403 && call.object().group().equals(Grant.RBAC_GROUP)))).toList();
+    }
+
+    /** Whether the operator stopped writing in every step. */
+    public boolean settled() {
+        return steps.stream().allMatch(Step::settled);
+    }
+
+    /** Returns the operator's highest memory usage. */
+    public long peakBytes() {
+        return peakBytes(steps.size());
     }
 
     /** Returns the operator's highest memory usage up to and including a step. */

@@ -27,6 +27,7 @@ final class CallLog {
     private final Map<ObjectKey, Integer> writesInStep = new HashMap<>();
     private int mostWritesInStep;
     private int step;
+    private boolean truncated;
     private long writeNanos = startNanos;
     private long newKindNanos = startNanos;
 
@@ -57,6 +58,8 @@ final class CallLog {
         ApiCall call = new ApiCall(millis(), step, verb, object, subresource, selector, code, traits, changed);
         if ((outcomes.size() < MAX_DISTINCT && outcomes.add(call.action() + code)) || calls.size() < MAX_CALLS) {
             calls.add(call);
+        } else {
+            truncated = true;
         }
         if (call.isWrite() && !call.isRedundant()) {
             writeNanos = System.nanoTime();
@@ -65,6 +68,8 @@ final class CallLog {
             }
             if (written.contains(object)) {
                 mostWritesInStep = Math.max(mostWritesInStep, writesInStep.merge(object, 1, Integer::sum));
+            } else {
+                truncated = true;
             }
         }
         return call;
@@ -90,6 +95,11 @@ final class CallLog {
 
     synchronized Set<ObjectKey> written() {
         return Set.copyOf(written);
+    }
+
+    /** Whether a request or a written object exceeded the limits, and was not recorded. */
+    synchronized boolean isTruncated() {
+        return truncated;
     }
 
     synchronized List<ApiCall> calls() {

@@ -61,6 +61,10 @@ public final class ClusterRunner implements Runner {
         this.installation = installation;
         this.limits = request.limits();
         this.objects = new ClusterObjects(cluster.client(), traffic);
+        if (request.webhookPort() > 0 && installation.webhookPort().isEmpty()) {
+            throw new UserError(
+                    "--webhook-port: the manifests have no webhooks; add their configurations, or remove the flag");
+        }
         this.webhookPort = installation.webhookPort().stream()
                 .map(port -> request.webhookPort() > 0 ? request.webhookPort() : port).findFirst().orElse(0);
         this.home = home;
@@ -156,7 +160,9 @@ public final class ClusterRunner implements Runner {
     @Override
     public Run run(Plan plan) throws IOException, InterruptedException {
         objects.revert(written);
-        new Installer(cluster.client()).apply(admissionWebhooks, "");
+        if (!admissionWebhooks.isEmpty()) {
+            new Installer(cluster.client()).apply(admissionWebhooks, "");
+        }
         Scenario scenario = new Scenario(this, plan);
         try {
             return scenario.run();

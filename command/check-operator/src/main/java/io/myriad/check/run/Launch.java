@@ -30,8 +30,9 @@ record Launch(List<String> command, Path directory, Map<String, String> environm
         program.environment().stream().map(variable -> variable.split("=", 2))
                 .forEach(parts -> environment.put(parts[0], parts[1]));
         environment.keySet().removeIf(WITHHELD.asMatchPredicate());
-        String direct = Stream.of("127.0.0.1,localhost", environment.getOrDefault("NO_PROXY", ""))
-                .filter(hosts -> !hosts.isEmpty()).collect(Collectors.joining(","));
+        String direct = Stream.of("127.0.0.1,localhost", environment.getOrDefault("NO_PROXY", ""),
+                environment.getOrDefault("no_proxy", "")).filter(hosts -> !hosts.isEmpty()).distinct()
+                .collect(Collectors.joining(","));
         environment.putAll(Map.of("NO_PROXY", direct, "no_proxy", direct));
         environment.putAll(own);
         return new Launch(program.command().stream().map(word -> VARIABLE.matcher(word)

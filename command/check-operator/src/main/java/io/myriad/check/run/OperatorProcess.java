@@ -97,6 +97,11 @@ final class OperatorProcess {
                 .mapToLong(each -> each.residentBytes().orElse(0)).sum();
     }
 
+    Duration cpuTime() {
+        return tree().stream().flatMap(each -> each.info().totalCpuDuration().stream()).reduce(Duration.ZERO,
+                Duration::plus);
+    }
+
     private List<ProcessHandle> tree() {
         return Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
     }

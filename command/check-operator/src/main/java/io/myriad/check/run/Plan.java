@@ -16,21 +16,27 @@ import io.myriad.testcluster.Manifest;
  * @param quietPeriod the time without writes after which a step has settled
  * @param expected the states of clean runs for each step, or none. A step ends as soon as it reaches its state, and
  *        the run ends after a step that does not
- * @param readsChanges whether to record the fields that each write changes
+ * @param measuring whether the run only measures requests and memory. A step then also waits until the operator's processes
+ *        are idle, since filling a cache causes no writes, and the fields that a write changes are not recorded
  */
 public record Plan(List<List<Manifest>> revisions, List<Manifest> deleted, Duration quietPeriod, Fault fault,
-        List<Reference> expected, boolean readsChanges) {
+        List<Reference> expected, boolean measuring) {
     /** Creates, revises and deletes the samples. */
     public static Plan clean(Samples samples, Duration quietPeriod) {
-        return new Plan(samples.revisions(), samples.objects(), quietPeriod, Fault.NONE, List.of(), true);
+        return new Plan(samples.revisions(), samples.objects(), quietPeriod, Fault.NONE, List.of(), false);
     }
 
     /** Only creates the objects. */
     public static Plan creating(List<Manifest> objects, Duration quietPeriod) {
-        return new Plan(List.of(objects), List.of(), quietPeriod, Fault.NONE, List.of(), false);
+        return new Plan(List.of(objects), List.of(), quietPeriod, Fault.NONE, List.of(), true);
+    }
+
+    /** Creates the objects and deletes them again. */
+    public static Plan creatingAndDeleting(List<Manifest> objects, Duration quietPeriod) {
+        return new Plan(List.of(objects), objects, quietPeriod, Fault.NONE, List.of(), true);
     }
 
     public Plan with(Fault newFault, List<Reference> newExpected) {
-        return new Plan(revisions, deleted, quietPeriod, newFault, newExpected, readsChanges);
+        return new Plan(revisions, deleted, quietPeriod, newFault, newExpected, measuring);
     }
 }

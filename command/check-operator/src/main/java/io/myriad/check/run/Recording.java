@@ -101,10 +101,10 @@ final class Recording {
         }
     }
 
-    /** Returns the metadata in a request's body; a missing node if it has none, as in a JSON patch. */
-    private static JsonNode metadataIn(HttpCall call) {
+    /** Returns the object in a request's body; a missing node if it has none, as in a JSON patch. */
+    private static JsonNode objectIn(HttpCall call) {
         try {
-            return ApiObject.of(call.body()).tree().path("metadata");
+            return ApiObject.of(call.body()).tree();
         } catch (RuntimeException e) {
             return JsonNodes.FACTORY.missingNode();
         }
@@ -138,12 +138,15 @@ final class Recording {
             if (!updates && !info.verb().equals("create")) {
                 return;
             }
-            JsonNode metadata = metadataIn(call);
+            JsonNode object = objectIn(call);
+            JsonNode metadata = object.path("metadata");
             if (info.name().isEmpty()) {
                 path = path
                         .named(metadata.path("name").stringValue(metadata.path("generateName").stringValue("") + "*"));
             }
-            if (info.resource().equals("leases") || metadata.path("annotations").has(LEADER_ANNOTATION)) {
+            boolean acquiresLease = info.resource().equals("leases")
+                    && !object.path("spec").path("holderIdentity").stringValue("").isEmpty();
+            if (acquiresLease || metadata.path("annotations").has(LEADER_ANNOTATION)) {
                 locks.add(path);
             }
             if (updates && !isIncidental()) {

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +34,7 @@ final class Scenario {
     private static final Duration AFTER_DISTURBANCE = Duration.ofSeconds(1);
     /** A longer time between two polls is not counted as quiet. */
     private static final Duration STALL = Duration.ofMillis(1500);
+    private static final Duration IDLE = Duration.ofSeconds(1);
     private static final Duration HOLD_MIN = Duration.ofMillis(700);
     private static final Duration HOLD_MAX = Duration.ofSeconds(3);
     /** After this many writes to one object, and one quiet period, a step does not wait for its time limit. */
@@ -50,6 +53,7 @@ final class Scenario {
     private final List<Run.Step> steps = new ArrayList<>();
     /** The groups of samples whose deletion has not begun. */
     private final Deque<List<ApiPath>> deletions = new ArrayDeque<>();
+    private final Set<String> gaps = new LinkedHashSet<>();
     private List<ApiPath> deleting = List.of();
     private long stepNanos;
 
@@ -80,9 +84,13 @@ final class Scenario {
             operator.injector.afterRun();
         }
         Transfers transfers = operator.recording.transfers;
-        return new Run(List.copyOf(steps), log.calls(), transfers.bytes(), transfers.takeChanging(),
+        Map<Run.Transfer, Long> bytes = transfers.bytes();
+        if (log.isTruncated() || transfers.isTruncated()) {
+            gaps.add("the operator sent more requests than can be recorded");
+        }
+        return new Run(List.copyOf(steps), log.calls(), bytes, transfers.takeChanging(),
                 operator.faultMillis(),
-                operator.recording.contacts(), exit);
+                operator.recording.contacts(), List.copyOf(gaps), exit);
     }
 
     private void takeSteps() throws IOException, InterruptedException, SupervisedOperator.Exited {
@@ -211,8 +219,11 @@ final class Scenario {
             } else if (keepsWriting()) {
                 return false;
             } else if (exceeds(elapsed(), limit.plus(plan.quietPeriod()))) {
+                if (!exceeds(quiet, plan.quietPeriod()) || isBusy()) {
+                    gaps.add("a step reached the limit of --wait, while " + activity());
+                }
                 return true;
-            } else if (exceeds(quiet, BRIEF)) {
+            } else if (exceeds(quiet, BRIEF) && !isBusy()) {
                 if (isComplete(quiet, deletes)) {
                     return true;
                 }
@@ -221,6 +232,17 @@ final class Scenario {
             Thread.sleep(POLL_INTERVAL);
         }
     }
+
+    private String activity() {
+        if (!exceeds(runner.traffic.clusterQuiet(), plan.quietPeriod())) {
+            return "the cluster was still changing " + runner.traffic.lastClusterWrite();
+        }
+        return isBusy()
+                ? "the operator was still busy"
+                : "the operator was delayed by a fault or an overloaded machine";
+    }
+
+    private boolean isBusy() { return plan.measuring() && !exceeds(operator.sinceBusy(), IDLE); }
 
     private boolean keepsWriting() {
         return exceeds(elapsed().minus(log.sinceWrite()), runner.limits.step())

@@ -16,7 +16,9 @@ final class SupervisedOperator implements Injector.Target {
     private static final int MAX_RESTARTS = 4;
     /** An operator has started once it watches, and has sent no new kind of request for this time. */
     private static final Duration START_QUIET = Duration.ofSeconds(1);
-    private static final Duration MEMORY_INTERVAL = Duration.ofMillis(400);
+    private static final Duration MEASUREMENT_INTERVAL = Duration.ofMillis(400);
+    /** Processes are busy while they use more than this share of a core. */
+    private static final double BUSY_SHARE = 0.1;
     private static final Duration OUTAGE_POLL = Duration.ofMillis(20);
     /** What clients of databases and other protocols log when they cannot reach an application. */
     private static final Pattern CONNECTION_FAILURE = Pattern
@@ -34,6 +36,8 @@ final class SupervisedOperator implements Injector.Target {
     private int restarts;
     private long peakBytes;
     private long measuredNanos = System.nanoTime();
+    private long busyNanos = measuredNanos;
+    private Duration cpuTime = Duration.ZERO;
 
     /** The operator has exited, and is not restarted. */
     static final class Exited extends Exception {
@@ -47,7 +51,7 @@ final class SupervisedOperator implements Injector.Target {
     SupervisedOperator(ClusterRunner runner, Plan plan) {
         this.runner = runner;
         this.injector = new Injector(plan.fault(), runner.traffic, runner.cluster.client(), this);
-        this.recording = new Recording(runner.cluster.client(), runner.installation.user(), plan.readsChanges(),
+        this.recording = new Recording(runner.cluster.client(), runner.installation.user(), !plan.measuring(),
                 injector);
     }
 
@@ -110,10 +114,21 @@ final class SupervisedOperator implements Injector.Target {
     }
 
     private void measure(OperatorProcess current) {
-        if (peakBytes == 0 || System.nanoTime() - measuredNanos > MEMORY_INTERVAL.toNanos()) {
+        long now = System.nanoTime();
+        if (now - measuredNanos > MEASUREMENT_INTERVAL.toNanos()) {
             peakBytes = Math.max(peakBytes, current.residentBytes());
-            measuredNanos = System.nanoTime();
+            Duration before = cpuTime;
+            cpuTime = current.cpuTime();
+            if (cpuTime.minus(before).toNanos() > BUSY_SHARE * (now - measuredNanos)) {
+                busyNanos = now;
+            }
+            measuredNanos = now;
         }
+    }
+
+    /** Returns the time for which the operator's processes have been idle. */
+    Duration sinceBusy() {
+        return Duration.ofNanos(measuredNanos - busyNanos);
     }
 
     /** Returns the highest memory usage since the last call. */

@@ -17,13 +17,16 @@ import io.myriad.testcluster.Outages;
 
 /** Sees every request of the API server. Only the operator connects to its port; all other clients call in process. */
 public final class Traffic implements RequestInterceptor {
-    private static final Set<String> HEARTBEATS = Set.of("leases", "events", "nodes");
+    /** Writes to these resources continue in an idle cluster, or change no object. */
+    private static final Set<String> INCIDENTAL = Set.of("leases", "events", "nodes", "tokenreviews",
+            "subjectaccessreviews");
 
     final OpenWatches watches = new OpenWatches();
     final Outages outages = new Outages();
     /** The resources that any client has written to, with their groups. */
     final Set<String> writtenResources = ConcurrentHashMap.newKeySet();
     private volatile long clusterWriteNanos = System.nanoTime();
+    private volatile String clusterWrite = "";
     private volatile @Nullable Recording recording;
 
     /** Passes the operator's requests to a recording, or to none. */
@@ -43,6 +46,11 @@ public final class Traffic implements RequestInterceptor {
         return Duration.ofNanos(System.nanoTime() - clusterWriteNanos);
     }
 
+    /** Returns the object of the last write that {@link #clusterQuiet} counts. */
+    String lastClusterWrite() {
+        return clusterWrite;
+    }
+
     @Override
     public boolean accepts(Channel connection) {
         return outages.accepts(connection);
@@ -60,8 +68,9 @@ public final class Traffic implements RequestInterceptor {
     public void authorized(HttpCall call, RequestInfo info) {
         if (info.isResource() && !call.method().equals("GET")) {
             writtenResources.add(Recording.keyOf(info).groupResource());
-            if (call.isInProcess() && !HEARTBEATS.contains(info.resource())) {
+            if (call.isInProcess() && !INCIDENTAL.contains(info.resource())) {
                 clusterWriteNanos = System.nanoTime();
+                clusterWrite = Recording.keyOf(info).toString();
             }
         }
         Recording current = recording;

@@ -30,6 +30,7 @@ final class Transfers {
     private final Map<HttpCall, Run.Transfer> pendingLists = new HashMap<>();
     private final Set<String> changing = new TreeSet<>();
     private final Set<WatchCursor> open = new HashSet<>();
+    private boolean truncated;
     private long watchOpenedNanos = System.nanoTime();
 
     static String selectorOf(HttpCall call) {
@@ -46,6 +47,8 @@ final class Transfers {
         addCompletedLists();
         if (pendingLists.size() < MAX_PENDING_LISTS) {
             pendingLists.put(call, keyOf(call, info));
+        } else {
+            truncated = true;
         }
     }
 
@@ -60,6 +63,8 @@ final class Transfers {
     private void add(Run.Transfer key, long count) {
         if (bytes.size() < MAX_KEYS || bytes.containsKey(key)) {
             bytes.merge(key, count, Long::sum);
+        } else {
+            truncated = true;
         }
     }
 
@@ -118,6 +123,11 @@ final class Transfers {
         Set<String> taken = new TreeSet<>(changing);
         changing.clear();
         return taken;
+    }
+
+    /** Whether a list or watch exceeded the limits, and was not counted. */
+    synchronized boolean isTruncated() {
+        return truncated;
     }
 
     synchronized Map<Run.Transfer, Long> bytes() {

@@ -3,18 +3,18 @@ package io.myriad.check.run;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.SplittableRandom;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.StatusException;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
+import io.myriad.local.client.Concurrently;
 import io.myriad.local.settings.ClusterSize;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
@@ -32,7 +32,6 @@ public final class UnrelatedObjects {
     private static final int DATA_BYTES = 12 << 10;
     private static final String DATA_KEY = "content";
     private static final int POD_VARIABLES = 24;
-    private static final int MAX_IN_FLIGHT = 64;
 
     private UnrelatedObjects() {}
 
@@ -44,32 +43,29 @@ public final class UnrelatedObjects {
             client.create(ApiPath.of(Resources.NAMESPACES), object("Namespace", namespace(i)));
         }
         IntStream.range(0, NAMESPACES).forEach(i -> cluster.namespaces().awaitUsable(namespace(i)));
-        Semaphore slots = new Semaphore(MAX_IN_FLIGHT);
-        AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-        SplittableRandom random = new SplittableRandom(0);
-        for (int i = 0; i < COUNT && failure.get() == null; i++) {
-            String name = "unrelated-" + i;
-            ApiPath path = ApiPath
-                    .of(i % 2 == 0 ? Resources.PODS : i % 4 == 1 ? Resources.SECRETS : Resources.CONFIG_MAPS);
-            ObjectNode object = i % 2 == 0
-                    ? pod(name, i / 2 % NODES, random)
-                    : withData(object(i % 4 == 1 ? "Secret" : "ConfigMap", name), random);
-            slots.acquire();
-            var _ = client.createAsync(path.in(namespace(i / 4)), object).whenComplete((_, error) -> {
-                failure.compareAndSet(null, error);
-                slots.release();
+        AtomicInteger created = new AtomicInteger();
+        try {
+            Concurrently.forEach(IntStream.range(0, COUNT).boxed().toList(), index -> {
+                create(client, index);
+                progress.detail("(" + created.incrementAndGet() + ")");
             });
-            progress.detail("(" + i + ")");
-        }
-        slots.acquire(MAX_IN_FLIGHT);
-        Throwable error = failure.get();
-        if (error != null) {
-            throw new UserError("cannot create the unrelated objects: " + error.getMessage()
-                    + "; remove the policy that rejects them from the manifests, or skip the check 'scales'", error);
+        } catch (StatusException e) {
+            throw new UserError("cannot create the unrelated objects: " + e.getMessage()
+                    + "; remove the policy that rejects them from the manifests, or skip the check 'scales'", e);
         }
         Await.until("the unrelated pods do not run", () -> client
                 .list(ApiPath.of(Resources.PODS), new Selection(LABEL, "status.phase=Pending", true), 1, "").items()
                 .isEmpty());
+    }
+
+    private static void create(ApiClient client, int index) {
+        String name = "unrelated-" + index;
+        SplittableRandom random = new SplittableRandom(index);
+        boolean secret = index % 4 == 1;
+        ApiPath path = ApiPath.of(index % 2 == 0 ? Resources.PODS : secret ? Resources.SECRETS : Resources.CONFIG_MAPS);
+        client.create(path.in(namespace(index / 4)), index % 2 == 0
+                ? pod(name, index / 2 % NODES, random)
+                : withData(object(secret ? "Secret" : "ConfigMap", name), random));
     }
 
     private static String namespace(int index) {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.myriad.api.tree.JsonNodes;
@@ -41,17 +42,22 @@ class ChecksTest {
     private static final ObjectKey BOOKS = new ObjectKey("", "shops", "", "books");
 
     private final List<Plan> plans = new ArrayList<>();
+    private boolean large;
 
     private static ApiCall write(int code, ApiCall.Trait... traits) {
         return new ApiCall(1, 1, "update", BOOKS, "", "", code, Set.of(traits), null);
     }
 
     private static Run run(Plan plan, int size, ApiCall... calls) {
-        Function<Run.Action, Run.Step> step = action -> new Run.Step(action, "a step", true, 0,
+        return run(plan, size, true, List.of(), calls);
+    }
+
+    private static Run run(Plan plan, int size, boolean settled, List<String> gaps, ApiCall... calls) {
+        Function<Run.Action, Run.Step> step = action -> new Run.Step(action, "a step", settled, 0,
                 action == Run.Action.APPLY ? Yaml.snapshot(SHOP.formatted(size)) : Yaml.snapshot(), List.of(),
                 List.of(), 0);
         return new Run(Stream.of(Run.Action.values()).map(step).toList(), List.of(calls), Map.of(), Set.of(),
-                plan.fault().equals(Fault.NONE) ? -1 : 1, List.of(), "");
+                plan.fault().equals(Fault.NONE) ? -1 : 1, List.of(), gaps, "");
     }
 
     private Result check(Check check, int maxFaults, Function<Plan, Run> operator) throws Exception {
@@ -64,7 +70,7 @@ class ChecksTest {
 
             @Override
             public void addUnrelatedObjects(Progress.Step progress) {
-                throw new UnsupportedOperationException();
+                large = true;
             }
         };
         PrintStream discarded = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
@@ -125,6 +131,44 @@ class ChecksTest {
     @Test
     void aRejectionByAdmissionIsNoMissingPermission() throws Exception {
         assertThat(check(Check.PERMISSIONS, 1, plan -> run(plan, 1, write(403))).verdict()).isEqualTo(Verdict.SAFE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Check.class)
+    void aRunThatWasNotObservedCompletelyPassesNothing(Check check) throws Exception {
+        Result result = check(check, 1, plan -> run(plan, 1, true, List.of("a gap"), write(200)));
+
+        assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(result.unknowns()).contains("a gap");
+    }
+
+    @Test
+    void aDeviationInAnIncompleteRunIsUnknown() throws Exception {
+        Result result = check(Check.SURVIVES_CRASHES, 1, plan -> plan.fault().equals(Fault.NONE)
+                ? run(plan, 1, write(200))
+                : run(plan, 2, true, List.of("a gap"), write(200)));
+
+        assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    }
+
+    @Test
+    void requestsThatGrowWithTheClusterRepeatIfTheirVerbDoes() throws Exception {
+        Result result = check(Check.SCALES, 1, plan -> {
+            ObjectKey collection = new ObjectKey("", "kind" + plans.size(), "default", "");
+            Stream<ApiCall> lists = Stream
+                    .generate(() -> new ApiCall(1, 2, "list", collection, "", "", 200, Set.of(), null));
+            return run(plan, 1,
+                    Stream.concat(Stream.of(write(200)), lists.limit(large ? 200 : 0)).toArray(ApiCall[]::new));
+        });
+
+        assertThat(result.findings()).singleElement().extracting(Finding::message).asString()
+                .startsWith("requests grow with unrelated objects: list kind");
+    }
+
+    @Test
+    void writesThatContinueInTheLargeClusterAreUnknown() throws Exception {
+        assertThat(check(Check.SCALES, 1, plan -> run(plan, 1, !large, List.of(), write(200))).unknowns())
+                .singleElement().asString().startsWith("in the large cluster: the operator keeps writing");
     }
 
     @ParameterizedTest

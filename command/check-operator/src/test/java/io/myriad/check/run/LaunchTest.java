@@ -30,6 +30,12 @@ class LaunchTest {
                         "NO_PROXY", "127.0.0.1,localhost,mock", "no_proxy", "127.0.0.1,localhost,mock"));
     }
 
+    @Test
+    void bothSpellingsOfNoProxyAreKept() {
+        assertThat(launch("manager", "NO_PROXY=upper", "no_proxy=lower").environment())
+                .containsEntry("no_proxy", "127.0.0.1,localhost,upper,lower");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"manager --kubeconfig=/user", "manager -kubeconfig /user", "java -Dkubeconfig=/user",
             "env KUBECONFIG=/user manager"})

@@ -72,7 +72,8 @@ public final class CheckOperatorCommand implements Action {
                 .addOption(repeated(ONLY, "CHECK", "run only this check: " + String.join(", ", Check.names())))
                 .addOption(repeated(SKIP, "CHECK", "leave out this check"))
                 .addOption(text(REPLAY, "FAULT", "inject only this fault from a report, such as crash:3"))
-                .addOption(text(WRITE_RBAC, "FILE", "write roles with the permissions that the operator used"))
+                .addOption(OptionSpec.builder(WRITE_RBAC).type(Path.class).paramLabel("FILE")
+                        .description("write roles with the permissions that the operator used").build())
                 .addOption(text(SERVICE_ACCOUNT, "NAME",
                         "the operator's ServiceAccount (the one that the manifests bind)"))
                 .addOption(text(NAMESPACE, "NAME",
@@ -97,8 +98,8 @@ public final class CheckOperatorCommand implements Action {
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
         CheckRequest request = request(arguments, session);
-        Optional<Path> rbac = Optional.<String>ofNullable(arguments.matchedOptionValue(WRITE_RBAC, null))
-                .map(file -> Arguments.writableFile(WRITE_RBAC, Path.of(file)));
+        Optional<Path> rbac = Arguments.file(arguments, WRITE_RBAC)
+                .map(file -> Arguments.writableFile(WRITE_RBAC, file));
         CheckResponse response = ThrowawayCluster.use("check-", Map.of(), session,
                 (cluster, _) -> check(request, cluster.directory(), session));
         if (response.exitCode() == CheckResponse.ERROR) {
@@ -204,7 +205,7 @@ public final class CheckOperatorCommand implements Action {
                 .start();
         try {
             int exitCode = program.waitFor();
-            return CheckResponse.read(directory).orElseThrow(() -> new UserError("the checks ended with code "
+            return CheckResponse.read(directory).orElseThrow(() -> new UserError("the check process exited with code "
                     + exitCode
                     + " and without a result; check the free memory and disk space, or set MYRIAD_DEBUG=1 to see the cluster's log"));
         } finally {
