@@ -20,7 +20,7 @@ import io.myriad.controller.model.Node;
 final class Heartbeats {
     private static final Logger log = LoggerFactory.getLogger(Heartbeats.class);
 
-    /** The longest time for which reconnecting nodes extend the grace period of those that are still missing. */
+    /** The longest time for which reconnecting nodes extend the grace periods. */
     private static final long RECONNECTION_MAX_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private final LongSupplier nanoTime;
@@ -31,8 +31,8 @@ final class Heartbeats {
     /** The nodes without a heartbeat since the grace periods were restarted. */
     private final Set<String> missing = ConcurrentHashMap.newKeySet();
     private volatile long restartNanos;
-    /** When the grace period of the missing nodes began. */
-    private volatile long missingNanos;
+    /** The earliest start of any grace period: the last restart, or the last reconnection of a node after it. */
+    private volatile long graceStartNanos;
     private volatile long awakeNanos;
     private volatile boolean interrupted;
     /** The time of the latest heartbeat from any node. */
@@ -51,6 +51,7 @@ final class Heartbeats {
         this.disconnectedNanos = disconnectedNanos;
         this.awakeNanos = nanoTime.getAsLong();
         this.newestNanos = awakeNanos;
+        this.graceStartNanos = awakeNanos;
     }
 
     /** Called when this replica starts monitoring node health. */
@@ -107,9 +108,9 @@ final class Heartbeats {
         listen(now);
         newestNanos = now;
         heartbeatNanos.put(node, now);
-        if (missing.remove(node) && now - missingNanos < disconnectedNanos
+        if (missing.remove(node) && now - graceStartNanos < disconnectedNanos
                 && now - restartNanos < RECONNECTION_MAX_NANOS) {
-            missingNanos = now;
+            graceStartNanos = now;
         }
     }
 
@@ -119,7 +120,7 @@ final class Heartbeats {
         if (now - awakeNanos >= suspendedNanos) {
             awake();
         }
-        return now - (missing.contains(node) ? missingNanos : heartbeatNanos.computeIfAbsent(node, any -> now));
+        return Math.min(now - graceStartNanos, now - heartbeatNanos.computeIfAbsent(node, any -> now));
     }
 
     /**
@@ -139,12 +140,13 @@ final class Heartbeats {
 
     /**
      * Restarts the grace period of all nodes, after a period in which heartbeats could not be observed. Thousands of nodes
-     * can take longer than a grace period to reconnect, so it restarts for the missing ones as long as others keep returning.
+     * can take longer than a grace period to reconnect, and delay the heartbeats of the others meanwhile, so it restarts
+     * again as long as nodes keep returning.
      */
     void restart() {
         long now = nanoTime.getAsLong();
         restartNanos = now;
-        missingNanos = now;
+        graceStartNanos = now;
         missing.addAll(heartbeatNanos.keySet());
     }
 

@@ -64,7 +64,7 @@ class HeartbeatsTest {
     }
 
     @Test
-    void theGracePeriodOfAMissingNodeRestartsWhileOthersReconnect() {
+    void gracePeriodsRestartWhileNodesReconnect() {
         Stream.of("n", "a", "b", "c").forEach(heartbeats::heard);
         heartbeats.restart();
         later(60);
@@ -72,6 +72,7 @@ class HeartbeatsTest {
         later(60);
         heartbeats.heard("b");
         assertThat(silentSeconds()).isZero();
+        assertThat(heartbeats.silentNanos("a")).as("a node that has reconnected").isZero();
         later(60);
         heartbeats.heard("a");
         assertThat(silentSeconds()).as("a further heartbeat is no reconnection").isEqualTo(60);
