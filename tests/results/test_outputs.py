@@ -77,5 +77,12 @@ class SkippedTest(unittest.TestCase):
         self.write("a/target/surefire-reports/TEST-a.xml", '<testsuite name="io.myriad.ComposeTest" tests="0" skipped="0"/>')
         self.assertRegex("".join(skipped.unexpected(self.root)), "^ComposeTest: no test ran")
 
+    def test_tests_after_the_deadline_are_listed_as_not_run(self):
+        self.write("a/target/surefire-reports/TEST-a.xml", """<testsuite>
+            <testcase name="late" classname="io.myriad.ComposeTest"><skipped message="not started before the deadline"/></testcase>
+            <testcase name="other" classname="io.myriad.ComposeTest"><skipped message="no Docker"/></testcase></testsuite>""")
+        self.assertEqual(skipped.late(self.root), ["ComposeTest.late"])
+        self.assertEqual(skipped.unexpected(self.root), ["ComposeTest.other: no Docker"])
+
     def test_missing_reports_are_an_error(self):
         self.assertRaisesRegex(ReleaseError, "no test reports", skipped.unexpected, self.root)
