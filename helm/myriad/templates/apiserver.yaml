@@ -74,7 +74,9 @@ spec:
             - --kubelet-client-key=/pki/apiserver-kubelet-client.key
             - --kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname
             - --service-cluster-ip-range={{ .Values.serviceClusterIPRange }}
+            {{- if not (regexMatch "(^| )--authorization-config=" (join " " .Values.apiserver.extraFlags)) }}
             - --authorization-mode=Node,RBAC
+            {{- end }}
             - --allow-privileged=true
             - --simulated-metrics=true
             - --enable-bootstrap-token-auth=true

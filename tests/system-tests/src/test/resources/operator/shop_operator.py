@@ -143,6 +143,8 @@ def set_finalizers(shop, finalizers):
 def misbehave(namespace, name):
     if "lacks-a-permission" in BUGS:
         call("GET", "nodes", tolerated=[403])
+        owner = {"apiVersion": "example.com/v1", "kind": "Shop", "name": name, "uid": name, "blockOwnerDeletion": True}
+        call("POST", "configmaps", namespace, "?dryRun=All", tolerated=[403], body={"metadata": {"name": "owned", "ownerReferences": [owner]}})
         call("PATCH", "services", namespace, f"/{name}?fieldManager=shop", tolerated=[403],
              body={"apiVersion": "v1", "kind": "Service", "metadata": {"name": name}, "spec": {"clusterIP": "None"}})
     if "lists-everything" in BUGS:

@@ -1,5 +1,8 @@
 package io.myriad.apiserver;
 
+import io.myriad.apiserver.authentication.TokenWebhook;
+import io.myriad.apiserver.authorization.webhook.WebhookSettings;
+import io.myriad.apiserver.authorization.config.AuthorizationMode;
 import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -21,7 +24,7 @@ import io.myriad.apiserver.proxy.KubeletClientConfig;
  * @param store the connection to the store
  * @param serving the secure port and its limits
  * @param authentication the authenticators
- * @param authorization the authorization modes, in order
+ * @param authorization the authorizers
  * @param admission the admission plugins
  * @param services the cluster IP and node port ranges
  * @param api the enabled APIs and their settings
@@ -32,7 +35,7 @@ import io.myriad.apiserver.proxy.KubeletClientConfig;
  * @param flags all flags with their values, for {@code /flagz}
  */
 public record ApiserverOptions(Store store, Serving serving, Authentication authentication,
-        List<AuthorizationMode> authorization, Admission admission, Services services, Api api, int verbosity,
+        Authorization authorization, Admission admission, Services services, Api api, int verbosity,
         AuditOptions audit, KubeletClientConfig kubelets, Aggregation aggregation,
         Supplier<Map<String, String>> flags) {
 
@@ -108,13 +111,14 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
      * @param bootstrapTokens whether bootstrap tokens are accepted
      * @param configuration the authentication configuration file, or null
      * @param oidc the {@code --oidc-*} flags, or null
+     * @param webhook the token webhook, or null
      */
     public record Authentication(boolean anonymous, boolean anonymousGiven,
             @Nullable Path clientCaFile, @Nullable Path tokenFile,
             List<String> issuers, List<Path> verificationKeyFiles, @Nullable Path signingKeyFile,
             List<String> audiences, @Nullable String jwksUri, Duration maxTokenLifetime, boolean extendTokens,
             @Nullable FrontProxy frontProxy, boolean bootstrapTokens, @Nullable Path configuration,
-            AuthenticationConfiguration.@Nullable Flags oidc) {}
+            AuthenticationConfiguration.@Nullable Flags oidc, TokenWebhook.@Nullable Settings webhook) {}
 
     /**
      * @param clientCaFile the CA bundle for the proxy's client certificate
@@ -127,28 +131,12 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
     public record FrontProxy(Path clientCaFile, List<String> allowedNames, List<String> userHeaders,
             List<String> uidHeaders, List<String> groupHeaders, List<String> extraPrefixes) {}
 
-    /** The values of {@code --authorization-mode}. */
-    public enum AuthorizationMode {
-        /** Allows all requests. */
-        ALWAYS_ALLOW("AlwaysAllow"),
-        /** Denies all requests. */
-        ALWAYS_DENY("AlwaysDeny"),
-        /** Allows kubelets to access the objects related to their own node. */
-        NODE("Node"),
-        /** Role-based access control. */
-        RBAC("RBAC");
-
-        private final String text;
-
-        AuthorizationMode(String text) {
-            this.text = text;
-        }
-
-        /** Returns the mode's name in {@code --authorization-mode}. */
-        public String text() {
-            return text;
-        }
-    }
+    /**
+     * @param modes the authorizers, in order
+     * @param webhook the {@code --authorization-webhook-*} flags, or null
+     * @param configuration the authorization configuration file, which replaces the other settings, or null
+     */
+    public record Authorization(List<AuthorizationMode> modes, @Nullable WebhookSettings webhook, @Nullable Path configuration) {}
 
     /**
      * @param enabled the plugins enabled in addition to the default ones

@@ -51,11 +51,11 @@ final class ApiserverOptionsConfiguration {
 
     @Bean
     ApiserverOptions apiserverOptions(StoreProperties store, ServingProperties serving,
-            ApiserverOptions.Authentication authentication, AuthenticationProperties authorization, AuditOptions audit,
+            ApiserverOptions.Authentication authentication, ApiserverOptions.Authorization authorization, AuditOptions audit,
             Flags flags) {
         FeatureGates.check(api.featureGates());
         return new ApiserverOptions(store(store), serving(serving), authentication,
-                AuthenticationOptionsConfiguration.authorizationModes(authorization),
+                authorization,
                 new ApiserverOptions.Admission(admission.enableAdmissionPlugins(), admission.disableAdmissionPlugins(),
                         admission.allowPrivileged(), admission.defaultNotReadyTolerationSeconds(),
                         admission.defaultUnreachableTolerationSeconds(), admission.admissionControlConfigFile()),

@@ -1,5 +1,7 @@
 package io.myriad.apiserver;
 
+import io.myriad.apiserver.http.call.RequestInterceptor;
+import java.util.Objects;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
@@ -60,15 +62,17 @@ final class RegistryConfiguration {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final MeterRegistry metrics;
+    private final RequestInterceptor interceptor;
 
     RegistryConfiguration(ApiserverOptions options, ResourceCatalog catalog, ObjectLookup lookup, InstantSource clock,
-            RandomGenerator random, MeterRegistry metrics) {
+            RandomGenerator random, MeterRegistry metrics, @Nullable RequestInterceptor interceptor) {
         this.options = options;
         this.catalog = catalog;
         this.lookup = lookup;
         this.clock = clock;
         this.random = random;
         this.metrics = metrics;
+        this.interceptor = Objects.requireNonNullElse(interceptor, RequestInterceptor.NONE);
     }
 
     @Bean
@@ -92,7 +96,7 @@ final class RegistryConfiguration {
                         given.unreachableSeconds()),
                 given.settings() == null ? AdmissionSettings.NONE : AdmissionSettings.read(given.settings()));
         return AdmissionPlugins.chain(plugins, lookup, this::admissionSource, new CatalogObjects(catalog::state),
-                random, rbac, authorizer, webhooks, embedded.orderedStream().toList(), metrics);
+                random, rbac, authorizer, new ObservedAuthorizer(authorizer, interceptor), webhooks, embedded.orderedStream().toList(), metrics);
     }
 
     private AdmissionPlugins.Source admissionSource(GroupVersionResource name) {
@@ -107,7 +111,7 @@ final class RegistryConfiguration {
     /** The allocation of cluster IPs creates IPAddress objects, through a registry without hooks. */
     @Bean
     Registry registry(AdmissionChain admission, AuthorizerChain authorizer, Stores stores) {
-        Registry plain = new Registry(admission, new SchemaOwnership(catalog::state, clock), authorizer, clock, random);
+        Registry plain = new Registry(admission, new SchemaOwnership(catalog::state, clock), new ObservedAuthorizer(authorizer, interceptor), clock, random);
         ApiserverOptions.Services services = options.services();
         WriteHooks allocation = new ServiceAllocation(
                 new AddressObjects(services.ranges(), lookup, new RegistryWriter(catalog::state, plain), random),

@@ -1,5 +1,7 @@
 package io.myriad.apiserver;
 
+import io.myriad.apiserver.authentication.TokenWebhook;
+import io.myriad.apiserver.review.TokenReviews;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.PublicKey;
@@ -21,23 +23,28 @@ import io.myriad.apiserver.authentication.ServiceAccountTokens;
 import io.myriad.apiserver.authentication.TokenFileAuthenticator;
 import io.myriad.apiserver.authentication.oidc.AuthenticationConfiguration;
 import io.myriad.apiserver.authentication.oidc.AuthenticationFile;
-import io.myriad.apiserver.authentication.oidc.ReloadMetrics;
+import io.myriad.apiserver.config.ReloadMetrics;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.certificates.PemKeys;
 import io.myriad.certificates.Reloaded;
 
 /** Builds the chain of authenticators from the options. */
 final class RequestAuthentication implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(RequestAuthentication.class);
+    
 
     private final ApiserverOptions.Authentication options;
     private final InstantSource clock;
     private final RunningParts parts = new RunningParts();
     private final @Nullable ServiceAccountTokens tokens;
+    private final @Nullable TokenWebhook webhook;
+    private final Authenticator local;
     private final Authenticator authenticator;
 
-    /** @param server the server's address, which identifies it in metrics */
-    RequestAuthentication(ApiserverOptions.Authentication options, String server, ObjectLookup lookup,
+    /**
+     * @param alwaysAllowed whether every request is authorized, so that an anonymous user would be an administrator
+     * @param server the server's address, which identifies it in metrics
+     */
+    RequestAuthentication(ApiserverOptions.Authentication options, boolean alwaysAllowed, String server, ObjectLookup lookup,
             InstantSource clock, MeterRegistry metrics) throws IOException {
         this.options = options;
         this.clock = clock;
@@ -53,15 +60,19 @@ final class RequestAuthentication implements AutoCloseable {
         if (options.bootstrapTokens()) {
             authenticators.add(new BootstrapTokens(lookup, clock));
         }
-        AnonymousAccess anonymous = AnonymousAccess.of(options.anonymous());
+        AnonymousAccess anonymous = AnonymousAccess.of(options.anonymous() && !alwaysAllowed);
         if (options.configuration() != null) {
-            Reloaded<AuthenticationConfiguration> issuers = issuers(options.configuration(),
-                    new ReloadMetrics(metrics, clock, server));
+            Reloaded<AuthenticationConfiguration> issuers = parts.add(ReloadMetrics.ofAuthentication(metrics, clock, server).watch(options.configuration(), new AuthenticationFile(options.configuration(), options.issuers(), options.anonymousGiven(), clock)));
             authenticators.add(credentials -> issuers.get().authenticate(credentials));
             AnonymousAccess configured = issuers.get().anonymous();
             anonymous = configured == null ? anonymous : configured;
         } else if (options.oidc() != null) {
             authenticators.add(AuthenticationConfiguration.of(options.oidc(), options.issuers(), clock));
+        }
+        this.local = new AuthenticatorChain(authenticators, anonymous);
+        this.webhook = options.webhook() == null ? null : new TokenWebhook(options.webhook(), options.audiences(), clock);
+        if (webhook != null) {
+            authenticators.add(webhook);
         }
         this.authenticator = new AuthenticatorChain(authenticators, anonymous);
     }
@@ -70,6 +81,11 @@ final class RequestAuthentication implements AutoCloseable {
     @Nullable
     ServiceAccountTokens tokens() {
         return tokens;
+    }
+
+    /** Returns the authenticators of TokenReviews. */
+    TokenReviews tokenReviews() {
+        return new TokenReviews(local, tokens, webhook, options.audiences());
     }
 
     Authenticator authenticator() {
@@ -87,17 +103,6 @@ final class RequestAuthentication implements AutoCloseable {
         return new ServiceAccountTokens(options.issuers(), options.audiences(),
                 new ServiceAccountTokens.Lifetimes(options.maxTokenLifetime(), options.extendTokens()),
                 PemKeys.readPrivateKey(options.signingKeyFile()), keys, lookup, clock);
-    }
-
-    private Reloaded<AuthenticationConfiguration> issuers(Path file, ReloadMetrics reloads) throws IOException {
-        return parts.add(Reloaded.every(Reloaded.INTERVAL, List.of(file),
-                new AuthenticationFile(file, options.issuers(), options.anonymousGiven(), clock), reloaded -> {
-                    log.info(reloaded);
-                    reloads.read(true);
-                }, failed -> {
-                    log.warn(failed);
-                    reloads.read(false);
-                }));
     }
 
     @Override

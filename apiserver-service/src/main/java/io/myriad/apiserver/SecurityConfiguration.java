@@ -12,7 +12,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-import io.myriad.apiserver.ApiserverOptions.AuthorizationMode;
 import io.myriad.apiserver.audit.AuditTrail;
 import io.myriad.apiserver.authentication.ServiceAccountTokens;
 import io.myriad.apiserver.authorization.Authorizer;
@@ -33,7 +32,7 @@ import io.myriad.apiserver.storage.ObjectLookup;
 /** Wires TLS, authentication, authorization and auditing. */
 @Configuration(proxyBeanMethods = false)
 final class SecurityConfiguration {
-    private static final Logger log = LoggerFactory.getLogger(SecurityConfiguration.class);
+    
     /** How long a request waits for a starting server before it is rejected. */
     private static final Duration STARTUP_WAIT = Duration.ofSeconds(30);
 
@@ -53,40 +52,24 @@ final class SecurityConfiguration {
     }
 
     @Bean
-    RequestAuthentication authentication(ObjectLookup lookup) throws IOException {
-        return new RequestAuthentication(options.authentication(), options.serving().advertisedHostPort(), lookup,
-                clock,
-                metrics);
+    RequestAuthorization authorization(ResourceCatalog catalog, ObjectLookup lookup) throws IOException {
+        return new RequestAuthorization(options.authorization(), options.serving().advertisedHostPort(), catalog, lookup, clock, metrics);
+    }
+
+    @Bean
+    RequestAuthentication authentication(RequestAuthorization authorization, ObjectLookup lookup) throws IOException {
+        return new RequestAuthentication(options.authentication(), authorization.alwaysAllows(), options.serving().advertisedHostPort(), lookup, clock, metrics);
     }
 
     @Bean
     @Nullable
-    RbacAuthorizer rbac(ResourceCatalog catalog) {
-        if (!options.authorization().contains(AuthorizationMode.RBAC)) {
-            return null;
-        }
-        return new RbacAuthorizer(name -> {
-            ServedResource served = catalog.state().served(name);
-            if (served == null) {
-                throw new IllegalArgumentException("--authorization-mode=RBAC requires " + name.groupResource()
-                        + ", which --runtime-config disables: enable it there, or remove RBAC from the modes");
-            }
-            return new RbacAuthorizer.Source(served.storage(), served.form()::decode);
-        });
+    RbacAuthorizer rbac(RequestAuthorization authorization) {
+        return authorization.rbac();
     }
 
     @Bean
-    AuthorizerChain authorizer(ObjectLookup lookup, @Nullable RbacAuthorizer rbac) {
-        return new AuthorizerChain(options.authorization().stream().map(mode -> switch (mode) {
-            case ALWAYS_ALLOW -> {
-                log.warn("--authorization-mode=AlwaysAllow grants every authenticated user full access;"
-                        + " anonymous requests are disabled, use another authorization mode to enable them");
-                yield new FixedAuthorizer(true);
-            }
-            case ALWAYS_DENY -> new FixedAuthorizer(false);
-            case NODE -> new NodeAuthorizer(lookup, Bootstrap.defaultClusterRole("system:node"));
-            case RBAC -> Objects.<Authorizer>requireNonNull(rbac);
-        }).toList());
+    AuthorizerChain authorizer(RequestAuthorization authorization) {
+        return authorization.chain();
     }
 
     @Bean
@@ -111,8 +94,7 @@ final class SecurityConfiguration {
 
     @Bean
     Reviews reviews(ApiServer.Access access, RequestAuthentication authentication) {
-        return new Reviews(access.authorizer(), access.authenticator(), authentication.tokens(),
-                options.authentication().audiences(), clock);
+        return new Reviews(access.authorizer(), authentication.tokenReviews(), clock);
     }
 
     @Bean

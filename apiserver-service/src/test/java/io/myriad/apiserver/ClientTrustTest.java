@@ -38,6 +38,6 @@ class ClientTrustTest {
             ApiserverOptions.@Nullable FrontProxy proxy) {
         return new ApiserverOptions.Authentication(true, false, clients, null, List.of(), List.of(), null, List.of(),
                 null,
-                Duration.ZERO, false, proxy, false, null, null);
+                Duration.ZERO, false, proxy, false, null, null, null);
     }
 }

@@ -1,5 +1,6 @@
 package io.myriad.apiserver.audit;
 
+import io.myriad.apiserver.client.WebhookTarget;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

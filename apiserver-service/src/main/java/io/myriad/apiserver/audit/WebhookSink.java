@@ -1,5 +1,6 @@
 package io.myriad.apiserver.audit;
 
+import io.myriad.apiserver.client.WebhookTarget;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -35,19 +36,13 @@ final class WebhookSink implements AuditSink {
             body.writeBytes(events.get(i));
         }
         body.writeBytes(new byte[]{']', '}'});
-        HttpRequest.Builder request = HttpRequest.newBuilder(target.server()).timeout(TIMEOUT)
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()));
-        String token = target.token().get();
-        if (token != null) {
-            request.header("Authorization", "Bearer " + token);
-        }
+        HttpRequest request = target.post(body.toByteArray(), TIMEOUT);
         double pauseMillis = initialBackoff.toMillis();
         for (int attempt = 1;; attempt++) {
             String failure;
             boolean again = true;
             try {
-                int code = target.client().send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode();
+                int code = target.client().send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
                 if (code >= 200 && code < 300) {
                     return;
                 }

@@ -6,7 +6,7 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusReason;
 import io.myriad.apiserver.authentication.User;
 
-/** Decides whether a user may perform a request. Thread-safe; decides from memory. */
+/** Decides whether a user may perform a request. Thread-safe; blocks only to call a webhook. */
 public interface Authorizer {
     /**
      * The request to authorize.
@@ -22,19 +22,24 @@ public interface Authorizer {
      * @param name the name, or empty
      * @param path the URL path of a non-resource request
      * @param fieldSelector the field selector of the request, or empty
+     * @param labelSelector the label selector of the request, or empty
      */
     record Attributes(User user, String verb, String namespace, String group, String version, String resource,
-            String subresource, String name, String path, String fieldSelector) {
+            String subresource, String name, String path, String fieldSelector, String labelSelector) {
+        /** Creates the attributes of a request without a label selector. */
+        public Attributes(User user, String verb, String namespace, String group, String version, String resource,
+                String subresource, String name, String path, String fieldSelector) {
+            this(user, verb, namespace, group, version, resource, subresource, name, path, fieldSelector, "");
+        }
+
         /** Returns a copy of these attributes with another verb. */
         public Attributes withVerb(String other) {
-            return new Attributes(user, other, namespace, group, version, resource, subresource, name, path,
-                    fieldSelector);
+            return new Attributes(user, other, namespace, group, version, resource, subresource, name, path, fieldSelector, labelSelector);
         }
 
         /** Returns a copy of these attributes with another user. */
         public Attributes as(User other) {
-            return new Attributes(other, verb, namespace, group, version, resource, subresource, name, path,
-                    fieldSelector);
+            return new Attributes(other, verb, namespace, group, version, resource, subresource, name, path, fieldSelector, labelSelector);
         }
 
         /** Returns the 403 status for this request; {@code reason} may be empty. */
@@ -61,10 +66,16 @@ public interface Authorizer {
      * The decision of an authorizer.
      *
      * @param allowed whether the request is allowed
+     * @param denied whether the request is explicitly denied, so that no further authorizer is asked
      * @param reason the reason, for reviews and error messages; may be empty
      * @param evaluationError errors during the evaluation, or empty
      */
-    record Decision(boolean allowed, String reason, String evaluationError) {}
+    record Decision(boolean allowed, boolean denied, String reason, String evaluationError) {
+        /** Creates a decision that allows the request or has no opinion. */
+        public Decision(boolean allowed, String reason, String evaluationError) {
+            this(allowed, false, reason, evaluationError);
+        }
+    }
 
     /** A rule in a SelfSubjectRulesReview. */
     record Rule(List<String> verbs, List<String> apiGroups, List<String> resources, List<String> resourceNames,
@@ -74,4 +85,9 @@ public interface Authorizer {
 
     /** Returns the rules that apply to the user in the namespace. */
     List<Rule> rulesFor(User user, String namespace);
+
+    /** Returns why {@link #rulesFor} is incomplete for the user, or empty if it is complete. */
+    default String rulesError(User user) {
+        return "";
+    }
 }

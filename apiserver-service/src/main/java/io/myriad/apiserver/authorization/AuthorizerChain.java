@@ -1,12 +1,13 @@
 package io.myriad.apiserver.authorization;
 
+import java.util.function.Supplier;
 import java.util.ArrayList;
 import java.util.List;
 
 import io.myriad.apiserver.authentication.User;
 
 /**
- * Tries authorizers in order; the first one that allows a request decides. Members of {@code system:masters} are
+ * Tries authorizers in order; the first one that allows or denies a request decides. Members of {@code system:masters} are
  * always allowed, so that a broken policy can be repaired.
  */
 public final class AuthorizerChain implements Authorizer {
@@ -16,10 +17,14 @@ public final class AuthorizerChain implements Authorizer {
     private static final Rule EVERY_RESOURCE = new Rule(List.of("*"), List.of("*"), List.of("*"), List.of(), List.of());
     private static final Rule EVERY_PATH = new Rule(List.of("*"), List.of(), List.of(), List.of(), List.of("*"));
 
-    private final List<Authorizer> authorizers;
+    /** An authorizer with its name, which prefixes its reason if no authorizer has an opinion. */
+    public record Named(String name, Authorizer authorizer) {}
 
-    public AuthorizerChain(List<Authorizer> authorizers) {
-        this.authorizers = List.copyOf(authorizers);
+    private final Supplier<List<Named>> authorizers;
+
+    /** @param authorizers supplies the current authorizers */
+    public AuthorizerChain(Supplier<List<Named>> authorizers) {
+        this.authorizers = authorizers;
     }
 
     @Override
@@ -29,19 +34,31 @@ public final class AuthorizerChain implements Authorizer {
         }
         List<String> reasons = new ArrayList<>();
         List<String> errors = new ArrayList<>();
-        for (Authorizer authorizer : authorizers) {
-            Decision decision = authorizer.authorize(attributes);
-            if (decision.allowed()) {
+        for (Named named : authorizers.get()) {
+            Decision decision = named.authorizer.authorize(attributes);
+            if (decision.allowed() || decision.denied()) {
                 return decision;
             }
             if (!decision.reason().isEmpty()) {
-                reasons.add(decision.reason());
+                reasons.add(named.name + ": " + decision.reason());
             }
             if (!decision.evaluationError().isEmpty()) {
                 errors.add(decision.evaluationError());
             }
         }
-        return new Decision(false, String.join("\n", reasons), String.join("\n", errors));
+        return new Decision(false, String.join("\n", reasons), aggregate(errors));
+    }
+
+    /** Formats a list of errors as upstream does. */
+    static String aggregate(List<String> errors) {
+        List<String> distinct = errors.stream().distinct().toList();
+        return distinct.size() > 1 ? distinct.toString() : String.join("", distinct);
+    }
+
+    @Override
+    public String rulesError(User user) {
+        return aggregate(authorizers.get().stream().map(named -> named.authorizer.rulesError(user))
+                .filter(error -> !error.isEmpty()).toList());
     }
 
     @Override
@@ -51,8 +68,8 @@ public final class AuthorizerChain implements Authorizer {
             rules.add(EVERY_RESOURCE);
             rules.add(EVERY_PATH);
         }
-        for (Authorizer authorizer : authorizers) {
-            rules.addAll(authorizer.rulesFor(user, namespace));
+        for (Named named : authorizers.get()) {
+            rules.addAll(named.authorizer.rulesFor(user, namespace));
         }
         if (user.groups().contains(MASTERS)) {
             // Drop the duplicates that the cluster-admin binding adds for system:masters.

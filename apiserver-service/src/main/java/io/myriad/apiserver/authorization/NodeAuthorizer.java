@@ -251,11 +251,16 @@ public final class NodeAuthorizer implements Authorizer {
     }
 
     private static Decision denied(String reason) {
-        return new Decision(false, "node: " + reason, "");
+        return new Decision(false, reason, "");
     }
 
     @Override
     public List<Rule> rulesFor(User user, String namespace) {
         return List.of(); // a node's permissions depend on its pods and cannot be listed as rules
+    }
+
+    @Override
+    public String rulesError(User user) {
+        return nodeName(user) == null ? "" : "node authorizer does not support user rule resolution";
     }
 }

@@ -74,8 +74,7 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
         return missing.isEmpty()
                 ? DENIED
                 : new Decision(false,
-                        "rbac: RBAC: "
-                                + (missing.size() == 1 ? missing.getFirst() : "[" + String.join(", ", missing) + "]"),
+                        "RBAC: " + AuthorizerChain.aggregate(missing),
                         "");
     }
 

@@ -47,6 +47,11 @@ public final class StartupAuthorizer implements Authorizer {
         return authorizer.rulesFor(user, namespace);
     }
 
+    @Override
+    public String rulesError(User user) {
+        return authorizer.rulesError(user);
+    }
+
     private boolean awaitReady() {
         try {
             ready.get(timeout.toNanos(), TimeUnit.NANOSECONDS);

@@ -1,5 +1,9 @@
 package io.myriad.apiserver.config;
 
+import io.myriad.api.value.GoDuration;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -100,6 +104,34 @@ public final class ConfigNode {
     public String requiredText() {
         require(!text().isEmpty(), "is required");
         return text();
+    }
+
+    /** Reads this value as one of these strings. */
+    public String oneOf(List<String> supported) {
+        require(supported.contains(requiredText()), "must be " + String.join(" or ", supported));
+        return text();
+    }
+
+    /** Reads this value as a duration such as {@code 30s}; zero if it is absent. */
+    public Duration duration() {
+        String text = text();
+        try {
+            return isSet() ? Duration.ofNanos(GoDuration.parse(text)) : Duration.ZERO;
+        } catch (IllegalArgumentException _) {
+            throw invalid("must be a duration such as 3s");
+        }
+    }
+
+    /** Reads this value as a mapping of strings; empty if it is absent. */
+    public Map<String, String> textsByKey() {
+        require(!isSet() || value.isObject(), "must be a mapping");
+        return value.propertyNames().stream().collect(Collectors.toUnmodifiableMap(key -> key, key -> child(key).text()));
+    }
+
+    /** Reads this value as an integer. */
+    public long number() {
+        require(value.isIntegralNumber() && value.canConvertToLong(), "must be an integer");
+        return value.longValue();
     }
 
     /** Reads this value as a boolean; false if it is absent. */

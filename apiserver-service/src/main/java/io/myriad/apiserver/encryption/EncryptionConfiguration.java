@@ -156,15 +156,8 @@ public final class EncryptionConfiguration {
     }
 
     private static Duration timeout(ConfigNode given) {
-        String text = given.text();
-        long nanos;
-        try {
-            nanos = GoDuration.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw given.invalid("must be a duration such as 3s");
-        }
-        given.require(nanos > 0, "must be positive");
-        return Duration.ofNanos(nanos);
+        given.require(given.duration().isPositive(), "must be positive");
+        return given.duration();
     }
 
     private interface Maker {

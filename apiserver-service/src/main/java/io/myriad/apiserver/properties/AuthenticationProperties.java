@@ -1,5 +1,7 @@
 package io.myriad.apiserver.properties;
 
+import io.myriad.apiserver.client.ReviewWebhook;
+import java.time.Duration;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -8,7 +10,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 
 import static io.myriad.flags.FlagValues.require;
 
-/** Client certificates, tokens, the front proxy, and the authorizers. */
+/** Client certificates, tokens and the front proxy. */
 @ConfigurationProperties("myriad.apiserver")
 public record AuthenticationProperties(
         boolean anonymousAuth,
@@ -22,10 +24,13 @@ public record AuthenticationProperties(
         List<String> requestheaderUidHeaders,
         List<String> requestheaderUsernameHeaders,
         @Nullable Path tokenAuthFile,
-        List<String> authorizationMode) {
+        @Nullable Path authenticationTokenWebhookConfigFile,
+        String authenticationTokenWebhookVersion,
+        Duration authenticationTokenWebhookCacheTtl) {
     public AuthenticationProperties {
         require(requestheaderClientCaFile == null || !requestheaderUsernameHeaders.isEmpty(),
                 "--requestheader-client-ca-file", "needs --requestheader-username-headers");
-        require(!authorizationMode.isEmpty(), "--authorization-mode", "at least one authorizer is needed");
+        require(authenticationTokenWebhookConfigFile == null || ReviewWebhook.VERSIONS.contains(authenticationTokenWebhookVersion),
+                "--authentication-token-webhook-version", "must be v1 or v1beta1");
     }
 }

@@ -1,5 +1,9 @@
 package io.myriad.apiserver.review;
 
+import io.myriad.api.selector.FieldSelector;
+import io.myriad.api.selector.LabelSelector;
+import io.myriad.api.tree.JsonNodes;
+import io.myriad.apiserver.authentication.TokenWebhook;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -30,22 +34,12 @@ public final class Reviews {
             "localsubjectaccessreviews", "selfsubjectrulesreviews", "selfsubjectreviews", "tokenreviews");
 
     private final Authorizer authorizer;
-    private final Authenticator authenticator;
-    private final @Nullable ServiceAccountTokens tokens;
-    private final List<String> audiences;
+    private final TokenReviews tokens;
     private final InstantSource clock;
 
-    /**
-     * @param authenticator authenticates the tokens of TokenReviews
-     * @param tokens verifies service account tokens against a review's audiences; null if they are disabled
-     * @param audiences this server's API audiences
-     */
-    public Reviews(Authorizer authorizer, Authenticator authenticator, @Nullable ServiceAccountTokens tokens,
-            List<String> audiences, InstantSource clock) {
+    public Reviews(Authorizer authorizer, TokenReviews tokens, InstantSource clock) {
         this.authorizer = authorizer;
-        this.authenticator = authenticator;
         this.tokens = tokens;
-        this.audiences = List.copyOf(audiences);
         this.clock = clock;
     }
 
@@ -100,6 +94,9 @@ public final class Reviews {
                 ? ofResource(user, spec.path("resourceAttributes"))
                 : ofPath(user, spec.path("nonResourceAttributes")));
         ObjectNode status = review.putObject("status").put("allowed", decision.allowed());
+        if (decision.denied()) {
+            status.put("denied", true);
+        }
         if (!decision.reason().isEmpty()) {
             status.put("reason", decision.reason());
         }
@@ -111,9 +108,35 @@ public final class Reviews {
     private static Authorizer.Attributes ofResource(User user, JsonNode requested) {
         return new Authorizer.Attributes(user, text(requested, "verb"), text(requested, "namespace"),
                 text(requested, "group"),
-                text(requested, "version"), text(requested, "resource"), text(requested, "subresource"),
+                text(requested, "version").isEmpty() ? "*" : text(requested, "version"), text(requested, "resource"), text(requested, "subresource"),
                 text(requested, "name"), "",
-                text(requested.path("fieldSelector"), "rawSelector"));
+                fieldSelector(requested.path("fieldSelector")), labelSelector(requested.path("labelSelector")));
+    }
+
+    /** Requirements that a field selector cannot express are omitted, so that the review asks for more access. */
+    private static String fieldSelector(JsonNode selector) {
+        List<String> terms = new ArrayList<>();
+        for (JsonNode requirement : selector.path("requirements")) {
+            String operator = text(requirement, "operator");
+            if (requirement.path("values").size() == 1 && (operator.equals("In") || operator.equals("NotIn"))) {
+                terms.add(new FieldSelector.Requirement(text(requirement, "key"), operator.equals("In"),
+                        requirement.path("values").path(0).stringValue("")).toString());
+            }
+        }
+        return terms.isEmpty() ? text(selector, "rawSelector") : String.join(",", terms);
+    }
+
+    /** Invalid requirements are omitted, so that the review asks for more access. */
+    private static String labelSelector(JsonNode selector) {
+        ObjectNode valid = JsonNodes.FACTORY.objectNode();
+        for (JsonNode requirement : selector.path("requirements")) {
+            ObjectNode single = JsonNodes.FACTORY.objectNode();
+            single.putArray("matchExpressions").add(requirement);
+            if (LabelSelector.validate(single, "").isEmpty()) {
+                valid.withArrayProperty("matchExpressions").add(requirement);
+            }
+        }
+        return valid.isEmpty() ? text(selector, "rawSelector") : LabelSelector.of(valid).toString();
     }
 
     private static Authorizer.Attributes ofPath(User user, JsonNode requested) {
@@ -139,10 +162,10 @@ public final class Reviews {
         ObjectNode status = review.putObject("status");
         ArrayNode resources = status.putArray("resourceRules");
         ArrayNode paths = status.putArray("nonResourceRules");
-        boolean isNode = NodeAuthorizer.nodeName(user) != null;
-        status.put("incomplete", isNode);
-        if (isNode) {
-            status.put("evaluationError", "node authorizer does not support user rule resolution");
+        String error = authorizer.rulesError(user);
+        status.put("incomplete", !error.isEmpty());
+        if (!error.isEmpty()) {
+            status.put("evaluationError", error);
         }
         // Deduplicate rules that several bindings grant.
         for (Authorizer.Rule rule : new LinkedHashSet<>(authorizer.rulesFor(user, namespace))) {
@@ -169,32 +192,18 @@ public final class Reviews {
         if (token.isEmpty()) {
             throw new StatusException(Status.badRequest("token is required for TokenReview in authentication"));
         }
-        List<String> wanted = strings(spec.path("audiences"));
-        User user = null;
-        List<String> accepted = new ArrayList<>();
-        if (tokens != null) {
-            for (String audience : wanted.isEmpty() ? audiences : wanted) {
-                User found = tokens.review(token, List.of(audience));
-                if (found != null) {
-                    user = found.authenticated();
-                    accepted.add(audience);
-                }
-            }
-        }
-        if (user == null && (wanted.isEmpty() || wanted.stream().anyMatch(audiences::contains))) {
-            user = authenticator.authenticate(new Authenticator.Credentials(List.of(), token));
-            accepted.addAll(audiences);
-        }
+        TokenWebhook.Reviewed reviewed = tokens.review(token, strings(spec.path("audiences")));
+        User user = reviewed.user();
         // The status never contains the token; an invalid token differs from a missing one only in the error.
         ObjectNode status = review.putObject("status");
         if (user == null || user.name().equals(User.ANONYMOUS.name())) {
             status.putObject("user");
-            status.put("error", "invalid bearer token");
+            status.put("error", reviewed.error().isEmpty() ? "invalid bearer token" : "[invalid bearer token, " + reviewed.error() + "]");
             return;
         }
         status.put("authenticated", true);
-        userInfo(status.putObject("user"), user);
-        put(status, "audiences", accepted);
+        userInfo(status.putObject("user"), user.authenticated());
+        put(status, "audiences", reviewed.audiences());
     }
 
     private static void userInfo(ObjectNode info, User user) {

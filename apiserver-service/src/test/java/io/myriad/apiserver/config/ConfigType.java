@@ -1,5 +1,6 @@
 package io.myriad.apiserver.config;
 
+import io.myriad.apiserver.authorization.config.AuthorizationConfiguration;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -14,6 +15,7 @@ import io.myriad.apiserver.encryption.KmsPlugins;
 /** The types of the API server's configuration files. */
 enum ConfigType {
     AUTHENTICATION("--authentication-config", "apiserver.config.k8s.io/v1, kind: AuthenticationConfiguration"),
+    AUTHORIZATION("--authorization-config", "apiserver.config.k8s.io/v1, kind: AuthorizationConfiguration"),
     ENCRYPTION("--encryption-provider-config", "apiserver.config.k8s.io/v1, kind: EncryptionConfiguration"),
     AUDIT("--audit-policy-file", "audit.k8s.io/v1, kind: Policy"),
     ADMISSION("--admission-control-config-file", "apiserver.config.k8s.io/v1, kind: AdmissionConfiguration");
@@ -41,6 +43,7 @@ enum ConfigType {
         return document -> switch (this) {
             case AUTHENTICATION ->
                 AuthenticationConfiguration.of(document, List.of(RealApiServer.ISSUER), InstantSource.system());
+            case AUTHORIZATION -> AuthorizationConfiguration.of(document);
             case AUDIT -> AuditPolicy.of(document);
             case ADMISSION -> AdmissionSettings.of(document, file);
             case ENCRYPTION -> {

@@ -1,5 +1,6 @@
 package io.myriad.apiserver.config;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -54,15 +55,15 @@ public final class RealApiServer implements AutoCloseable {
                 .redirectOutput(directory.resolve(program + ".log").toFile()).start();
     }
 
-    /** Replaces the API server by one with another flag; returns whether it serves, or else has exited. */
-    public boolean start(String flag) throws Exception {
+    /** Replaces the API server by one with other flags; returns whether it serves, or else has exited. */
+    public boolean start(String... flags) throws Exception {
         stop(server);
-        server = run("kube-apiserver", List.of(flag, "--etcd-servers=" + store, "--etcd-prefix=/" + UUID.randomUUID(),
+        server = run("kube-apiserver", Stream.concat(Stream.of(flags), Stream.of("--etcd-servers=" + store, "--etcd-prefix=/" + UUID.randomUUID(),
                 "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none",
                 "--secure-port=" + port, "--tls-cert-file=tls.crt", "--tls-private-key-file=tls.key",
                 "--service-account-issuer=" + ISSUER, "--service-account-key-file=tls.crt",
                 "--service-account-signing-key-file=tls.key", "--service-cluster-ip-range=10.0.0.0/24",
-                "--audit-log-path=audit.log", "--authorization-mode=AlwaysAllow"));
+                "--audit-log-path=audit.log")).toList());
         Await.until("kube-apiserver serves or exits", Duration.ofMinutes(3), () -> !server.isAlive()
                 || log().contains("Serving securely"));
         return server.isAlive();
@@ -71,6 +72,15 @@ public final class RealApiServer implements AutoCloseable {
     /** What the API server has logged. */
     public String log() throws IOException {
         return Files.readString(directory.resolve("kube-apiserver.log"), StandardCharsets.ISO_8859_1);
+    }
+
+    /** Returns a client that trusts the server. */
+    public HttpClient client() {
+        return client;
+    }
+
+    public URI url() {
+        return URI.create("https://127.0.0.1:" + port);
     }
 
     /** Asks who a token's user is. */

@@ -1,5 +1,6 @@
 package io.myriad.apiserver.golden;
 
+import tools.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -75,13 +76,13 @@ final class GoldenServer implements AutoCloseable {
                 directory.resolve("store").toString(), "--listen-client-urls", storeUrl, "--advertise-client-urls",
                 storeUrl, "--listen-peer-urls", peerUrl, "--initial-advertise-peer-urls", peerUrl, "--initial-cluster",
                 "golden=" + peerUrl, "--management-port", "0");
-        ConfigurableApplicationContext apiserver = ApiserverApplication.start(Stream.concat(Stream.of(flags),
+        ConfigurableApplicationContext apiserver = ApiserverApplication.start(Stream.concat(withAuthorizers(flags),
                 Stream.of("--etcd-servers", storeUrl,
                         "--bind-address", "127.0.0.1", "--secure-port", Integer.toString(port), "--advertise-address",
                         "127.0.0.1", "--endpoint-reconciler-type", "none", "--tls-cert-file",
                         directory.resolve("apiserver.crt").toString(), "--tls-private-key-file",
                         directory.resolve("apiserver.key").toString(), "--client-ca-file",
-                        directory.resolve("ca.crt").toString(), "--authorization-mode", "Node,RBAC",
+                        directory.resolve("ca.crt").toString(), 
                         "--service-account-issuer", "https://kubernetes.default.svc", "--service-account-key-file",
                         directory.resolve("sa.pub").toString(), "--service-account-signing-key-file",
                         directory.resolve("sa.key").toString(), "--service-cluster-ip-range", serviceRanges,
@@ -91,6 +92,12 @@ final class GoldenServer implements AutoCloseable {
         Credential admin = authority.issueClient("admin", List.of("system:masters"));
         admin.write(directory.resolve("admin.crt"), directory.resolve("admin.key"));
         return new GoldenServer(directory, store, apiserver, url, tls(authority, admin), tls(authority, null));
+    }
+
+    private static Stream<String> withAuthorizers(String... flags) {
+        return Stream.of(flags).anyMatch(flag -> flag.startsWith("--authorization-"))
+                ? Stream.of(flags)
+                : Stream.concat(Stream.of("--authorization-mode=Node,RBAC"), Stream.of(flags));
     }
 
     private static SSLContext tls(CertificateAuthority authority, @Nullable Credential admin)
@@ -115,6 +122,19 @@ final class GoldenServer implements AutoCloseable {
 
     GoldenClient client() {
         return client;
+    }
+
+    /** Replays cases, and returns a line for each that differs from its recording. */
+    String differences(List<JsonNode> cases) throws IOException, InterruptedException {
+        StringBuilder differences = new StringBuilder();
+        for (JsonNode definition : cases) {
+            GoldenCase golden = new GoldenCase(definition, client, true);
+            String difference = golden.run();
+            if (difference != null) {
+                differences.append(golden.name()).append(' ').append(difference).append('\n');
+            }
+        }
+        return differences.toString();
     }
 
     /** Where the API server listens. */

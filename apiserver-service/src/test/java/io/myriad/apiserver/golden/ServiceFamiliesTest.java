@@ -15,16 +15,8 @@ class ServiceFamiliesTest {
     @CsvSource(delimiter = ' ', value = {"families 10.0.0.0/16", "families-ipv6 fd00:10::/108",
             "families-dual 10.0.0.0/16,fd00:10::/108", "families-dual-ipv6-first fd00:10::/108,10.0.0.0/16"})
     void answersLikeTheRealServer(String file, String ranges) throws Exception {
-        List<String> differences = new ArrayList<>();
         try (GoldenServer server = GoldenServer.start(ranges)) {
-            for (JsonNode definition : GoldenReplayTest.cases(file)) {
-                GoldenCase golden = new GoldenCase(definition, server.client(), true);
-                String difference = golden.run();
-                if (difference != null) {
-                    differences.add(golden.name() + " " + difference);
-                }
-            }
+            assertThat(server.differences(GoldenReplayTest.cases(file))).isEmpty();
         }
-        assertThat(String.join("\n", differences)).isEmpty();
     }
 }

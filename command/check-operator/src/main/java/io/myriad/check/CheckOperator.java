@@ -1,5 +1,6 @@
 package io.myriad.check;
 
+import io.myriad.local.cluster.ServiceKind;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -42,6 +43,9 @@ import io.myriad.testcluster.Manifest;
 /** Usage: {@code CheckOperator DIRECTORY}. Answers the request in that directory, with a cluster in this process. */
 public final class CheckOperator {
     private static final int NODES = 10;
+    /** OpenShift enables this plugin. */
+    private static final ExtraFlags FLAGS = ExtraFlags.NONE.plus(ServiceKind.APISERVER.key(),
+            new ExtraFlags.Flag("enable-admission-plugins", "OwnerReferencesPermissionEnforcement"));
 
     private CheckOperator() {}
 
@@ -96,7 +100,7 @@ public final class CheckOperator {
                 _ -> {
                     ControlPlane cluster = ControlPlane.start(directory,
                             new ClusterOptions(NodePools.of(ClusterSize.defaultPool(NODES)), List.of("*"),
-                                    ExtraFlags.NONE));
+                                    FLAGS));
                     ClusterRunner started = new ClusterRunner(cluster, traffic.get(), installation, request,
                             directory.root().resolve("operator"));
                     started.install(documents);

@@ -27,10 +27,10 @@ public final class AuthorizerFunctions {
 
     private record ResourceCheck(CelAuthorizer access, String group, String resource, String subresource,
             String namespace,
-            String name, String fieldSelector) {
+            String name, String fieldSelector, String labelSelector) {
         CelAuthorizer.Decision check(String verb, String path) {
             return access.check(
-                    new CelAuthorizer.Attributes(verb, group, resource, subresource, namespace, name, fieldSelector,
+                    new CelAuthorizer.Attributes(verb, group, resource, subresource, namespace, name, fieldSelector, labelSelector,
                             path));
         }
     }
@@ -41,7 +41,7 @@ public final class AuthorizerFunctions {
     public static Map<String, Object> variables(CelAuthorizer access, String group, String resource, String subresource,
             String namespace, String name) {
         return Map.of("authorizer", access, "authorizer.requestResource",
-                new ResourceCheck(access, group, resource, subresource, namespace, name, ""));
+                new ResourceCheck(access, group, resource, subresource, namespace, name, "", ""));
     }
 
     static List<CelFunctionDecl> declarations() {
@@ -66,7 +66,7 @@ public final class AuthorizerFunctions {
         table.add("resource", true, RESOURCE_CHECK, List.of(GROUP_CHECK, SimpleType.STRING),
                 List.of(GroupCheck.class, String.class), given -> {
                     GroupCheck check = (GroupCheck) given[0];
-                    return new ResourceCheck(check.access, check.group, (String) given[1], "", "", "", "");
+                    return new ResourceCheck(check.access, check.group, (String) given[1], "", "", "", "", "");
                 });
         resourceChecks(table);
         decisions(table);
@@ -79,26 +79,28 @@ public final class AuthorizerFunctions {
         table.add("subresource", true, RESOURCE_CHECK, types, classes, given -> {
             ResourceCheck of = (ResourceCheck) given[0];
             return new ResourceCheck(of.access, of.group, of.resource, (String) given[1], of.namespace, of.name,
-                    of.fieldSelector);
+                    of.fieldSelector, of.labelSelector);
         });
         table.add("namespace", true, RESOURCE_CHECK, types, classes, given -> {
             ResourceCheck of = (ResourceCheck) given[0];
             return new ResourceCheck(of.access, of.group, of.resource, of.subresource, (String) given[1], of.name,
-                    of.fieldSelector);
+                    of.fieldSelector, of.labelSelector);
         });
         table.add("name", true, RESOURCE_CHECK, types, classes, given -> {
             ResourceCheck of = (ResourceCheck) given[0];
             return new ResourceCheck(of.access, of.group, of.resource, of.subresource, of.namespace,
-                    (String) given[1], of.fieldSelector);
+                    (String) given[1], of.fieldSelector, of.labelSelector);
         });
         table.add("fieldSelector", true, RESOURCE_CHECK, types, classes, given -> {
             ResourceCheck of = (ResourceCheck) given[0];
             return new ResourceCheck(of.access, of.group, of.resource, of.subresource, of.namespace, of.name,
-                    (String) given[1]);
+                    (String) given[1], of.labelSelector);
         });
-        // The label selector is ignored, because no authorizer uses it. The check is then for all objects, which is
-        // stricter.
-        table.add("labelSelector", true, RESOURCE_CHECK, types, classes, given -> given[0]);
+        table.add("labelSelector", true, RESOURCE_CHECK, types, classes, given -> {
+            ResourceCheck of = (ResourceCheck) given[0];
+            return new ResourceCheck(of.access, of.group, of.resource, of.subresource, of.namespace, of.name,
+                    of.fieldSelector, (String) given[1]);
+        });
         table.add("check", true, DECISION, types, classes, given -> {
             ResourceCheck of = (ResourceCheck) given[0];
             return of.check((String) given[1], "");
@@ -106,7 +108,7 @@ public final class AuthorizerFunctions {
         table.add("check", true, DECISION, List.of(PATH_CHECK, SimpleType.STRING),
                 List.of(PathCheck.class, String.class), given -> {
                     PathCheck of = (PathCheck) given[0];
-                    return new ResourceCheck(of.access, "", "", "", "", "", "").check((String) given[1], of.path);
+                    return new ResourceCheck(of.access, "", "", "", "", "", "", "").check((String) given[1], of.path);
                 });
     }
 

@@ -12,10 +12,11 @@ public interface CelAuthorizer {
      * @param namespace the namespace, or empty
      * @param name the object's name, or empty
      * @param fieldSelector the field selector, or empty
+     * @param labelSelector the label selector, or empty
      * @param path the URL path of a non-resource request; otherwise empty
      */
     record Attributes(String verb, String group, String resource, String subresource, String namespace, String name,
-            String fieldSelector, String path) {}
+            String fieldSelector, String labelSelector, String path) {}
 
     /**
      * An authorization decision.

@@ -32,7 +32,7 @@ final class CheckProcess {
                 Path response = directory.resolve("response");
                 if (!Files.exists(response)) {
                     throw new MyriadException("the check process exited with code " + exitCode
-                            + " and without a result; -Dmyriad.test.log=true prints the cluster's log");
+                            + " without writing a result; -Dmyriad.test.log=true prints the cluster's log");
                 }
                 return Pattern.compile("&").splitAsStream(Files.readString(response)).map(pair -> pair.split("=", 2))
                         .collect(Collectors.groupingBy(pair -> pair[0],

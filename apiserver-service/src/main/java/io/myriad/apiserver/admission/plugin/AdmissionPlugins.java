@@ -1,5 +1,8 @@
 package io.myriad.apiserver.admission.plugin;
 
+import io.myriad.apiserver.admission.placement.PodNodeSelector;
+import io.myriad.apiserver.admission.placement.PodTolerationRestriction;
+import io.myriad.apiserver.admission.placement.ExtendedResourceToleration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -84,6 +87,7 @@ public final class AdmissionPlugins {
      * @param random the source of name suffixes
      * @param rbac the RBAC authorizer, or null if RBAC is disabled
      * @param authorizer authorizes the verbs {@code escalate}, {@code bind}, {@code approve} and {@code sign}
+     * @param owners authorizes changes of owner references
      * @param client calls webhooks
      * @param embedded the plugins of a program that embeds the server, which run where mutating webhooks do
      * @param registry the registry for admission metrics
@@ -92,21 +96,18 @@ public final class AdmissionPlugins {
      */
     public static AdmissionChain chain(PluginSelection choice, ObjectLookup lookup,
             Function<GroupVersionResource, Source> sources, AdmittedObjects objects, RandomGenerator random,
-            @Nullable RbacAuthorizer rbac, Authorizer authorizer, WebhookClient client,
-            List<AdmissionPlugin> embedded, MeterRegistry registry) {
+            @Nullable RbacAuthorizer rbac, Authorizer authorizer, Authorizer owners, WebhookClient client, List<AdmissionPlugin> embedded, MeterRegistry registry) {
         return new AdmissionPlugins(sources, choice.settings().manifests(), registry).chain(choice, lookup, objects,
-                random, rbac, authorizer, client, embedded);
+                random, rbac, authorizer, owners, client, embedded);
     }
 
     private AdmissionChain chain(PluginSelection choice, ObjectLookup lookup, AdmittedObjects objects,
-            RandomGenerator random, @Nullable RbacAuthorizer rbac, Authorizer authorizer, WebhookClient client,
-            List<AdmissionPlugin> embedded) {
+            RandomGenerator random, @Nullable RbacAuthorizer rbac, Authorizer authorizer, Authorizer owners, WebhookClient client, List<AdmissionPlugin> embedded) {
         List<AdmissionPlugin> plugins = new ArrayList<>(List.of(new NamespaceLifecycle(lookup), limitRanger(),
                 new ServiceAccountAdmission(lookup, random), new NodeRestriction(lookup, authorizer),
                 new TaintNodesByCondition(), new AlwaysPullImages(),
-                podSecurity(lookup, choice.settings().podSecurity()), new PriorityAdmission(lookup),
-                new DefaultTolerationSeconds(choice.pods()),
-                DefaultClass.ofClaims(lookup), new StorageObjectInUseProtection(),
+                podSecurity(lookup, choice.settings().podSecurity()), new PodNodeSelector(lookup, choice.settings().nodeSelectors()), new PriorityAdmission(lookup), new DefaultTolerationSeconds(choice.pods()), new PodTolerationRestriction(lookup, choice.settings().tolerations()), new ExtendedResourceToleration(),
+                DefaultClass.ofClaims(lookup), new StorageObjectInUseProtection(), new OwnerReferencesPermissionEnforcement(owners, objects),
                 new PersistentVolumeClaimResize(lookup), new RuntimeClassAdmission(lookup),
                 CertificateRights.toApprove(authorizer), CertificateRights.toSign(authorizer),
                 new ClusterTrustBundleAttest(authorizer),

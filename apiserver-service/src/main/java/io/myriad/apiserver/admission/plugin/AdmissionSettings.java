@@ -1,5 +1,7 @@
 package io.myriad.apiserver.admission.plugin;
 
+import io.myriad.apiserver.admission.placement.PodNodeSelector;
+import io.myriad.apiserver.admission.placement.PodTolerationRestriction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -20,13 +22,13 @@ import io.myriad.apiserver.config.ConfigNode;
  *
  * @param podSecurity the configuration of PodSecurity
  * @param limited the configuration of ResourceQuota
+ * @param nodeSelectors the configuration of PodNodeSelector
+ * @param tolerations the configuration of PodTolerationRestriction
  * @param manifests the static manifest directories, by plugin name
  */
-public record AdmissionSettings(PodSecuritySettings podSecurity, LimitedResources limited,
-        Map<String, Path> manifests) {
+public record AdmissionSettings(PodSecuritySettings podSecurity, LimitedResources limited, PodNodeSelector.Settings nodeSelectors, PodTolerationRestriction.Settings tolerations, Map<String, Path> manifests) {
     /** The settings without a configuration file, which are upstream's defaults. */
-    public static final AdmissionSettings NONE = new AdmissionSettings(PodSecuritySettings.NONE, LimitedResources.NONE,
-            Map.of());
+    public static final AdmissionSettings NONE = new AdmissionSettings(PodSecuritySettings.NONE, LimitedResources.NONE, PodNodeSelector.Settings.NONE, PodTolerationRestriction.Settings.NONE, Map.of());
 
     private static final Logger log = LoggerFactory.getLogger(AdmissionSettings.class);
     private static final String VERSION = "apiserver.config.k8s.io/v1 ";
@@ -58,6 +60,8 @@ public record AdmissionSettings(PodSecuritySettings podSecurity, LimitedResource
         }
         PodSecuritySettings pods = PodSecuritySettings.NONE;
         LimitedResources limited = LimitedResources.NONE;
+        PodNodeSelector.Settings selectors = PodNodeSelector.Settings.NONE;
+        PodTolerationRestriction.Settings tolerations = PodTolerationRestriction.Settings.NONE;
         Map<String, Path> manifests = new HashMap<>();
         for (Map.Entry<String, ConfigNode.Fields> entry : plugins.entrySet()) {
             String name = entry.getKey();
@@ -66,6 +70,10 @@ public record AdmissionSettings(PodSecuritySettings podSecurity, LimitedResource
                 pods = configuration(plugin, file, PodSecuritySettings::of, pods);
             } else if (name.equals("ResourceQuota")) {
                 limited = configuration(plugin, file, LimitedResources::of, limited);
+            } else if (name.equals("PodNodeSelector")) {
+                selectors = configuration(plugin, file, PodNodeSelector.Settings::of, selectors);
+            } else if (name.equals("PodTolerationRestriction")) {
+                tolerations = configuration(plugin, file, PodTolerationRestriction.Settings::of, tolerations);
             } else if (WEBHOOKS.contains(name) || POLICIES.contains(name)) {
                 configuration(plugin, file, given -> manifests(name, given), Optional.<Path>empty())
                         .ifPresent(directory -> manifests.put(name, directory));
@@ -73,7 +81,7 @@ public record AdmissionSettings(PodSecuritySettings podSecurity, LimitedResource
                 log.warn("{}: ignoring the entry for \"{}\", which is no admission plugin with settings", file, name);
             }
         }
-        return new AdmissionSettings(pods, limited, Map.copyOf(manifests));
+        return new AdmissionSettings(pods, limited, selectors, tolerations, Map.copyOf(manifests));
     }
 
     private static <T> T configuration(ConfigNode.Fields plugin, Path file, ConfigFile.Decoder<T> decoder, T byDefault)

@@ -1,5 +1,6 @@
 package io.myriad.apiserver.admission.plugin;
 
+import io.myriad.apiserver.admission.Pods;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package io.myriad.apiserver.admission.plugin;
 
+import io.myriad.apiserver.admission.Pods;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -26,13 +26,12 @@ public record PluginSelection(Collection<String> enabled, Collection<String> dis
      */
     public record PodSettings(boolean privileged, long notReadySeconds, long unreachableSeconds) {}
 
-    private static final Set<String> OFF_BY_DEFAULT = Set.of("AlwaysPullImages", "DenyServiceExternalIPs");
+    private static final Set<String> OFF_BY_DEFAULT = Set.of("AlwaysPullImages", "DenyServiceExternalIPs", "ExtendedResourceToleration", "OwnerReferencesPermissionEnforcement", "PodNodeSelector", "PodTolerationRestriction");
     /** Upstream plugin names for which this server has no plugin. */
-    static final Set<String> UNSUPPORTED = Set.of("AlwaysDeny", "EventRateLimit", "ExtendedResourceToleration",
+    static final Set<String> UNSUPPORTED = Set.of("AlwaysDeny", "EventRateLimit",
             "ImagePolicyWebhook", "LimitPodHardAntiAffinityTopology",
             "NamespaceAutoProvision", "NamespaceExists", "NodeDeclaredFeatureValidator",
-            "OwnerReferencesPermissionEnforcement", "PodGroupProtection", "PodNodeSelector",
-            "PodTolerationRestriction");
+            "PodGroupProtection");
     /** Accepted as a plugin name, but a no-op. */
     private static final String ALWAYS_ADMIT = "AlwaysAdmit";
 

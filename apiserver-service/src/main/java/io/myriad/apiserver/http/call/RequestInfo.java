@@ -29,11 +29,11 @@ import io.myriad.apiserver.authorization.Authorizer;
  * @param rest the path after the subresource, without a leading slash
  * @param watchPath whether it uses a legacy watch path ({@code /api/v1/watch/pods})
  * @param fieldSelector the raw field selector of a list, watch or deletecollection, or empty
+ * @param labelSelector the raw label selector of such a request, or empty
  */
 public record RequestInfo(boolean isResource, String path, String verb, String prefix, String group, String version,
         String namespace, String resource, String subresource, String name, String rest, boolean watchPath,
-        String fieldSelector) {
-
+        String fieldSelector, String labelSelector) {
     /** The paths of the health endpoints; each has a subpath for every check. */
     public static final List<String> HEALTH_PATHS = List.of("/livez", "/readyz", "/healthz");
 
@@ -72,12 +72,12 @@ public record RequestInfo(boolean isResource, String path, String verb, String p
         String selector = selects ? query.text("fieldSelector") : "";
         String selected = selects && !verb.equals("deletecollection") ? selectedName(selector) : name;
         return new RequestInfo(true, path, verb, prefix, group, version, namespace, resource, subresource, selected,
-                tail, watchPath, selector);
+                tail, watchPath, selector, selects ? query.text("labelSelector") : "");
     }
 
     private static RequestInfo plain(String method, String path) {
         return new RequestInfo(false, path, method.toLowerCase(Locale.ROOT), "", "", "", "", "", "", "", "",
-                false, "");
+                false, "", "");
     }
 
     /** Whether the request is long-running: a watch, or attach, exec, log, portforward or proxy. */
@@ -108,7 +108,7 @@ public record RequestInfo(boolean isResource, String path, String verb, String p
     public Authorizer.Attributes attributes(User user) {
         boolean isNamespace = resource.equals("namespaces") && namespace.isEmpty() && named();
         return new Authorizer.Attributes(user, verb, isNamespace ? name : namespace, group, version, resource,
-                subresource, name, isResource ? "" : path, fieldSelector);
+                subresource, name, isResource ? "" : path, fieldSelector, labelSelector);
     }
 
     /** Whether the request is for a {@code proxy} subresource, which accepts every HTTP method. */

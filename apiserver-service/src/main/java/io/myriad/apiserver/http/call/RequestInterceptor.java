@@ -1,5 +1,6 @@
 package io.myriad.apiserver.http.call;
 
+import io.myriad.apiserver.authorization.Authorizer;
 import io.netty.channel.Channel;
 
 import io.myriad.apiserver.authentication.User;
@@ -23,6 +24,9 @@ public interface RequestInterceptor {
 
     /** Called before an authorized request is served. May block, or throw a StatusException to reject it. */
     default void authorized(HttpCall call, RequestInfo info) {}
+
+    /** Called when an authorized write requires a further permission, such as {@code create} for an apply. */
+    default void required(Authorizer.Attributes permission, boolean allowed) {}
 
     /**
      * Returns the cursor from which a new watch is served.

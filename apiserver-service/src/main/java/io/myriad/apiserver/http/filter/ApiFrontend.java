@@ -297,6 +297,12 @@ public final class ApiFrontend implements CallHandler {
     private void authorize(HttpCall call, Authorizer.Attributes request) {
         Authorizer.Decision decision = guards.authorizer().authorize(request);
         AuditedResponse recorded = call.audit();
+        if (!decision.allowed() && !decision.evaluationError().isEmpty()) {
+            if (recorded != null) {
+                recorded.record().annotate("authorization.k8s.io/reason", "internal error");
+            }
+            throw new StatusException(Status.internal(decision.evaluationError()));
+        }
         if (recorded != null) {
             recorded.record().annotate("authorization.k8s.io/decision", decision.allowed() ? "allow" : "forbid");
             recorded.record().annotate("authorization.k8s.io/reason", decision.reason());

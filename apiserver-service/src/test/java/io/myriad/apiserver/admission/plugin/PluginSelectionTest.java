@@ -75,7 +75,7 @@ class PluginSelectionTest {
                 name -> new AdmissionPlugins.Source(
                         stored.computeIfAbsent(name, any -> new Objects(name.resource(), "ConfigMap")).storage(),
                         Objects::read, Objects::bytes, UnaryOperator.identity()),
-                NO_OBJECTS, new Random(1), null, new AuthorizerChain(List.of()),
+                NO_OBJECTS, new Random(1), null, new AuthorizerChain(List::of), new AuthorizerChain(List::of),
                 new WebhookClient(new ServiceAddresses(lookup, new Random(1))), List.of(),
                 new SimpleMeterRegistry())) {
             return chain.names();

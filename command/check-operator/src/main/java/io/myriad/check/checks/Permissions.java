@@ -65,7 +65,7 @@ final class Permissions {
         return List.copyOf(findings.values());
     }
 
-    /** Returns the permissions of the operator's requests, and those of the roles that it writes, which it must hold too. */
+    /** Returns the permissions of the operator's requests, and those that its writes imply. */
     static Set<Grant> needed(Runs runs) throws IOException, InterruptedException {
         Set<Grant> needed = new HashSet<>(runs.used());
         // Every user may ask about their own identity and permissions.
@@ -73,7 +73,7 @@ final class Permissions {
         // An informer that gets its initial objects from a watch lists them on servers that cannot do that.
         needed.addAll(needed.stream().filter(grant -> grant.verb().equals("watch"))
                 .map(grant -> new Grant(grant.group(), grant.resource(), "list", grant.namespace())).toList());
-        runs.clean(false).steps().forEach(step -> needed.addAll(step.delegated()));
+        runs.clean(false).steps().forEach(step -> needed.addAll(step.implied()));
         return needed;
     }
 }

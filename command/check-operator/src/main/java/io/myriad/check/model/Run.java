@@ -29,11 +29,11 @@ public record Run(List<Step> steps, List<ApiCall> calls, Map<Transfer, Long> tra
      * @param settled whether the operator stopped writing
      * @param endMillis when the step ended, since the run began
      * @param unready why samples or pods are not ready
-     * @param delegated the permissions in the roles that the operator has written
+     * @param implied the permissions that the operator's writes need besides their verbs, such as those in the roles that it has written
      * @param peakBytes the highest resident memory of the operator's processes
      */
     public record Step(Action action, String title, boolean settled, long endMillis, Snapshot state,
-            List<String> unready, List<Grant> delegated, long peakBytes) {}
+            List<String> unready, List<Grant> implied, long peakBytes) {}
 
     /**
      * The lists and watches that ask for the same objects.

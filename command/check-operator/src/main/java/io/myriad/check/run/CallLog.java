@@ -16,8 +16,8 @@ import io.myriad.check.model.ObjectKey;
 /** The operator's requests in the order of their responses, and how long it has been quiet. Thread-safe. */
 final class CallLog {
     /** Beyond this number, only a request with a new action or status code is kept. */
-    private static final int MAX_CALLS = 200_000;
-    private static final int MAX_DISTINCT = 20_000;
+    static final int MAX_CALLS = 200_000;
+    static final int MAX_DISTINCT = 20_000;
 
     private final long startNanos = System.nanoTime();
     private final List<ApiCall> calls = new ArrayList<>();

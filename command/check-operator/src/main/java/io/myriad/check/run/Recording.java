@@ -1,5 +1,7 @@
 package io.myriad.check.run;
 
+import io.myriad.check.model.Grant;
+import io.myriad.apiserver.authorization.Authorizer;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,8 +32,7 @@ final class Recording {
     private static final int MAX_CONTACTS = 10;
     private static final String LEADER_ANNOTATION = "control-plane.alpha.kubernetes.io/leader";
     private static final Set<String> INCIDENTAL_GROUPS = Set.of("authentication.k8s.io", "authorization.k8s.io");
-    private static final GroupVersionResource ACCESS_REVIEWS = new GroupVersionResource("authorization.k8s.io", "v1",
-            "subjectaccessreviews");
+    private static final int MAX_REQUIRED_GRANTS = 10_000;
     private static final Set<String> INTO_PODS = Set.of("exec", "attach", "portforward", "proxy");
 
     final Transfers transfers = new Transfers();
@@ -42,6 +43,7 @@ final class Recording {
     private final Map<HttpCall, Exchange> inFlight = new ConcurrentHashMap<>();
     private final Set<ApiPath> locks = ConcurrentHashMap.newKeySet();
     private final Set<String> contacts = new LinkedHashSet<>();
+    private final Set<Grant> required = ConcurrentHashMap.newKeySet();
     private final Listener listener;
 
     /** Is called on the thread of a write, and may block it. */
@@ -99,6 +101,26 @@ final class Recording {
         if (exchange != null) {
             exchange.authorized();
         }
+    }
+
+    /** Records a permission that a write requires in addition to its own verb. */
+    void required(Authorizer.Attributes permission, boolean allowed) {
+        // A wildcard is only tried in place of an owner's kind that is not served.
+        if (!permission.user().name().equals(operator) || permission.resource().equals("*")) {
+            return;
+        }
+        ObjectKey object = new ObjectKey(permission.group(), permission.resource(), permission.namespace(), permission.name());
+        if (!allowed) {
+            log.add(permission.verb(), object, permission.subresource(), "", 403, Set.of(Trait.DENIED), null);
+        } else if (required.size() < MAX_REQUIRED_GRANTS) {
+            required.add(new Grant(permission.group(), permission.resource()
+                    + (permission.subresource().isEmpty() ? "" : "/" + permission.subresource()), permission.verb(), permission.namespace()));
+        }
+    }
+
+    /** Returns the granted permissions that the operator's writes have required so far. */
+    Set<Grant> requiredGrants() {
+        return Set.copyOf(required);
     }
 
     /** Returns the object in a request's body; a missing node if it has none, as in a JSON patch. */
@@ -173,15 +195,6 @@ final class Recording {
             }
         }
 
-        private boolean mayCreate() {
-            ObjectNode review = Manifest.newObject("authorization.k8s.io/v1", "SubjectAccessReview", "");
-            review.remove("metadata");
-            review.putObject("spec").put("user", operator).putObject("resourceAttributes").put("verb", "create")
-                    .put("group", info.group()).put("resource", info.resource()).put("namespace", info.namespace())
-                    .put("name", info.name());
-            return client.create(ApiPath.of(ACCESS_REVIEWS), review).path("status").path("allowed").asBoolean(false);
-        }
-
         void completed(int code) {
             if (code == 403 && !authorized) {
                 traits.add(Trait.DENIED);
@@ -202,12 +215,6 @@ final class Recording {
                     code,
                     traits, changed).isEffective()) {
                 listener.afterEffectiveWrite();
-            }
-            // An apply that creates its object is authorized a second time.
-            if (code == 403 && authorized && call.header("Content-Type").startsWith("application/apply-patch")
-                    && info.subresource().isEmpty() && before == null && !traits.contains(Trait.OTHER_USER)
-                    && !mayCreate()) {
-                log.add("create", keyOf(info), "", "", code, Set.of(Trait.DENIED), null);
             }
         }
     }

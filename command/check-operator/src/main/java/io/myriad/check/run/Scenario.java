@@ -86,7 +86,7 @@ final class Scenario {
         Transfers transfers = operator.recording.transfers;
         Map<Run.Transfer, Long> bytes = transfers.bytes();
         if (log.isTruncated() || transfers.isTruncated()) {
-            gaps.add("the operator sent more requests than can be recorded");
+            gaps.add("the operator exceeded the limits of the recording: " + CallLog.MAX_CALLS + " requests, or " + CallLog.MAX_DISTINCT + " objects written");
         }
         return new Run(List.copyOf(steps), log.calls(), bytes, transfers.takeChanging(),
                 operator.faultMillis(),
@@ -140,11 +140,11 @@ final class Scenario {
                         .flatMap(item -> Readiness.ofSample(item).stream()), unreadyPods())
                 .toList();
         Set<ObjectKey> written = log.written();
-        List<Grant> delegated = items.stream()
+        Stream<Grant> delegated = items.stream()
                 .filter(item -> item.key().group().equals(Grant.RBAC_GROUP) && written.contains(item.key()))
-                .flatMap(item -> Grant.of(item.object(), item.key().namespace()).stream()).toList();
+                .flatMap(item -> Grant.of(item.object(), item.key().namespace()).stream());
         operator.readOutput();
-        steps.add(new Run.Step(action, title, settled, log.millis(), Snapshot.of(items), unready, delegated,
+        steps.add(new Run.Step(action, title, settled, log.millis(), Snapshot.of(items), unready, Stream.concat(delegated, operator.recording.requiredGrants().stream()).toList(),
                 operator.takePeakBytes()));
     }
 

@@ -1,5 +1,8 @@
 package io.myriad.check.run;
 
+import io.myriad.check.model.ObjectKey;
+import java.util.Objects;
+import io.myriad.apiserver.authorization.Authorizer;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,7 +29,7 @@ public final class Traffic implements RequestInterceptor {
     /** The resources that any client has written to, with their groups. */
     final Set<String> writtenResources = ConcurrentHashMap.newKeySet();
     private volatile long clusterWriteNanos = System.nanoTime();
-    private volatile String clusterWrite = "";
+    private volatile @Nullable ObjectKey clusterWrite;
     private volatile @Nullable Recording recording;
 
     /** Passes the operator's requests to a recording, or to none. */
@@ -48,7 +51,7 @@ public final class Traffic implements RequestInterceptor {
 
     /** Returns the object of the last write that {@link #clusterQuiet} counts. */
     String lastClusterWrite() {
-        return clusterWrite;
+        return Objects.toString(clusterWrite, "");
     }
 
     @Override
@@ -67,15 +70,24 @@ public final class Traffic implements RequestInterceptor {
     @Override
     public void authorized(HttpCall call, RequestInfo info) {
         if (info.isResource() && !call.method().equals("GET")) {
-            writtenResources.add(Recording.keyOf(info).groupResource());
+            ObjectKey key = Recording.keyOf(info);
+            writtenResources.add(key.groupResource());
             if (call.isInProcess() && !INCIDENTAL.contains(info.resource())) {
                 clusterWriteNanos = System.nanoTime();
-                clusterWrite = Recording.keyOf(info).toString();
+                clusterWrite = key;
             }
         }
         Recording current = recording;
         if (current != null && !call.isInProcess()) {
             current.authorized(call);
+        }
+    }
+
+    @Override
+    public void required(Authorizer.Attributes permission, boolean allowed) {
+        Recording current = recording;
+        if (current != null) {
+            current.required(permission, allowed);
         }
     }
 

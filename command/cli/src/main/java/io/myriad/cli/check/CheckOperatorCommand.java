@@ -207,7 +207,7 @@ public final class CheckOperatorCommand implements Action {
             int exitCode = program.waitFor();
             return CheckResponse.read(directory).orElseThrow(() -> new UserError("the check process exited with code "
                     + exitCode
-                    + " and without a result; check the free memory and disk space, or set MYRIAD_DEBUG=1 to see the cluster's log"));
+                    + " without writing a result; check the free memory and disk space, or set MYRIAD_DEBUG=1 to see the cluster's log"));
         } finally {
             List<ProcessHandle> descendants = program.descendants().toList();
             program.destroyForcibly().onExit().join();

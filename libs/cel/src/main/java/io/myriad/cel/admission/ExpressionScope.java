@@ -47,6 +47,11 @@ public final class ExpressionScope {
         return new ExpressionScope(Map.of("user", AdmissionTypes.USER), Map.of(), null);
     }
 
+    /** Returns the scope of an authorization webhook's match conditions: {@code request} is a SubjectAccessReviewSpec. */
+    public static ExpressionScope ofAccessReview() {
+        return new ExpressionScope(Map.of("request", AdmissionTypes.ACCESS_REVIEW), Map.of(), null);
+    }
+
     /**
      * Returns the scope of an admission request: {@code object}, {@code oldObject}, {@code request},
      * {@code namespaceObject} and {@code authorizer}.

@@ -172,11 +172,12 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
                         + components().map(Component::name).collect(Collectors.joining(", "))));
     }
 
-    /** Returns an instance's flags. The user's flags replace generated ones of the same name. */
+    /** Returns an instance's flags. The user's flags replace generated ones of the same name, and an authorization configuration replaces the modes. */
     public List<String> flags(Component component) {
         String service = component.kind().key();
         return Stream.concat(
                 component.kind().flags(this, component).stream()
+                        .filter(flag -> !flag.startsWith("--authorization-mode=") || !extraFlags.has(service, "authorization-config"))
                         .filter(flag -> !extraFlags.has(service, flag.substring("--".length(), flag.indexOf('=')))),
                 extraFlags.of(service).stream().map(flag -> located(flag, component).toString())).toList();
     }

@@ -9,13 +9,13 @@ import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.kind.validation.Check;
 
 /** Determines the quality of service class of a pod from its resource requests and limits. */
-final class QualityOfService {
+public final class QualityOfService {
     private static final String[] COUNTED = {"cpu", "memory"};
 
     private QualityOfService() {}
 
     /** Returns the QoS class of a pod spec: {@code Guaranteed}, {@code Burstable} or {@code BestEffort}. */
-    static String of(JsonNode spec) {
+    public static String of(JsonNode spec) {
         JsonNode ofPod = spec.path("resources");
         if (!ofPod.path("requests").isEmpty() || !ofPod.path("limits").isEmpty()) {
             return guaranteed(ofPod) ? "Guaranteed" : any(ofPod) ? "Burstable" : "BestEffort";

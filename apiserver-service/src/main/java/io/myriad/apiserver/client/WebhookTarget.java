@@ -1,5 +1,6 @@
-package io.myriad.apiserver.audit;
+package io.myriad.apiserver.client;
 
+import java.net.http.HttpRequest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,11 +17,11 @@ import io.myriad.control.kubeconfig.KubeConfig;
  *
  * @param token supplies the current bearer token, or null
  */
-record WebhookTarget(URI server, HttpClient client, Supplier<@Nullable String> token) {
+public record WebhookTarget(URI server, HttpClient client, Supplier<@Nullable String> token) {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     /** Throws if the file is not a usable kubeconfig; the message names the file and shows no secret. */
-    static WebhookTarget read(Path file) throws IOException {
+    public static WebhookTarget read(Path file) throws IOException {
         KubeConfig config;
         try {
             config = KubeConfig.readWebhook(file);
@@ -30,5 +31,16 @@ record WebhookTarget(URI server, HttpClient client, Supplier<@Nullable String> t
         HttpClient client = HttpClient.newBuilder().sslContext(config.credentials().tls())
                 .connectTimeout(CONNECT_TIMEOUT).followRedirects(HttpClient.Redirect.NEVER).build();
         return new WebhookTarget(config.server(), client, config.credentials().bearerToken());
+    }
+
+    /** Returns a POST request with a JSON body and the current token. */
+    public HttpRequest post(byte[] json, Duration timeout) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(server).timeout(timeout)
+                .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofByteArray(json));
+        String bearer = token.get();
+        if (bearer != null) {
+            request.header("Authorization", "Bearer " + bearer);
+        }
+        return request.build();
     }
 }

@@ -1,0 +1,5 @@
+/** Authorization by webhooks, which answer SubjectAccessReviews. */
+@NullMarked
+package io.myriad.apiserver.authorization.webhook;
+
+import org.jspecify.annotations.NullMarked;
