@@ -89,6 +89,7 @@ x-apiserver: &apiserver
   image: ${IMAGE_REGISTRY:-myriad}/apiserver:${IMAGE_TAG:-0.3.0}
   command:
     - --etcd-servers=https://store-1:2379,https://store-2:2379,https://store-3:2379
+    - --emulated-version=${KUBERNETES_VERSION:-}
     - --etcd-cafile=/pki/etcd/ca.crt
     - --etcd-certfile=/pki/apiserver-etcd-client.crt
     - --etcd-keyfile=/pki/apiserver-etcd-client.key
@@ -145,6 +146,7 @@ x-controller: &controller
   image: ${IMAGE_REGISTRY:-myriad}/controller:${IMAGE_TAG:-0.3.0}
   command:
     - --kubeconfig=/pki/controller-manager.conf
+    - --emulated-version=${KUBERNETES_VERSION:-}
     - --servers=https://apiserver-1:6443,https://apiserver-2:6443
     - --leader-elect=true
     - --leader-elect-lease-duration=12s
@@ -174,6 +176,7 @@ x-scheduler: &scheduler
   image: ${IMAGE_REGISTRY:-myriad}/scheduler:${IMAGE_TAG:-0.3.0}
   command:
     - --kubeconfig=/pki/scheduler.conf
+    - --emulated-version=${KUBERNETES_VERSION:-}
     - --servers=https://apiserver-2:6443,https://apiserver-1:6443
     - --leader-elect=true
     - --leader-elect-lease-duration=12s
@@ -317,6 +320,7 @@ services:
       tags: ["${IMAGE_REGISTRY:-myriad}/hollow-nodes:latest"]
     command:
       - --kubeconfig=/pki/hollow-nodes.conf
+      - --emulated-version=${KUBERNETES_VERSION:-}
       - --servers=https://apiserver-1:6443,https://apiserver-2:6443
       - --nodes=${NODES:-10}
       - --node-name-prefix=node-

@@ -311,6 +311,8 @@ controller:
   - horizontal-pod-autoscaler-tolerance
   - horizontal-pod-autoscaler-cpu-initialization-period
   - horizontal-pod-autoscaler-initial-readiness-delay
+  - emulated-version
+  - feature-gates
   - kubeconfig
   - servers
   - leader-elect
@@ -331,6 +333,8 @@ controller:
   - skip-job-backoff
 scheduler:
   - config
+  - emulated-version
+  - feature-gates
   - kubeconfig
   - servers
   - leader-elect
@@ -365,6 +369,8 @@ hollow-nodes:
   - pod-stop-delay
   - behavior
   - strict-behavior
+  - emulated-version
+  - feature-gates
   - kubeconfig
   - servers
   - separate-connections

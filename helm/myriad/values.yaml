@@ -14,6 +14,9 @@ image:
   # Whether to check that a node has the images that are never pulled. This needs the permission to list nodes.
   verify: true
 
+# The version of Kubernetes that is served, such as "1.35"; the latest if empty. Raise it by one minor version at a time.
+kubernetesVersion: ""
+
 # How much the services ask for: small, medium or large, see sizes.yaml. `resources` of a service wins, entry by entry.
 size: small
 

@@ -29,6 +29,19 @@ app.kubernetes.io/managed-by: {{ $root.Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" $root.Chart.Name $root.Chart.Version }}
 {{- end -}}
 
+{{/* The version of Kubernetes that is served. A release without the annotation serves 1.37. */}}
+{{- define "myriad.kubernetesVersion" -}}
+{{- $wanted := default "1.37" .Values.kubernetesVersion -}}
+{{- with fromJson (include "myriad.installed" (list . "apps/v1" "Deployment" (printf "%s-apiserver" (include "myriad.fullname" .)))) -}}
+{{- $installed := dig "metadata" "annotations" "myriad.io/kubernetes-version" "1.37" . -}}
+{{- $step := sub (semver $wanted).Minor (semver $installed).Minor -}}
+{{- if or (lt $step 0) (gt $step 1) -}}
+{{- fail (printf "kubernetesVersion is %s, but the release has %s; keep that, or raise it by one minor version" $wanted $installed) -}}
+{{- end -}}
+{{- end -}}
+{{- $wanted -}}
+{{- end -}}
+
 {{/* An object of the release that is being upgraded, as JSON; empty during an installation: (list . "v1" "Secret" "name"). */}}
 {{- define "myriad.installed" -}}
 {{- $root := index . 0 -}}

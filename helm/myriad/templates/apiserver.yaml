@@ -23,6 +23,7 @@ metadata:
   annotations:
     # Read by the next upgrade.
     myriad.io/job-names: {{ include "myriad.jobNames" . }}
+    myriad.io/kubernetes-version: {{ include "myriad.kubernetesVersion" . | quote }}
 spec:
   replicas: {{ .Values.apiserver.replicas }}
   strategy:
@@ -84,8 +85,13 @@ spec:
             # It leaves the endpoints first; by the end of this every client has heard of it.
             - --shutdown-delay-duration=10s
             - --management-port=8082
+            {{- with .Values.kubernetesVersion }}
+            - --emulated-version={{ . }}
+            {{- end }}
             {{- range .Values.apiserver.extraFlags }}
+            {{- if not (regexMatch "^--emulated[-_]version=" .) }}
             - {{ . | quote }}
+            {{- end }}
             {{- end }}
           env:
             {{- include "myriad.env" .Values.apiserver | nindent 12 }}

@@ -39,6 +39,9 @@ spec:
             - --tls-private-key-file=/pki/component.key
             - --client-ca-file=/pki/ca.crt
             - --management-port=8083
+            {{- with .Values.kubernetesVersion }}
+            - --emulated-version={{ . }}
+            {{- end }}
             {{- range .Values.controller.extraFlags }}
             - {{ . | quote }}
             {{- end }}

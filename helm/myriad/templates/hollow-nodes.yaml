@@ -77,6 +77,9 @@ spec:
             - --tls-private-key-file=/pki/component.key
             - --client-ca-file=/pki/ca.crt
             - --management-port=8085
+            {{- with .Values.kubernetesVersion }}
+            - --emulated-version={{ . }}
+            {{- end }}
             {{- range .Values.hollowNodes.extraFlags }}
             - {{ . | quote }}
             {{- end }}

@@ -26,6 +26,9 @@ spec:
             - --tls-private-key-file=/pki/component.key
             - --client-ca-file=/pki/ca.crt
             - --management-port=8084
+            {{- with .Values.kubernetesVersion }}
+            - --emulated-version={{ . }}
+            {{- end }}
             {{- range .Values.scheduler.extraFlags }}
             - {{ . | quote }}
             {{- end }}

@@ -51,6 +51,10 @@
 {{- if not (or (contains "." $flag) (has (replace "_" "-" $flag) (get $known $component))) -}}
 {{- fail (printf "%s.extraFlags has the unknown flag --%s; docs/flags.md lists the flags of each service" $service.values $flag) -}}
 {{- end -}}
+{{- /* Earlier charts accepted the API server's flag with these values, and served 1.37 nevertheless. */ -}}
+{{- if and (eq (replace "_" "-" $flag) "emulated-version") (not (and (eq $component "apiserver") (regexMatch "=1\\.3[67]$" .))) -}}
+{{- fail (printf "%s.extraFlags has --emulated-version; set kubernetesVersion instead" $service.values) -}}
+{{- end -}}
 {{- with regexFind "=/etc/myriad/[^/,]+$" . | trimPrefix "=/etc/myriad/" -}}
 {{- if not (or (hasKey (default dict $values.files) .) (contains "/etc/myriad" (toJson $values.extraVolumeMounts))) -}}
 {{- fail (printf "%s.extraFlags names /etc/myriad/%s, which does not exist; add it to %s.files" $service.values . $service.values) -}}

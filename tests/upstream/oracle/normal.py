@@ -121,6 +121,8 @@ class Normaliser:
                 return [address if address in ("", "None") else "<ip>" for address in item]
             case ("nodePort" | "healthCheckNodePort"), int() if item > 0:
                 return "<port>"
+            case "serverAddress", str():
+                return re.sub(r":\d+$", ":26443", item)
             case "token", str() if item.count(".") == 2:
                 return "<token>"
             case "cells", list():

@@ -106,12 +106,16 @@ def read(path: Path, wanted: Callable[[str], bool]) -> dict[str, Any]:
     imports |= {name.split("/")[-1]: name for name in re.findall(r'^\t"([^"]+)"$', text, re.M)}
     functions = dict(re.findall(r"^func (schema_\w+)\(.*?\{\n\treturn (.*?)^\}", text, re.M | re.S))
     schemas = {}
-    for alias, name, function in re.findall(r"^\t\t(\w+)\.(\w+)\{\}\.OpenAPIModelName\(\):\s+(\w+)\(ref\)", text, re.M):
-        if wanted(definition_of(imports[alias])):
+    models = [(imports[alias], name, function)
+              for alias, name, function in re.findall(r"^\t\t(\w+)\.(\w+)\{\}\.OpenAPIModelName\(\):\s+(\w+)\(ref\)", text, re.M)]
+    # Before 1.35, a model is named by its import path.
+    models += re.findall(r'^\t\t"(\S+)\.(\w+)":\s+(\w+)\(ref\)', text, re.M)
+    for package, name, function in models:
+        if wanted(definition_of(package)):
             node = _Literal(functions[function]).value()
             if "_call" in node:  # one schema for each version of OpenAPI
                 node = node["arguments"][-1]
-            schemas[definition_of(imports[alias], name)] = _schema(node["Schema"], imports)
+            schemas[definition_of(package, name)] = _schema(node["Schema"], imports)
     return schemas
 
 
@@ -125,10 +129,10 @@ def _schema(node: dict[str, Any], imports: dict[str, str]) -> dict[str, Any]:
     schema |= {key.lower(): facts[key] for key in ("Default", "Enum", "Required") if key in facts}
     if "Ref" in facts:
         target = facts["Ref"]["arguments"][0]
-        while "_name" not in target:
+        while not isinstance(target, str) and "_name" not in target:
             target = target.get("of") or target["_call"]
-        alias, name = target["_name"].split(".")
-        schema["$ref"] = "#/definitions/" + definition_of(imports[alias], name)
+        package, name = (target if isinstance(target, str) else target["_name"]).rsplit(".", 1)
+        schema["$ref"] = "#/definitions/" + definition_of(imports.get(package, package), name)
     if "Properties" in facts:
         schema["properties"] = {name: _schema(below, imports) for name, below in facts["Properties"].items()}
     if "Items" in facts:

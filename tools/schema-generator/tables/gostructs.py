@@ -3,7 +3,7 @@ import re
 from pathlib import Path
 from typing import NamedTuple
 
-FIELD = re.compile(r"^\t(?:(\w+)\s+)?(\*?[\w.\[\]*]+(?:\{\})?)\s+`([^`]*)`", re.M)
+FIELD = re.compile(r"((?:^\t//.*\n)*)^\t(?:(\w+)\s+)?(\*?[\w.\[\]*]+(?:\{\})?)\s+`([^`]*)`", re.M)
 
 
 class Field(NamedTuple):
@@ -15,6 +15,7 @@ class Field(NamedTuple):
     pointer: bool
     proto: str | None
     number: int | None
+    gates: list[str]
 
 
 class Package(NamedTuple):
@@ -46,7 +47,7 @@ def read(directory: Path) -> Package:
     return package
 
 
-def _field(name: str, go_type: str, tags: str) -> Field:
+def _field(comment: str, name: str, go_type: str, tags: str) -> Field:
     json_tag = re.search(r'json:"([^"]*)"', tags)
     proto_tag = re.search(r'protobuf:"([^"]*)"', tags)
     json_name, *options = (json_tag[1] if json_tag else name).split(",")
@@ -55,4 +56,5 @@ def _field(name: str, go_type: str, tags: str) -> Field:
     return Field(go=name or go_type.lstrip("*").split(".")[-1], json=json_name,
                  inline="inline" in options or not name and not json_name,
                  omitempty="omitempty" in options, omitzero="omitzero" in options, pointer=go_type.startswith("*"),
-                 proto=proto_name[1] if proto_name else None, number=int(number[1]) if number else None)
+                 proto=proto_name[1] if proto_name else None, number=int(number[1]) if number else None,
+                 gates=[gate for marker in re.findall(r"\+featureGate=(\S+)", comment) for gate in marker.split(",")])

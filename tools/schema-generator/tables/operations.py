@@ -22,8 +22,12 @@ class _Ids:
         return name
 
 
-def read(swagger: Facts) -> Facts:
+def read(swagger: Facts, newest: Facts | None) -> Facts:
+    """`newest` is the table of the newest release, whose short names an older release shares."""
     media, queries = _Ids("m"), _Ids("q")
+    for ids, key in ((media, "media"), (queries, "queries")):
+        for value in newest[key].values() if newest else ():
+            ids.of(value)
     parameters: Facts = {"query": {}, "path": {}}
     operations: Facts = {}
     other: Facts = {}
@@ -39,7 +43,16 @@ def read(swagger: Facts) -> Facts:
             operations.setdefault(owner, {})[path] = methods
         else:
             other[path] = methods
-    return {"media": media.values, "queries": queries.values, "parameters": parameters, "operations": operations, "other": other}
+    return {"media": media.values, "queries": queries.values, "parameters": parameters, "operations": operations, "other": other,
+            "extensions": _extensions(swagger["definitions"])}
+
+
+def _extensions(definitions: Facts) -> Facts:
+    """The keywords of types and fields that only clients use."""
+    unions, map_type = "x-kubernetes-unions", "x-kubernetes-map-type"
+    return {name: {unions: schema[unions]} for name, schema in definitions.items() if unions in schema} | {
+        f"{name}/{key}": {map_type: "granular"} for name, schema in definitions.items()
+        for key, field in schema.get("properties", {}).items() if field.get(map_type) == "granular"}
 
 
 def _operation(operation: Facts, sent: list[Facts], parameters: Facts, media: _Ids, queries: _Ids) -> Facts:

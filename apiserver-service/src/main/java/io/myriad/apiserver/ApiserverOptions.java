@@ -1,8 +1,5 @@
 package io.myriad.apiserver;
 
-import io.myriad.apiserver.authentication.TokenWebhook;
-import io.myriad.apiserver.authorization.webhook.WebhookSettings;
-import io.myriad.apiserver.authorization.config.AuthorizationMode;
 import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -13,9 +10,13 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.allocation.AddressRange;
 import io.myriad.apiserver.audit.AuditOptions;
+import io.myriad.apiserver.authentication.TokenWebhook;
 import io.myriad.apiserver.authentication.oidc.AuthenticationConfiguration;
+import io.myriad.apiserver.authorization.config.AuthorizationMode;
+import io.myriad.apiserver.authorization.webhook.WebhookSettings;
 import io.myriad.apiserver.proxy.KubeletClientConfig;
 
 /**
@@ -28,6 +29,7 @@ import io.myriad.apiserver.proxy.KubeletClientConfig;
  * @param admission the admission plugins
  * @param services the cluster IP and node port ranges
  * @param api the enabled APIs and their settings
+ * @param features the emulated version and its feature gates
  * @param verbosity the log verbosity; 4 logs failed requests, 6 all requests
  * @param audit the audit policy and backends
  * @param kubelets the connection to kubelets
@@ -35,7 +37,7 @@ import io.myriad.apiserver.proxy.KubeletClientConfig;
  * @param flags all flags with their values, for {@code /flagz}
  */
 public record ApiserverOptions(Store store, Serving serving, Authentication authentication,
-        Authorization authorization, Admission admission, Services services, Api api, int verbosity,
+        Authorization authorization, Admission admission, Services services, Api api, Features features, int verbosity,
         AuditOptions audit, KubeletClientConfig kubelets, Aggregation aggregation,
         Supplier<Map<String, String>> flags) {
 
@@ -136,7 +138,8 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
      * @param webhook the {@code --authorization-webhook-*} flags, or null
      * @param configuration the authorization configuration file, which replaces the other settings, or null
      */
-    public record Authorization(List<AuthorizationMode> modes, @Nullable WebhookSettings webhook, @Nullable Path configuration) {}
+    public record Authorization(List<AuthorizationMode> modes, @Nullable WebhookSettings webhook,
+            @Nullable Path configuration) {}
 
     /**
      * @param enabled the plugins enabled in addition to the default ones

@@ -16,12 +16,12 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.ApiserverOptions.EndpointReconciler;
 import io.myriad.apiserver.allocation.AddressRange;
 import io.myriad.apiserver.audit.AuditOptions;
 import io.myriad.apiserver.properties.AdmissionProperties;
 import io.myriad.apiserver.properties.ApiProperties;
-import io.myriad.apiserver.properties.AuthenticationProperties;
 import io.myriad.apiserver.properties.ProxyProperties;
 import io.myriad.apiserver.properties.ServingProperties;
 import io.myriad.apiserver.properties.StoreProperties;
@@ -51,9 +51,10 @@ final class ApiserverOptionsConfiguration {
 
     @Bean
     ApiserverOptions apiserverOptions(StoreProperties store, ServingProperties serving,
-            ApiserverOptions.Authentication authentication, ApiserverOptions.Authorization authorization, AuditOptions audit,
+            ApiserverOptions.Authentication authentication, ApiserverOptions.Authorization authorization,
+            AuditOptions audit,
             Flags flags) {
-        FeatureGates.check(api.featureGates());
+
         return new ApiserverOptions(store(store), serving(serving), authentication,
                 authorization,
                 new ApiserverOptions.Admission(admission.enableAdmissionPlugins(), admission.disableAdmissionPlugins(),
@@ -65,7 +66,7 @@ final class ApiserverOptionsConfiguration {
                                 ? EndpointReconciler.LEASE
                                 : EndpointReconciler.NONE,
                         api.bootstrapObjects()),
-                api.v(), audit,
+                Features.ofFlags(api.emulatedVersion(), api.featureGates()), api.v(), audit,
                 new KubeletClientConfig(proxy.kubeletCertificateAuthority(), proxy.kubeletClientCertificate(),
                         proxy.kubeletClientKey(), proxy.kubeletTimeout(), proxy.kubeletPreferredAddressTypes()),
                 new ApiserverOptions.Aggregation(proxy.proxyClientCertFile(), proxy.proxyClientKeyFile(),
@@ -172,7 +173,7 @@ final class ApiserverOptionsConfiguration {
         return Map.copyOf(switches);
     }
 
-    static Map<String, Boolean> switches(String flag, List<String> pairs) {
+    private static Map<String, Boolean> switches(String flag, List<String> pairs) {
         Map<String, Boolean> result = new LinkedHashMap<>();
         for (String pair : pairs) {
             int equals = pair.indexOf('=');

@@ -1,9 +1,10 @@
 package io.myriad.apiserver;
 
+import java.util.List;
+
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.http.call.RequestInterceptor;
-import java.util.List;
 
 /** Reports each decision to a {@link RequestInterceptor}. */
 record ObservedAuthorizer(Authorizer authorizer, RequestInterceptor interceptor) implements Authorizer {

@@ -1,12 +1,12 @@
 package io.myriad.apiserver;
 
-import io.myriad.apiserver.http.call.RequestInterceptor;
-import java.util.Objects;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -16,6 +16,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.admission.plugin.AdmissionPlugins;
@@ -27,10 +28,12 @@ import io.myriad.apiserver.aggregation.ExtensionReader;
 import io.myriad.apiserver.aggregation.ExtensionServers;
 import io.myriad.apiserver.aggregation.SimulatedApis;
 import io.myriad.apiserver.allocation.AddressObjects;
+import io.myriad.apiserver.allocation.EndpointsDeletion;
 import io.myriad.apiserver.allocation.PortBitmap;
 import io.myriad.apiserver.allocation.ServiceAllocation;
 import io.myriad.apiserver.authorization.AuthorizerChain;
 import io.myriad.apiserver.authorization.RbacAuthorizer;
+import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.cache.Storages;
 import io.myriad.apiserver.client.ServiceAddresses;
 import io.myriad.apiserver.client.TlsContexts;
@@ -38,6 +41,7 @@ import io.myriad.apiserver.custom.ConversionWebhook;
 import io.myriad.apiserver.custom.CustomResources;
 import io.myriad.apiserver.custom.DefinitionHooks;
 import io.myriad.apiserver.custom.InstanceCleanup;
+import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.apiserver.proxy.BackendClient;
 import io.myriad.apiserver.registry.CatalogObjects;
 import io.myriad.apiserver.registry.ManifestReader;
@@ -91,19 +95,22 @@ final class RegistryConfiguration {
     AdmissionChain admission(@Nullable RbacAuthorizer rbac, AuthorizerChain authorizer, WebhookClient webhooks,
             ObjectProvider<AdmissionPlugin> embedded) throws IOException {
         ApiserverOptions.Admission given = options.admission();
-        PluginSelection plugins = new PluginSelection(given.enabled(), given.disabled(),
+        PluginSelection plugins = new PluginSelection(options.features(), given.enabled(), given.disabled(),
                 new PluginSelection.PodSettings(given.privileged(), given.notReadySeconds(),
                         given.unreachableSeconds()),
                 given.settings() == null ? AdmissionSettings.NONE : AdmissionSettings.read(given.settings()));
         return AdmissionPlugins.chain(plugins, lookup, this::admissionSource, new CatalogObjects(catalog::state),
-                random, rbac, authorizer, new ObservedAuthorizer(authorizer, interceptor), webhooks, embedded.orderedStream().toList(), metrics);
+                random, rbac, authorizer, new ObservedAuthorizer(authorizer, interceptor), webhooks,
+                embedded.orderedStream().toList(), metrics);
     }
 
     private AdmissionPlugins.Source admissionSource(GroupVersionResource name) {
-        ServedResource served = catalog.state().served(name);
-        if (served == null) {
-            throw new IllegalArgumentException("admission requires " + name);
-        }
+        // Before a resource is stable, --runtime-config can enable it in another version.
+        ServedResource served = Stream.of(name.version(), "v1beta1", "v1alpha1")
+                .map(version -> catalog.state()
+                        .served(new GroupVersionResource(name.group(), version, name.resource())))
+                .filter(Objects::nonNull).findFirst().orElseThrow(() -> new IllegalArgumentException(
+                        "admission requires " + name.groupResource() + "; enable it with --runtime-config"));
         return new AdmissionPlugins.Source(served.storage(), served.form()::decode,
                 served.form()::encodeWithoutVersion, new ManifestReader(served));
     }
@@ -111,15 +118,21 @@ final class RegistryConfiguration {
     /** The allocation of cluster IPs creates IPAddress objects, through a registry without hooks. */
     @Bean
     Registry registry(AdmissionChain admission, AuthorizerChain authorizer, Stores stores) {
-        Registry plain = new Registry(admission, new SchemaOwnership(catalog::state, clock), new ObservedAuthorizer(authorizer, interceptor), clock, random);
+        Registry plain = new Registry(options.features(), admission, new SchemaOwnership(catalog::state, clock),
+                new ObservedAuthorizer(authorizer, interceptor), clock, random);
         ApiserverOptions.Services services = options.services();
+        ObjectWriter writer = new RegistryWriter(catalog::state, plain);
         WriteHooks allocation = new ServiceAllocation(
-                new AddressObjects(services.ranges(), lookup, new RegistryWriter(catalog::state, plain), random),
+                new AddressObjects(services.ranges(), lookup, writer, random),
                 new PortBitmap(stores.main(), options.store().prefix() + "/ranges/servicenodeports",
                         services.firstNodePort(), services.lastNodePort(), random));
-        WriteHooks devices = new DeviceAccessHooks(lookup, authorizer);
+        WriteHooks serviceHooks = options.features().isEnabled(Feature.RETAINED_ENDPOINTS)
+                ? allocation
+                : new EndpointsDeletion(allocation, writer);
+        WriteHooks devices = new DeviceAccessHooks(lookup, authorizer, options.features());
         return plain
-                .withHooks(Map.of("services", allocation, "namespaces", new NamespaceHooks(), "resourceclaims", devices,
+                .withHooks(Map.of("services", serviceHooks, "namespaces", new NamespaceHooks(), "resourceclaims",
+                        devices,
                         "resourceclaimtemplates", devices, "customresourcedefinitions", new DefinitionHooks(clock)));
     }
 

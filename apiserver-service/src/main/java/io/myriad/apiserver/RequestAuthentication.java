@@ -1,7 +1,5 @@
 package io.myriad.apiserver;
 
-import io.myriad.apiserver.authentication.TokenWebhook;
-import io.myriad.apiserver.review.TokenReviews;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.PublicKey;
@@ -11,8 +9,6 @@ import java.util.List;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import io.myriad.apiserver.authentication.AnonymousAccess;
 import io.myriad.apiserver.authentication.Authenticator;
@@ -21,16 +17,17 @@ import io.myriad.apiserver.authentication.BootstrapTokens;
 import io.myriad.apiserver.authentication.CertificateAuthenticator;
 import io.myriad.apiserver.authentication.ServiceAccountTokens;
 import io.myriad.apiserver.authentication.TokenFileAuthenticator;
+import io.myriad.apiserver.authentication.TokenWebhook;
 import io.myriad.apiserver.authentication.oidc.AuthenticationConfiguration;
 import io.myriad.apiserver.authentication.oidc.AuthenticationFile;
 import io.myriad.apiserver.config.ReloadMetrics;
+import io.myriad.apiserver.review.TokenReviews;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.certificates.PemKeys;
 import io.myriad.certificates.Reloaded;
 
 /** Builds the chain of authenticators from the options. */
 final class RequestAuthentication implements AutoCloseable {
-    
 
     private final ApiserverOptions.Authentication options;
     private final InstantSource clock;
@@ -44,7 +41,8 @@ final class RequestAuthentication implements AutoCloseable {
      * @param alwaysAllowed whether every request is authorized, so that an anonymous user would be an administrator
      * @param server the server's address, which identifies it in metrics
      */
-    RequestAuthentication(ApiserverOptions.Authentication options, boolean alwaysAllowed, String server, ObjectLookup lookup,
+    RequestAuthentication(ApiserverOptions.Authentication options, boolean alwaysAllowed, String server,
+            ObjectLookup lookup,
             InstantSource clock, MeterRegistry metrics) throws IOException {
         this.options = options;
         this.clock = clock;
@@ -62,7 +60,10 @@ final class RequestAuthentication implements AutoCloseable {
         }
         AnonymousAccess anonymous = AnonymousAccess.of(options.anonymous() && !alwaysAllowed);
         if (options.configuration() != null) {
-            Reloaded<AuthenticationConfiguration> issuers = parts.add(ReloadMetrics.ofAuthentication(metrics, clock, server).watch(options.configuration(), new AuthenticationFile(options.configuration(), options.issuers(), options.anonymousGiven(), clock)));
+            Reloaded<AuthenticationConfiguration> issuers = parts
+                    .add(ReloadMetrics.ofAuthentication(metrics, clock, server).watch(options.configuration(),
+                            new AuthenticationFile(options.configuration(), options.issuers(), options.anonymousGiven(),
+                                    clock)));
             authenticators.add(credentials -> issuers.get().authenticate(credentials));
             AnonymousAccess configured = issuers.get().anonymous();
             anonymous = configured == null ? anonymous : configured;
@@ -70,7 +71,9 @@ final class RequestAuthentication implements AutoCloseable {
             authenticators.add(AuthenticationConfiguration.of(options.oidc(), options.issuers(), clock));
         }
         this.local = new AuthenticatorChain(authenticators, anonymous);
-        this.webhook = options.webhook() == null ? null : new TokenWebhook(options.webhook(), options.audiences(), clock);
+        this.webhook = options.webhook() == null
+                ? null
+                : new TokenWebhook(options.webhook(), options.audiences(), clock);
         if (webhook != null) {
             authenticators.add(webhook);
         }

@@ -1,7 +1,19 @@
 package io.myriad.apiserver;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
 import io.micrometer.core.instrument.MeterRegistry;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.myriad.api.GroupVersionResource;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.authorization.AuthorizerChain;
@@ -17,16 +29,6 @@ import io.myriad.apiserver.config.ReloadMetrics;
 import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.storage.ObjectLookup;
-import java.nio.file.Path;
-import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Builds the chain of authorizers from the options, and rebuilds it when {@code --authorization-config} changes. */
 final class RequestAuthorization implements AutoCloseable {
@@ -39,7 +41,8 @@ final class RequestAuthorization implements AutoCloseable {
     private final AuthorizerChain chain;
 
     /** @param server the server's address, which identifies it in metrics */
-    RequestAuthorization(ApiserverOptions.Authorization options, String server, ResourceCatalog catalog, ObjectLookup lookup,
+    RequestAuthorization(ApiserverOptions.Authorization options, String server, ResourceCatalog catalog,
+            ObjectLookup lookup,
             InstantSource clock, MeterRegistry metrics) throws IOException {
         this.clock = clock;
         this.metrics = metrics;
@@ -50,10 +53,11 @@ final class RequestAuthorization implements AutoCloseable {
         initial.builtinModes().forEach(mode -> builtin.put(mode, create(mode, catalog, lookup)));
         if (file == null) {
             List<AuthorizerChain.Named> authorizers = authorizers(initial);
-            this.chain = new AuthorizerChain(() -> authorizers);
+            this.chain = new AuthorizerChain(() -> authorizers, catalog.features());
         } else {
             this.chain = new AuthorizerChain(parts.add(ReloadMetrics.ofAuthorization(metrics, clock, server).watch(file,
-                    () -> ConfigFile.read(file, document -> authorizers(AuthorizationConfiguration.of(document))))));
+                    () -> ConfigFile.read(file, document -> authorizers(AuthorizationConfiguration.of(document))))),
+                    catalog.features());
         }
     }
 
@@ -65,7 +69,7 @@ final class RequestAuthorization implements AutoCloseable {
                 yield new FixedAuthorizer(true);
             }
             case ALWAYS_DENY -> new FixedAuthorizer(false);
-            case NODE -> new NodeAuthorizer(lookup, Bootstrap.defaultClusterRole("system:node"));
+            case NODE -> new NodeAuthorizer(lookup, Bootstrap.defaultClusterRole("system:node", catalog.features()));
             case RBAC -> new RbacAuthorizer(name -> source(catalog, name));
             case WEBHOOK -> throw new IllegalArgumentException("a webhook is not a built-in authorizer");
         };
@@ -99,7 +103,8 @@ final class RequestAuthorization implements AutoCloseable {
     }
 
     /** Returns the RBAC authorizer, or null if RBAC is disabled. */
-    @Nullable RbacAuthorizer rbac() {
+    @Nullable
+    RbacAuthorizer rbac() {
         return (RbacAuthorizer) builtin.get(AuthorizationMode.RBAC);
     }
 

@@ -7,8 +7,6 @@ import java.util.Objects;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -17,14 +15,11 @@ import io.myriad.apiserver.authentication.ServiceAccountTokens;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.authorization.AuthorizerChain;
 import io.myriad.apiserver.authorization.Impersonation;
-import io.myriad.apiserver.authorization.NodeAuthorizer;
 import io.myriad.apiserver.authorization.RbacAuthorizer;
 import io.myriad.apiserver.authorization.StartupAuthorizer;
-import io.myriad.apiserver.bootstrap.Bootstrap;
 import io.myriad.apiserver.http.ApiServer;
 import io.myriad.apiserver.http.filter.RequestHeaderConfig;
 import io.myriad.apiserver.registry.ResourceCatalog;
-import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.review.Reviews;
 import io.myriad.apiserver.review.TokenRequests;
 import io.myriad.apiserver.storage.ObjectLookup;
@@ -32,7 +27,7 @@ import io.myriad.apiserver.storage.ObjectLookup;
 /** Wires TLS, authentication, authorization and auditing. */
 @Configuration(proxyBeanMethods = false)
 final class SecurityConfiguration {
-    
+
     /** How long a request waits for a starting server before it is rejected. */
     private static final Duration STARTUP_WAIT = Duration.ofSeconds(30);
 
@@ -53,12 +48,14 @@ final class SecurityConfiguration {
 
     @Bean
     RequestAuthorization authorization(ResourceCatalog catalog, ObjectLookup lookup) throws IOException {
-        return new RequestAuthorization(options.authorization(), options.serving().advertisedHostPort(), catalog, lookup, clock, metrics);
+        return new RequestAuthorization(options.authorization(), options.serving().advertisedHostPort(), catalog,
+                lookup, clock, metrics);
     }
 
     @Bean
     RequestAuthentication authentication(RequestAuthorization authorization, ObjectLookup lookup) throws IOException {
-        return new RequestAuthentication(options.authentication(), authorization.alwaysAllows(), options.serving().advertisedHostPort(), lookup, clock, metrics);
+        return new RequestAuthentication(options.authentication(), authorization.alwaysAllows(),
+                options.serving().advertisedHostPort(), lookup, clock, metrics);
     }
 
     @Bean
@@ -89,7 +86,7 @@ final class SecurityConfiguration {
                         ? null
                         : new RequestHeaderConfig(certificates.authorities(proxy.clientCaFile()), proxy.allowedNames(),
                                 proxy.userHeaders(), proxy.uidHeaders(), proxy.groupHeaders(), proxy.extraPrefixes()),
-                new Impersonation(waiting), waiting, audit);
+                new Impersonation(waiting, options.features()), waiting, audit);
     }
 
     @Bean

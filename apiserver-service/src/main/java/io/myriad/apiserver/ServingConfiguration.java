@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
@@ -12,6 +13,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.util.function.SingletonSupplier;
 
 import io.myriad.api.schema.Schema;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.aggregation.Aggregator;
 import io.myriad.apiserver.aggregation.ExtensionServers;
 import io.myriad.apiserver.aggregation.Extensions;
@@ -79,9 +81,10 @@ final class ServingConfiguration {
             @Nullable TokenRequests tokens, ApiServer.@Nullable Issuer issuer, HealthChecks checks, StoreProbe store,
             MetricsText metricsText, BackendClient backends, @Nullable Aggregator aggregator,
             ExtensionServers extensionServers) {
-        Schema schema = Schema.builtin();
+        Schema schema = Schema.of(options.features().version());
         return new ApiServer.Content(schema, catalog, registry, lookup, columns, reviews, tokens, issuer,
-                SingletonSupplier.of(() -> new ApiDocuments(schema, catalog, Schema.VERSION)), checks, store::answers,
+                SingletonSupplier.of(() -> new ApiDocuments(schema, catalog, schema.version().gitVersion())), checks,
+                store::answers,
                 metrics, metricsText, backends, options.kubelets(),
                 aggregator == null ? () -> Extensions.NONE : aggregator, extensionServers);
     }
@@ -90,7 +93,10 @@ final class ServingConfiguration {
     @Bean(destroyMethod = "")
     ApiServer apiServer(ApiServer.Access access, ApiServer.Content content, ServerCertificates certificates,
             FlowControl flows, @Nullable RequestInterceptor interceptor) throws IOException {
-        FeatureGates.show(metrics);
+        for (Features.State gate : options.features().states()) {
+            Gauge.builder("kubernetes_feature_enabled", () -> gate.enabled() ? 1 : 0)
+                    .tags("name", gate.name(), "stage", gate.stage()).register(metrics);
+        }
         ApiserverOptions.Serving serving = options.serving();
         ApiServer.Settings settings = new ApiServer.Settings(
                 new InetSocketAddress(serving.bindAddress(), serving.securePort()), certificates.serving(),

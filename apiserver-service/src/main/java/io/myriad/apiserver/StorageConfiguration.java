@@ -27,6 +27,7 @@ import io.myriad.cel.validation.CelEngine;
 final class StorageConfiguration {
     private final ApiserverOptions options;
     private final MeterRegistry metrics;
+    /** Every version stores objects as the latest does, so that an upgrade needs no migration. */
     private final Schema schema = Schema.builtin();
     private final StorageKeys keys;
 
@@ -48,15 +49,16 @@ final class StorageConfiguration {
 
     @Bean
     CelEngine validationRules() {
-        return RuleMetrics.engine(metrics);
+        return RuleMetrics.engine(options.features(), metrics);
     }
 
     @Bean
     Strategies strategies(CelEngine rules, InstantSource clock) {
-        Strategies strategies = new Strategies(clock, options.api().eventTtl());
+        Strategies strategies = new Strategies(clock, options.api().eventTtl(), options.features());
         strategies.put("apiextensions.k8s.io", "CustomResourceDefinition", new DefinitionStrategy(rules));
         strategies.put("", "Service",
-                new ServiceStrategy(options.services().ranges().stream().map(AddressRange::family).toList()));
+                new ServiceStrategy(options.services().ranges().stream().map(AddressRange::family).toList(),
+                        options.features()));
         return strategies;
     }
 
@@ -68,7 +70,7 @@ final class StorageConfiguration {
 
     @Bean
     ResourceCatalog catalog(Storages storages, Strategies strategies) {
-        return new BuiltinCatalog(schema, options.api().runtimeConfig(), (resource, strategy) -> {
+        return new BuiltinCatalog(options.features(), options.api().runtimeConfig(), (resource, strategy) -> {
             try {
                 var stored = storages.storedKind(resource);
                 return new StorageProvider.Stored(storages.builtin(resource), stored.kind(), stored.encoding());

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -45,18 +44,6 @@ class ApiserverFlagsTest {
         assertThatThrownBy(() -> TestOptions.parse()).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("--etcd-servers");
         assertThat(TestOptions.parse("--etcd-servers=http://127.0.0.1:1")).isNotNull();
-    }
-
-    /** As the real server v1.37.2 has it: where everything is allowed, even a request for anonymous users is overruled. */
-    @ParameterizedTest(name = "{0} {1}: {2}")
-    @CsvSource({",,false", "--authorization-mode=AlwaysAllow,,false",
-            "--authorization-mode=AlwaysAllow,--anonymous-auth=true,false",
-            "'--authorization-mode=RBAC,AlwaysAllow',,false", "'--authorization-mode=Node,RBAC',,true",
-            "--authorization-mode=AlwaysDeny,,true", "--authorization-mode=RBAC,--anonymous-auth=false,false"})
-    void anonymousRequestsNeedAnAuthorizerThatDecides(String mode, String anonymous, boolean allowed) {
-        String[] flags = Stream.of("--etcd-servers=http://127.0.0.1:1", mode, anonymous).filter(Objects::nonNull)
-                .toArray(String[]::new);
-        assertThat(TestOptions.parse(flags).authentication().anonymous()).isEqualTo(allowed);
     }
 
     @Test

@@ -65,7 +65,7 @@ class FlagTableTest {
                 StorageConfiguration.class, SecurityConfiguration.class, RegistryConfiguration.class,
                 ServingConfiguration.class, PostStartHooks.class, ServerAdvertisement.class, StoreCompaction.class,
                 ApiserverOptions.Services.class, ClientTrust.class, RequestAuthentication.class,
-                ServerCertificates.class, Stores.class)) {
+                RequestAuthorization.class, ServerCertificates.class, Stores.class)) {
             reader.getMethodCallsFromSelf().forEach(call -> read.add(call.getTarget().getFullName()));
         }
         Set<String> unread = new TreeSet<>();
@@ -93,7 +93,7 @@ class FlagTableTest {
     @CsvSource(delimiter = '|', value = {"--authorization-policy-file=abac|use RBAC",
             "--tls-cipher-suites=TLS_RSA_WITH_AES_128_CBC_SHA|java.security",
             "--enable-garbage-collector=maybe|true or false",
-            "--emulated-version=1.30|v1.37", "--feature-gates=AllAlpha=true|AllAlpha"})
+            "--emulated-version=1.30|1.34 to 1.37", "--feature-gates=AllAlpha=true|AllAlpha"})
     void refusesWhatWouldHaveToChangeSomething(String flag, String reason) {
         assertThatThrownBy(() -> TestOptions.parse(STORE, flag)).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(flag.substring(0, flag.indexOf('='))).hasMessageContaining(reason);

@@ -42,7 +42,7 @@ public final class ControllerConfiguration {
     ControllerService controllerService(ControllerOptions options, ReplicatedComponent component,
             MeterRegistry registry) {
         Queue<Runnable> afterStart = new ConcurrentLinkedQueue<>();
-        ControllerContext context = new ControllerContext("", component.client(),
+        ControllerContext context = new ControllerContext("", options.features(), component.client(),
                 new ClusterInformers(component.informers()), registry, InstantSource.system(), System::nanoTime,
                 () -> ThreadLocalRandom.current().nextLong(), afterStart::add);
         List<Controller> controllers = reportingInvalidFiles(

@@ -6,6 +6,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.version.Features;
 import io.myriad.control.election.LeaderElection;
 import io.myriad.control.kubeconfig.ClientConnection;
 import io.myriad.control.serving.Serving;
@@ -26,9 +27,11 @@ import io.myriad.controller.properties.ConcurrencyProperties;
  * @param skipJobBackoff whether Jobs replace failed pods without a delay
  * @param mirroredEndpointsMax the maximum number of addresses mirrored into an EndpointSlice
  * @param unusedTokensKept how long an unused legacy service account token is kept
+ * @param features the emulated version and its feature gates
  * @param serving the secure port; 0 disables it
  */
-public record ControllerOptions(ClientConnection api, LeaderElection election, List<String> controllers,
+public record ControllerOptions(Features features, ClientConnection api, LeaderElection election,
+        List<String> controllers,
         @Nullable Path serviceAccountKey, @Nullable Path rootAuthority, ConcurrencyProperties concurrency,
         NodeLifecycleOptions nodes, AutoscalerOptions autoscalers, int terminatedPodsMax,
         boolean simulatedLoadBalancers, boolean skipJobBackoff, int mirroredEndpointsMax, NodeIpamOptions nodeAddresses,

@@ -10,6 +10,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.control.election.LeaderElection;
 import io.myriad.control.kubeconfig.ClientConnection;
 import io.myriad.control.serving.Serving;
@@ -41,9 +43,12 @@ final class ControllerOptionsConfiguration {
     @Bean
     ControllerOptions controllerOptions(ControllerProperties properties, ConnectionProperties connection,
             ConcurrencyProperties concurrency, LeaderElection election, NodeLifecycleOptions nodes,
-            AutoscalerOptions autoscalers, NodeIpamOptions nodeAddresses, SigningOptions signing, Flags flags) {
+            AutoscalerOptions autoscalers, NodeIpamOptions nodeAddresses, SigningOptions signing, Features features,
+            Flags flags) {
+
         Controllers.check(properties.controllers());
-        return new ControllerOptions(new ClientConnection(connection.getKubeconfig(), connection.getServers()),
+        return new ControllerOptions(features,
+                new ClientConnection(connection.getKubeconfig(), connection.getServers()),
                 election,
                 properties.controllers(), properties.serviceAccountPrivateKeyFile(), properties.rootCaFile(),
                 concurrency,
@@ -51,7 +56,12 @@ final class ControllerOptionsConfiguration {
                 properties.skipJobBackoff(), properties.mirroringMaxEndpointsPerSubset(), nodeAddresses, signing,
                 properties.legacyServiceAccountTokenCleanUpPeriod(),
                 new Serving(connection.getBindAddress(), connection.getSecurePort(), connection.getTlsCertFile(),
-                        connection.getTlsPrivateKeyFile(), connection.getClientCaFile(), flags::shown));
+                        connection.getTlsPrivateKeyFile(), connection.getClientCaFile(), flags::shown, features));
+    }
+
+    @Bean
+    Features features(ControllerProperties properties) {
+        return Features.ofFlags(properties.emulatedVersion(), properties.featureGates());
     }
 
     @Bean
@@ -69,12 +79,13 @@ final class ControllerOptionsConfiguration {
     }
 
     @Bean
-    AutoscalerOptions autoscalerOptions(AutoscalerProperties autoscalers) {
+    AutoscalerOptions autoscalerOptions(AutoscalerProperties autoscalers, Features features) {
         return new AutoscalerOptions(autoscalers.horizontalPodAutoscalerSyncPeriod().toMillis(),
                 autoscalers.horizontalPodAutoscalerDownscaleStabilization(),
                 autoscalers.horizontalPodAutoscalerTolerance(),
                 autoscalers.horizontalPodAutoscalerCpuInitializationPeriod(),
-                autoscalers.horizontalPodAutoscalerInitialReadinessDelay());
+                autoscalers.horizontalPodAutoscalerInitialReadinessDelay(),
+                features.isEnabled(Feature.HPA_SCALE_TO_ZERO));
     }
 
     @Bean

@@ -8,8 +8,10 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.version.Feature;
 import io.myriad.certificates.PemKeys;
 import io.myriad.control.client.Discovery;
+import io.myriad.control.client.Resources;
 import io.myriad.controller.admissionpolicy.PolicyStatusController;
 import io.myriad.controller.bootstrap.BootstrapSigner;
 import io.myriad.controller.bootstrap.TokenCleaner;
@@ -190,21 +192,28 @@ final class Controllers {
                     "kube-apiserver-serving-clustertrustbundle-publisher-controller",
                     "system:controller:kube-apiserver-serving-clustertrustbundle-publisher",
                     in -> in.authorities().isEmpty()
-                            ? null
-                            : new TrustBundlePublisher(in.authorities(), in.context())),
+                            || !in.context().serves(Feature.CLUSTER_TRUST_BUNDLE, Resources.CLUSTER_TRUST_BUNDLES)
+                                    ? null
+                                    : new TrustBundlePublisher(in.authorities(), in.context())),
             new ControllerDescriptor("podcertificaterequest-cleaner-controller",
                     "podcertificaterequest-cleaner-controller", "system:controller:podcertificaterequestcleaner",
-                    in -> new PodCertificateRequestCleanerController(in.context())),
+                    in -> in.context().serves(Feature.POD_CERTIFICATE_REQUEST, Resources.POD_CERTIFICATE_REQUESTS)
+                            ? new PodCertificateRequestCleanerController(in.context())
+                            : null),
             new ControllerDescriptor("resourceclaim-controller", "resource-claim-controller",
                     "system:controller:resource-claim-controller",
                     in -> new ResourceClaimController(in.workers().concurrentResourceclaimSyncs(), in.context())),
             new ControllerDescriptor("storage-version-migrator-controller", "svm",
                     "system:controller:storage-version-migrator-controller",
-                    in -> new StorageVersionMigrator(in.discovery(), in.context())),
+                    in -> in.context().serves(Feature.STORAGE_VERSION_MIGRATOR, StorageVersionMigrator.MIGRATIONS)
+                            ? new StorageVersionMigrator(in.discovery(), in.context())
+                            : null),
             new ControllerDescriptor("device-taint-eviction-controller", "device-taint-eviction-controller",
                     "system:controller:device-taint-eviction-controller",
-                    in -> new DeviceTaintEvictionController(in.workers().concurrentDeviceTaintEvictionSyncs(),
-                            in.context())),
+                    in -> in.context().features().isEnabled(Feature.DRA_DEVICE_TAINTS)
+                            ? new DeviceTaintEvictionController(in.workers().concurrentDeviceTaintEvictionSyncs(),
+                                    in.context())
+                            : null),
             new ControllerDescriptor("validatingadmissionpolicy-status-controller",
                     "validatingadmissionpolicy-status-controller",
                     "system:controller:validatingadmissionpolicy-status-controller",

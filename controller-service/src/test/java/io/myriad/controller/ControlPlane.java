@@ -17,6 +17,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.ApiserverApplication;
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.KeyPairs;
@@ -87,7 +88,7 @@ public final class ControlPlane implements AutoCloseable {
         factory = new InformerFactory(client, registry);
         informers = new ClusterInformers(factory);
         InstantSource clock = () -> Instant.now().plusNanos(aheadNanos.get());
-        ControllerContext context = new ControllerContext("", client, informers, registry, clock,
+        ControllerContext context = new ControllerContext("", Features.LATEST, client, informers, registry, clock,
                 () -> System.nanoTime() + aheadNanos.get(), new Random(1), Runnable::run);
         String[] all = java.util.stream.Stream.concat(java.util.stream.Stream.of("--service-account-private-key-file",
                 directory.resolve("sa.key").toString(), "--cluster-signing-cert-file",

@@ -12,6 +12,7 @@ import org.springframework.context.annotation.Import;
 
 import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Quantity;
+import io.myriad.api.version.Features;
 import io.myriad.control.kubeconfig.ClientConnection;
 import io.myriad.control.serving.Serving;
 import io.myriad.files.TextFile;
@@ -33,14 +34,15 @@ import io.myriad.starter.flags.PropertyConversion;
 final class HollowNodeOptionsConfiguration {
     @Bean
     HollowNodeOptions hollowNodeOptions(NodeProperties nodes, ConnectionProperties connection, Flags flags) {
+        Features features = Features.ofFlags(nodes.emulatedVersion(), nodes.featureGates());
         Serving serving = new Serving(connection.getBindAddress(), connection.getSecurePort(),
                 connection.getTlsCertFile(),
-                connection.getTlsPrivateKeyFile(), connection.getClientCaFile(), flags::shown);
+                connection.getTlsPrivateKeyFile(), connection.getClientCaFile(), flags::shown, features);
         NodeProfile profile = new NodeProfile(nodes.nodeNamePrefix(), quantity("--cpu", nodes.cpu()).milliValue(),
                 quantity("--memory", nodes.memory()).value(), nodes.pods(), nodes.nodeLeaseDurationSeconds(),
                 nodes.nodeStatusUpdateFrequency().toMillis(), nodes.podStartDelay().toMillis(),
                 nodes.podStopDelay().toMillis(), nodes.taint(), kubeletHost(nodes.advertiseAddress(), serving),
-                serving.port(), clusterRanges(nodes.clusterCidr()), nodes.kubemark());
+                serving.port(), clusterRanges(nodes.clusterCidr()), nodes.kubemark(), features);
         NodePools pools = pools(nodes);
         requireAddresses(nodes, pools, profile);
         return new HollowNodeOptions(new ClientConnection(connection.getKubeconfig(), connection.getServers()),

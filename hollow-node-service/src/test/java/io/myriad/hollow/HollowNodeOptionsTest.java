@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import io.myriad.api.version.Features;
 import io.myriad.flags.InvalidFlagException;
 import io.myriad.hollow.model.NodeProfile;
 import io.myriad.testing.PinnedFlags;
@@ -38,7 +39,7 @@ class HollowNodeOptionsTest {
         assertThat(options.profile())
                 .isEqualTo(
                         new NodeProfile("x-", 500, 1L << 30, 20, 40, 300_000, 2_000, 100, false, "127.0.0.1", 10250,
-                                List.of(), false));
+                                List.of(), false, Features.LATEST));
     }
 
     @Test

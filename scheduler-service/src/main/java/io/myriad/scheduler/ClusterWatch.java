@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.schema.Schema;
 import io.myriad.api.selector.LabelSelector;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.control.informer.Extractor;
@@ -40,9 +43,11 @@ final class ClusterWatch {
     private static final Selection NOT_ENDED = Selection.fields("status.phase!=Succeeded,status.phase!=Failed");
 
     private final InformerFactory informers;
+    private final Features features;
     private final Consumer<Input> loop;
 
-    ClusterWatch(InformerFactory informers, Consumer<Input> loop) {
+    ClusterWatch(InformerFactory informers, Features features, Consumer<Input> loop) {
+        this.features = features;
         this.informers = informers;
         this.loop = loop;
     }
@@ -86,8 +91,11 @@ final class ClusterWatch {
                 (key, before, now) -> new Input.SliceSeen(key.name(), before, now));
         follow(InformerSpec.of(device("deviceclasses"), object -> DeviceClass.read(object.tree())),
                 (key, before, now) -> new Input.DeviceClassSeen(key.name(), before, now));
-        follow(InformerSpec.of(device("devicetaintrules"), object -> DeviceTaintRule.read(object.tree())),
-                (key, before, now) -> new Input.TaintRuleSeen(key.name(), now));
+        GroupVersionResource rules = device("devicetaintrules");
+        if (Schema.serves(features, Feature.DRA_DEVICE_TAINT_RULES, rules)) {
+            follow(InformerSpec.of(rules, object -> DeviceTaintRule.read(object.tree())),
+                    (key, before, now) -> new Input.TaintRuleSeen(key.name(), now));
+        }
         informers.start();
         return informers.allSynced().thenRun(() -> loop.accept(new Input.Synced()));
     }

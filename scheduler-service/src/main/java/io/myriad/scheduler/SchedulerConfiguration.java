@@ -37,7 +37,8 @@ public final class SchedulerConfiguration {
     @Bean(destroyMethod = "")
     SchedulerService schedulerService(SchedulerOptions options, ReplicatedComponent component, MeterRegistry registry)
             throws IOException {
-        return new SchedulerService(options.scheduling(), component, registry);
+        return new SchedulerService(options.scheduling().with(options.features()), options.features(), component,
+                registry);
     }
 
     @Bean

@@ -7,6 +7,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
+import io.myriad.api.version.Features;
 import io.myriad.control.election.LeaderElection;
 import io.myriad.control.kubeconfig.ClientConnection;
 import io.myriad.control.serving.Serving;
@@ -27,12 +28,14 @@ final class SchedulerOptionsConfiguration {
     @Bean
     SchedulerOptions schedulerOptions(SchedulerProperties properties, ConnectionProperties connection,
             LeaderElectionProperties election, Flags flags) {
+        Features features = Features.ofFlags(properties.emulatedVersion(), properties.featureGates());
         Serving serving = new Serving(connection.getBindAddress(), connection.getSecurePort(),
                 connection.getTlsCertFile(),
-                connection.getTlsPrivateKeyFile(), connection.getClientCaFile(), flags::shown);
+                connection.getTlsPrivateKeyFile(), connection.getClientCaFile(), flags::shown, features);
         Path config = properties.config();
         if (config == null) {
-            return new SchedulerOptions(new ClientConnection(connection.getKubeconfig(), connection.getServers()),
+            return new SchedulerOptions(features,
+                    new ClientConnection(connection.getKubeconfig(), connection.getServers()),
                     Scheduling.standard(properties.schedulerName()), leaderElection(election), serving);
         }
         if (flags.isGiven("--scheduler-name")) {
@@ -40,7 +43,8 @@ final class SchedulerOptionsConfiguration {
         }
         ConfigurationFile file = ConfigurationFile.read("--config", config);
         Path kubeconfig = connection.getKubeconfig() == null ? file.kubeconfig() : connection.getKubeconfig();
-        return new SchedulerOptions(new ClientConnection(kubeconfig, connection.getServers()), file.scheduling(),
+        return new SchedulerOptions(features, new ClientConnection(kubeconfig, connection.getServers()),
+                file.scheduling(),
                 file.election(election, flags::isGiven), serving);
     }
 

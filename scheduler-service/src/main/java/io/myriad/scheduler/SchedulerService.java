@@ -15,6 +15,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.api.version.Features;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.component.ReplicatedComponent;
 import io.myriad.control.events.EventRecorder;
@@ -38,13 +39,16 @@ public final class SchedulerService implements Service, ReplicatedComponent.Work
     private static final long STOP_MILLIS = 5_000;
 
     private final ReplicatedComponent component;
+    private final Features features;
     private final Map<String, EventRecorder> events = new LinkedHashMap<>();
     private final ApiPodWriter writer;
     private final SchedulingLoop loop;
     private final Thread thread;
 
-    SchedulerService(Scheduling scheduling, ReplicatedComponent component, MeterRegistry registry) throws IOException {
+    SchedulerService(Scheduling scheduling, Features features, ReplicatedComponent component, MeterRegistry registry)
+            throws IOException {
         this.component = component;
+        this.features = features;
         List<String> names = scheduling.profiles().stream().map(Profile::schedulerName).toList();
         if (!scheduling.withoutEffect().isEmpty()) {
             log.info("Without effect in the configuration: {}", String.join(", ", scheduling.withoutEffect()));
@@ -86,7 +90,7 @@ public final class SchedulerService implements Service, ReplicatedComponent.Work
 
     @Override
     public CompletableFuture<Void> sync() {
-        return new ClusterWatch(component.informers(), loop::submit).start();
+        return new ClusterWatch(component.informers(), features, loop::submit).start();
     }
 
     @Override

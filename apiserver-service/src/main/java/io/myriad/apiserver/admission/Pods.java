@@ -3,7 +3,6 @@ package io.myriad.apiserver.admission;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-
 /** Checks on pods that several plugins share. */
 public final class Pods {
     private Pods() {}

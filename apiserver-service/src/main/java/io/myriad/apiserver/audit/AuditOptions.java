@@ -1,6 +1,5 @@
 package io.myriad.apiserver.audit;
 
-import io.myriad.apiserver.client.WebhookTarget;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,6 +10,8 @@ import java.util.concurrent.atomic.LongAdder;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
+
+import io.myriad.apiserver.client.WebhookTarget;
 
 /**
  * The audit settings from the {@code --audit-*} flags.

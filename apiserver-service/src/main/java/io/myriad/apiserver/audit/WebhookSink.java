@@ -1,6 +1,5 @@
 package io.myriad.apiserver.audit;
 
-import io.myriad.apiserver.client.WebhookTarget;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -8,6 +7,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+
+import io.myriad.apiserver.client.WebhookTarget;
 
 /** Posts batches of events to a webhook, with retries and exponential backoff. */
 final class WebhookSink implements AuditSink {

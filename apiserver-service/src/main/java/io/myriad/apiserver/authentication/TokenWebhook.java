@@ -1,29 +1,33 @@
 package io.myriad.apiserver.authentication;
 
 import java.io.IOException;
-import io.myriad.api.GroupVersionKind;
-import io.myriad.api.tree.JsonNodes;
-import io.myriad.apiserver.client.ReviewCache;
-import io.myriad.apiserver.client.ReviewWebhook;
-import io.myriad.control.client.Credentials;
-import io.myriad.process.LogMarkers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.GroupVersionKind;
+import io.myriad.api.tree.JsonNodes;
+import io.myriad.apiserver.client.ReviewCache;
+import io.myriad.apiserver.client.ReviewWebhook;
+import io.myriad.control.client.Credentials;
+import io.myriad.process.LogMarkers;
+
 /** Authenticates bearer tokens with TokenReviews: {@code --authentication-token-webhook-config-file}. */
 public final class TokenWebhook implements Authenticator {
     private static final Logger log = LoggerFactory.getLogger(TokenWebhook.class);
 
     /**
+     * The flags of the webhook.
+     *
      * @param version the version of the TokenReviews
      * @param cacheTtl how long responses are cached; failed calls are never cached
      */
@@ -53,7 +57,8 @@ public final class TokenWebhook implements Authenticator {
      */
     public TokenWebhook(Settings settings, List<String> apiAudiences, InstantSource clock) throws IOException {
         this.webhook = new ReviewWebhook(settings.kubeconfig(),
-                new GroupVersionKind("authentication.k8s.io", settings.version(), "TokenReview"), ReviewWebhook.MAX_TIMEOUT);
+                new GroupVersionKind("authentication.k8s.io", settings.version(), "TokenReview"),
+                ReviewWebhook.MAX_TIMEOUT);
         this.cache = new ReviewCache(clock);
         this.cacheTtl = settings.cacheTtl();
         this.apiAudiences = List.copyOf(apiAudiences);
@@ -83,7 +88,9 @@ public final class TokenWebhook implements Authenticator {
             return Reviewed.invalid(status.path("error").stringValue(""));
         }
         User user = user(status.path("user"));
-        return user.name().isEmpty() ? Reviewed.invalid("the token webhook returned no username") : new Reviewed(user, accepted, "");
+        return user.name().isEmpty()
+                ? Reviewed.invalid("the token webhook returned no username")
+                : new Reviewed(user, accepted, "");
     }
 
     private JsonNode status(String token, List<String> audiences) throws IOException {
@@ -100,7 +107,8 @@ public final class TokenWebhook implements Authenticator {
     private static User user(JsonNode info) {
         Map<String, List<String>> extra = new LinkedHashMap<>();
         info.path("extra").forEachEntry((key, values) -> extra.put(key, strings(values)));
-        return new User(info.path("username").stringValue(""), info.path("uid").stringValue(""), strings(info.path("groups")), extra);
+        return new User(info.path("username").stringValue(""), info.path("uid").stringValue(""),
+                strings(info.path("groups")), extra);
     }
 
     private static List<String> strings(JsonNode array) {

@@ -34,12 +34,14 @@ public interface Authorizer {
 
         /** Returns a copy of these attributes with another verb. */
         public Attributes withVerb(String other) {
-            return new Attributes(user, other, namespace, group, version, resource, subresource, name, path, fieldSelector, labelSelector);
+            return new Attributes(user, other, namespace, group, version, resource, subresource, name, path,
+                    fieldSelector, labelSelector);
         }
 
         /** Returns a copy of these attributes with another user. */
         public Attributes as(User other) {
-            return new Attributes(other, verb, namespace, group, version, resource, subresource, name, path, fieldSelector, labelSelector);
+            return new Attributes(other, verb, namespace, group, version, resource, subresource, name, path,
+                    fieldSelector, labelSelector);
         }
 
         /** Returns the 403 status for this request; {@code reason} may be empty. */

@@ -1,9 +1,11 @@
 package io.myriad.apiserver.authorization;
 
-import java.util.function.Supplier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.authentication.User;
 
 /**
@@ -21,9 +23,11 @@ public final class AuthorizerChain implements Authorizer {
     public record Named(String name, Authorizer authorizer) {}
 
     private final Supplier<List<Named>> authorizers;
+    private final boolean namesReasons;
 
     /** @param authorizers supplies the current authorizers */
-    public AuthorizerChain(Supplier<List<Named>> authorizers) {
+    public AuthorizerChain(Supplier<List<Named>> authorizers, Features features) {
+        this.namesReasons = features.isEnabled(Feature.NAMED_AUTHORIZER_REASONS);
         this.authorizers = authorizers;
     }
 
@@ -40,7 +44,7 @@ public final class AuthorizerChain implements Authorizer {
                 return decision;
             }
             if (!decision.reason().isEmpty()) {
-                reasons.add(named.name + ": " + decision.reason());
+                reasons.add((namesReasons ? named.name + ": " : "") + decision.reason());
             }
             if (!decision.evaluationError().isEmpty()) {
                 errors.add(decision.evaluationError());

@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.authentication.User;
 
 /**
  * Authorizes impersonation.
  *
- * <p>The verb {@code impersonate} grants everything that the impersonated user may do. Constrained impersonation (since
- * v1.36) is tried first: it requires {@code impersonate:MODE} on the identity and {@code impersonate-on:MODE:VERB} on
+ * <p>The verb {@code impersonate} grants everything that the impersonated user may do. Constrained impersonation is tried first: it requires {@code impersonate:MODE} on the identity and {@code impersonate-on:MODE:VERB} on
  * the request. As upstream, the mode that last succeeded for a requester is tried before the others.
  */
 public final class Impersonation {
@@ -83,9 +84,13 @@ public final class Impersonation {
     private static final int MAX_CACHED_REQUESTERS = 10_000;
 
     private final Authorizer authorizer;
+    private final List<Mode> enabledModes;
     private final Cache<String, Mode> lastModes = CacheBuilder.newBuilder().maximumSize(MAX_CACHED_REQUESTERS).build();
 
-    public Impersonation(Authorizer authorizer) {
+    public Impersonation(Authorizer authorizer, Features features) {
+        this.enabledModes = features.isEnabled(Feature.CONSTRAINED_IMPERSONATION)
+                ? List.of(Mode.values())
+                : List.of(Mode.UNCONSTRAINED);
         this.authorizer = authorizer;
     }
 
@@ -98,7 +103,7 @@ public final class Impersonation {
      */
     public Impersonated apply(User wanted, Authorizer.Attributes request) {
         Status first = null;
-        SequencedSet<Mode> modes = new LinkedHashSet<>(List.of(Mode.values()));
+        SequencedSet<Mode> modes = new LinkedHashSet<>(enabledModes);
         Optional.ofNullable(lastModes.getIfPresent(request.user().name())).ifPresent(modes::addFirst);
         for (Mode mode : modes) {
             if (mode.isFor(wanted, request.user())) {

@@ -12,7 +12,8 @@ public record UserAccess(Authorizer authorizer, User user) implements CelAuthori
     public Decision check(Attributes question) {
         Authorizer.Decision decision = authorizer.authorize(new Authorizer.Attributes(user, question.verb(),
                 question.namespace(), question.group(), question.resource().isEmpty() ? "" : "*", question.resource(),
-                question.subresource(), question.name(), question.path(), question.fieldSelector(), question.labelSelector()));
+                question.subresource(), question.name(), question.path(), question.fieldSelector(),
+                question.labelSelector()));
         return new Decision(decision.allowed(), decision.reason(), decision.evaluationError());
     }
 

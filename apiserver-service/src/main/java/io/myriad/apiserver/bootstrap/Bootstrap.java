@@ -40,6 +40,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.tree.JsonNodes;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.certificates.Reloaded;
 
@@ -67,6 +68,7 @@ public final class Bootstrap {
     /**
      * The bootstrap settings that depend on the server's flags.
      *
+     * @param features the emulated version and its feature gates
      * @param serviceAddress the cluster IP of the {@code kubernetes} Service, the first address of the service range
      * @param serviceRanges the service ranges in canonical CIDR form, the primary one first
      * @param securePort the API server's port
@@ -75,7 +77,7 @@ public final class Bootstrap {
      *         {@code "update":true} also update existing objects, and those with {@code "optional":true} may
      *         be rejected
      */
-    public record Settings(String serviceAddress, List<String> serviceRanges, int securePort,
+    public record Settings(Features features, String serviceAddress, List<String> serviceRanges, int securePort,
             Map<String, String> clientTrust, @Nullable Path moreObjects) {}
 
     /**
@@ -103,13 +105,17 @@ public final class Bootstrap {
     }
 
     /** Returns a default ClusterRole by name. */
-    public static ObjectNode defaultClusterRole(String name) {
-        return object("clusterroles", name);
+    public static ObjectNode defaultClusterRole(String name, Features features) {
+        return find(table(features), "clusterroles", name);
     }
 
     /** Returns a default object by resource and name. */
     public static ObjectNode object(String resource, String name) {
-        return table().stream()
+        return find(table(), resource, name);
+    }
+
+    private static ObjectNode find(List<Entry> entries, String resource, String name) {
+        return entries.stream()
                 .filter(entry -> entry.resource.resource().equals(resource) && entry.name.equals(name))
                 .findFirst().orElseThrow().object;
     }
@@ -126,7 +132,7 @@ public final class Bootstrap {
 
     /** Creates all missing objects. Throws a StatusException if the store fails. */
     public void run() {
-        List<Entry> entries = table();
+        List<Entry> entries = table(settings.features);
         // Namespaces first: everything else lives in them.
         List<Entry> namespaces = entries.stream().filter(entry -> entry.resource.resource().equals("namespaces"))
                 .toList();
@@ -371,6 +377,20 @@ public final class Bootstrap {
         return object;
     }
 
+    private static List<Entry> table(Features features) {
+        List<Entry> latest = table();
+        ObjectNode objects = VersionedObjects.of(latest.stream().map(Entry::object).toList(), features);
+        List<Entry> entries = new ArrayList<>();
+        for (Entry entry : latest) {
+            if (objects.path(VersionedObjects.key(entry.object)) instanceof ObjectNode object) {
+                entries.add(
+                        new Entry(entry.resource, entry.namespace, entry.name, object, entry.update, entry.optional));
+            }
+        }
+        return entries;
+    }
+
+    /** Returns the objects of the latest version. */
     private static List<Entry> table() {
         List<Entry> entries = new ArrayList<>();
         try (InputStream in = Bootstrap.class.getResourceAsStream(TABLE)) {

@@ -1,16 +1,18 @@
 package io.myriad.apiserver.client;
 
-import io.myriad.api.cache.Caches;
-import io.myriad.api.codec.JsonWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
+
 import com.github.benmanes.caffeine.cache.Cache;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.cache.Caches;
+import io.myriad.api.codec.JsonWriter;
 
 /** The responses of a {@link ReviewWebhook}, each with its own time to live. Thread-safe. */
 public final class ReviewCache {

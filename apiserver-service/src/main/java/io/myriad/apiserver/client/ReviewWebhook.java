@@ -1,14 +1,8 @@
 package io.myriad.apiserver.client;
 
 import java.io.IOException;
-import io.myriad.api.GroupVersionKind;
-import io.myriad.api.StatusException;
-import io.myriad.api.codec.JsonReader;
-import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.schema.ObjectType;
-import io.myriad.api.schema.Schema;
-import io.myriad.api.tree.JsonNodes;
-import io.myriad.api.wait.Backoff;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,10 +13,18 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
+
+import io.myriad.api.GroupVersionKind;
+import io.myriad.api.StatusException;
+import io.myriad.api.codec.JsonReader;
+import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.schema.ObjectType;
+import io.myriad.api.schema.Schema;
+import io.myriad.api.tree.JsonNodes;
+import io.myriad.api.wait.Backoff;
 
 /** Sends TokenReviews or SubjectAccessReviews to the server of a kubeconfig file. Thread-safe; calls block. */
 public final class ReviewWebhook {
@@ -53,7 +55,8 @@ public final class ReviewWebhook {
         this.target = WebhookTarget.read(kubeconfig);
         this.kind = kind;
         // The status is the same in all versions.
-        this.type = Objects.requireNonNull(Schema.builtin().kind(new GroupVersionKind(kind.group(), "v1", kind.kind())));
+        this.type = Objects
+                .requireNonNull(Schema.builtin().kind(new GroupVersionKind(kind.group(), "v1", kind.kind())));
         this.timeout = timeout;
     }
 
@@ -63,7 +66,8 @@ public final class ReviewWebhook {
      * @throws IOException if the call fails or the response is not such a review; {@link HttpTimeoutException} on a timeout
      */
     public JsonNode review(ObjectNode spec) throws IOException {
-        ObjectNode review = JsonNodes.FACTORY.objectNode().put("kind", kind.kind()).put("apiVersion", kind.apiVersion());
+        ObjectNode review = JsonNodes.FACTORY.objectNode().put("kind", kind.kind()).put("apiVersion",
+                kind.apiVersion());
         review.putObject("metadata");
         review.set("spec", spec);
         if (!inFlight.tryAcquire()) {

@@ -1,9 +1,9 @@
 package io.myriad.apiserver.client;
 
-import java.net.http.HttpRequest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Supplier;

@@ -1,16 +1,17 @@
 package io.myriad.apiserver.config;
 
-import io.myriad.api.value.GoDuration;
 import java.time.Duration;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
+
+import io.myriad.api.value.GoDuration;
 
 /**
  * A value in a configuration file, with its field path. A mapping is read through {@link #fields}, which rejects
@@ -125,7 +126,8 @@ public final class ConfigNode {
     /** Reads this value as a mapping of strings; empty if it is absent. */
     public Map<String, String> textsByKey() {
         require(!isSet() || value.isObject(), "must be a mapping");
-        return value.propertyNames().stream().collect(Collectors.toUnmodifiableMap(key -> key, key -> child(key).text()));
+        return value.propertyNames().stream()
+                .collect(Collectors.toUnmodifiableMap(key -> key, key -> child(key).text()));
     }
 
     /** Reads this value as an integer. */

@@ -1,22 +1,22 @@
 package io.myriad.apiserver.config;
 
 import java.io.IOException;
-import io.myriad.certificates.Reloaded;
-import java.nio.file.Path;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
+import io.myriad.certificates.Reloaded;
 import io.myriad.metrics.GaugeFamily;
 
 /** Metrics for reloads of a configuration file, with kube-apiserver's names and labels. */
@@ -44,16 +44,18 @@ public final class ReloadMetrics {
         }
     }
 
-    /** @param server the identity of this API server */
+    /** Returns the metrics of {@code --authentication-config} for the API server with this identity. */
     public static ReloadMetrics ofAuthentication(MeterRegistry registry, InstantSource clock, String server) {
         return new ReloadMetrics("apiserver_authentication_config_controller_automatic_reloads_total",
-                "apiserver_authentication_config_controller_automatic_reload_last_timestamp_seconds", registry, clock, server);
+                "apiserver_authentication_config_controller_automatic_reload_last_timestamp_seconds", registry, clock,
+                server);
     }
 
-    /** @param server the identity of this API server */
+    /** Returns the metrics of {@code --authorization-config} for the API server with this identity. */
     public static ReloadMetrics ofAuthorization(MeterRegistry registry, InstantSource clock, String server) {
         return new ReloadMetrics("apiserver_authorization_config_controller_automatic_reloads_total",
-                "apiserver_authorization_config_controller_automatic_reload_last_timestamp_seconds", registry, clock, server);
+                "apiserver_authorization_config_controller_automatic_reload_last_timestamp_seconds", registry, clock,
+                server);
     }
 
     /** Reads a file now and whenever it changes, and logs and records each reload. */

@@ -8,6 +8,7 @@ import java.util.stream.LongStream;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 
+import io.myriad.api.version.Features;
 import io.myriad.cel.validation.CelEngine;
 
 /** Metrics for compiling and evaluating CEL validation rules, with kube-apiserver's names. */
@@ -19,8 +20,8 @@ public final class RuleMetrics {
     private RuleMetrics() {}
 
     /** Returns a CEL engine that records its metrics in the registry. */
-    public static CelEngine engine(MeterRegistry registry) {
-        return new CelEngine(timer("apiserver_cel_compilation_duration_seconds", registry),
+    public static CelEngine engine(Features features, MeterRegistry registry) {
+        return new CelEngine(features, timer("apiserver_cel_compilation_duration_seconds", registry),
                 timer("apiserver_cel_evaluation_duration_seconds", registry));
     }
 

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-import io.myriad.api.value.GoDuration;
 import io.myriad.api.value.Url;
 import io.myriad.apiserver.config.ConfigFile;
 import io.myriad.apiserver.config.ConfigNode;

@@ -26,6 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.tree.JsonNodes;
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.apiserver.aggregation.AnnotatedMetrics;
 import io.myriad.apiserver.aggregation.ExtensionReader;
 import io.myriad.apiserver.aggregation.ExtensionServers;
@@ -228,7 +229,8 @@ public final class ApiServer implements AutoCloseable {
         }
         NonResourcePaths paths = new NonResourcePaths(new DiscoveryDocuments(content.catalog(), content.extensions()),
                 content.catalog(),
-                content.health(), results, content.schema(), settings.serverAddress(), version(),
+                content.health(), results, content.schema(), settings.serverAddress(),
+                version(content.schema().version()),
                 content.metricsText(), others, settings.flags());
         ReverseProxy backends = new ReverseProxy(content.backends());
         Kubelets kubelets = new Kubelets(content.lookup(), content.kubelets());
@@ -280,12 +282,13 @@ public final class ApiServer implements AutoCloseable {
         return resource == null ? 0 : resource.storage().count(info.namespace());
     }
 
-    private static ObjectNode version() {
+    private static ObjectNode version(KubernetesVersion version) {
+        String minor = Integer.toString(version.minor());
         BuildInfo built = BuildInfo.read();
-        return JsonNodes.FACTORY.objectNode().put("major", BuildInfo.MAJOR).put("minor", BuildInfo.MINOR)
-                .put("emulationMajor", BuildInfo.MAJOR).put("emulationMinor", BuildInfo.MINOR)
-                .put("minCompatibilityMajor", "1").put("minCompatibilityMinor", "36")
-                .put("gitVersion", Schema.VERSION).put("gitCommit", built.commit())
+        return JsonNodes.FACTORY.objectNode().put("major", "1").put("minor", minor).put("emulationMajor", "1")
+                .put("emulationMinor", minor)
+                .put("minCompatibilityMajor", "1").put("minCompatibilityMinor", Integer.toString(version.minor() - 1))
+                .put("gitVersion", version.gitVersion()).put("gitCommit", built.commit())
                 .put("gitTreeState", built.treeState()).put("buildDate", built.date()).put("goVersion", "")
                 .put("compiler", built.compiler()).put("platform", built.platform());
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.myriad.api.GroupVersionKind;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.admissionregistration.AdmissionPolicyStrategies;
 import io.myriad.apiserver.kind.admissionregistration.WebhookStrategies;
 import io.myriad.apiserver.kind.apiregistration.ApiServiceStrategy;
@@ -53,18 +54,20 @@ public final class Strategies {
     private static final Strategy PLAIN = DeclaredStrategy.plain();
     private static final Strategy PLAIN_WITH_STATUS = DeclaredStrategy.withStatus();
 
+    private final Features features;
     private final Map<GroupKind, Strategy> table = new HashMap<>();
 
-    /** Creates the strategies with upstream's default Event TTL. */
+    /** Creates the strategies of the latest version, with upstream's default Event TTL. */
     public Strategies(InstantSource clock) {
-        this(clock, Duration.ofHours(1));
+        this(clock, Duration.ofHours(1), Features.LATEST);
     }
 
     /**
      * @param clock for transition times in a status
      * @param events the time to live of Events
      */
-    public Strategies(InstantSource clock, Duration events) {
+    public Strategies(InstantSource clock, Duration events, Features features) {
+        this.features = features;
         core(clock, events.toSeconds());
         workloads();
         network();
@@ -85,12 +88,13 @@ public final class Strategies {
 
     /** Registers a strategy from another package. Must be called before the first lookup. */
     public void put(String group, String kind, Strategy strategy) {
-        table.put(new GroupKind(group, kind), strategy);
+        table.put(new GroupKind(group, kind),
+                strategy instanceof DeclaredStrategy declared ? declared.with(features) : strategy);
     }
 
     private void core(InstantSource clock, long eventSeconds) {
-        put("", "Pod", new PodStrategy(clock));
-        put("", "Service", new ServiceStrategy(List.of("IPv4")));
+        put("", "Pod", new PodStrategy(clock, features));
+        put("", "Service", new ServiceStrategy(List.of("IPv4"), features));
         put("", "ConfigMap", CoreStrategies.configMap());
         put("", "Secret", CoreStrategies.secret());
         put("", "Namespace", CoreStrategies.namespace());
@@ -108,14 +112,14 @@ public final class Strategies {
     }
 
     private void workloads() {
-        put("apps", "Deployment", new DeploymentStrategy());
-        put("apps", "ReplicaSet", new ReplicaSetStrategy());
-        put("apps", "DaemonSet", new DaemonSetStrategy());
-        put("apps", "StatefulSet", new StatefulSetStrategy());
+        put("apps", "Deployment", new DeploymentStrategy(features));
+        put("apps", "ReplicaSet", new ReplicaSetStrategy(features));
+        put("apps", "DaemonSet", new DaemonSetStrategy(features));
+        put("apps", "StatefulSet", new StatefulSetStrategy(features));
         put("apps", "ControllerRevision", ControllerRevisionStrategy.create());
         put("batch", "Job", JobStrategies.job());
         put("batch", "CronJob", JobStrategies.cronJob());
-        put("autoscaling", "HorizontalPodAutoscaler", AutoscalerStrategy.create());
+        put("autoscaling", "HorizontalPodAutoscaler", AutoscalerStrategy.create(features));
     }
 
     private void network() {
@@ -124,20 +128,20 @@ public final class Strategies {
         put("networking.k8s.io", "IngressClass", IngressStrategies.ingressClass());
         put("networking.k8s.io", "NetworkPolicy", NetworkPolicyStrategy.create());
         put("networking.k8s.io", "IPAddress", IpAllocationStrategies.ipAddress());
-        put("networking.k8s.io", "ServiceCIDR", IpAllocationStrategies.serviceCidr());
+        put("networking.k8s.io", "ServiceCIDR", IpAllocationStrategies.serviceCidr(features));
     }
 
     private void storage(InstantSource clock) {
         put("storage.k8s.io", "StorageClass", StorageStrategies.storageClass());
-        put("storage.k8s.io", "CSIDriver", StorageStrategies.csiDriver());
-        put("storage.k8s.io", "CSINode", StorageStrategies.csiNode());
+        put("storage.k8s.io", "CSIDriver", StorageStrategies.csiDriver(features));
+        put("storage.k8s.io", "CSINode", StorageStrategies.csiNode(features));
         put("storage.k8s.io", "CSIStorageCapacity", StorageStrategies.storageCapacity());
         put("storage.k8s.io", "VolumeAttachment", StorageStrategies.attachment());
         put("storage.k8s.io", "VolumeAttributesClass", StorageStrategies.attributesClass());
         put("resource.k8s.io", "ResourceClaim", DeviceStrategies.claim());
         put("resource.k8s.io", "ResourceClaimTemplate", DeviceStrategies.claimTemplate());
         put("resource.k8s.io", "DeviceClass", DeviceStrategies.deviceClass());
-        put("resource.k8s.io", "ResourceSlice", DeviceStrategies.slice(clock));
+        put("resource.k8s.io", "ResourceSlice", DeviceStrategies.slice(clock, features));
         put("resource.k8s.io", "DeviceTaintRule", DeviceStrategies.taintRule(clock));
     }
 
@@ -156,8 +160,8 @@ public final class Strategies {
 
     private void extensions(InstantSource clock) {
         String admission = "admissionregistration.k8s.io";
-        put(admission, "ValidatingWebhookConfiguration", WebhookStrategies.webhooks(false));
-        put(admission, "MutatingWebhookConfiguration", WebhookStrategies.webhooks(true));
+        put(admission, "ValidatingWebhookConfiguration", WebhookStrategies.webhooks(false, features));
+        put(admission, "MutatingWebhookConfiguration", WebhookStrategies.webhooks(true, features));
         put(admission, "ValidatingAdmissionPolicy", AdmissionPolicyStrategies.policy(false));
         put(admission, "MutatingAdmissionPolicy", AdmissionPolicyStrategies.policy(true));
         put(admission, "ValidatingAdmissionPolicyBinding", AdmissionPolicyStrategies.binding(false));

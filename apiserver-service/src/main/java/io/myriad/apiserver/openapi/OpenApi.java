@@ -21,7 +21,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
+import io.myriad.api.patch.MergePatch;
 import io.myriad.api.schema.Descriptions;
+import io.myriad.api.schema.History;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.OperationTable;
 import io.myriad.api.schema.Resource;
@@ -236,7 +238,8 @@ public final class OpenApi {
     }
 
     private JsonNode table() {
-        JsonNode table = OperationTable.read();
+        JsonNode table = History.patches(schema.version(), "operations").stream().reduce(OperationTable.read(),
+                MergePatch::apply);
         custom.forEach(document -> document.addOperations((ObjectNode) table));
         return table;
     }

@@ -14,6 +14,7 @@ import static io.myriad.flags.FlagValues.require;
 @ConfigurationProperties("myriad.apiserver")
 public record ApiProperties(
         Duration eventTtl,
+        List<String> emulatedVersion,
         List<String> featureGates,
         List<String> runtimeConfig,
         String serviceClusterIpRange,

@@ -1,12 +1,13 @@
 package io.myriad.apiserver.properties;
 
-import io.myriad.apiserver.client.ReviewWebhook;
-import java.time.Duration;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+
+import io.myriad.apiserver.client.ReviewWebhook;
 
 import static io.myriad.flags.FlagValues.require;
 
@@ -30,7 +31,8 @@ public record AuthenticationProperties(
     public AuthenticationProperties {
         require(requestheaderClientCaFile == null || !requestheaderUsernameHeaders.isEmpty(),
                 "--requestheader-client-ca-file", "needs --requestheader-username-headers");
-        require(authenticationTokenWebhookConfigFile == null || ReviewWebhook.VERSIONS.contains(authenticationTokenWebhookVersion),
+        require(authenticationTokenWebhookConfigFile == null
+                || ReviewWebhook.VERSIONS.contains(authenticationTokenWebhookVersion),
                 "--authentication-token-webhook-version", "must be v1 or v1beta1");
     }
 }

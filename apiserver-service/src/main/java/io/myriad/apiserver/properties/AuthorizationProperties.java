@@ -1,11 +1,14 @@
 package io.myriad.apiserver.properties;
 
-import io.myriad.apiserver.client.ReviewWebhook;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+
+import io.myriad.apiserver.client.ReviewWebhook;
+
 import static io.myriad.flags.FlagValues.require;
 
 /** The authorizers. */
@@ -20,10 +23,13 @@ public record AuthorizationProperties(
     public AuthorizationProperties {
         require(!authorizationMode.isEmpty(), "--authorization-mode", "at least one authorizer is needed");
         if (authorizationWebhookConfigFile == null) {
-            require(!authorizationMode.contains("Webhook"), "--authorization-mode", "Webhook requires --authorization-webhook-config-file");
+            require(!authorizationMode.contains("Webhook"), "--authorization-mode",
+                    "Webhook requires --authorization-webhook-config-file");
         } else {
-            require(authorizationMode.contains("Webhook"), "--authorization-webhook-config-file", "requires Webhook in --authorization-mode");
-            require(ReviewWebhook.VERSIONS.contains(authorizationWebhookVersion), "--authorization-webhook-version", "must be v1 or v1beta1");
+            require(authorizationMode.contains("Webhook"), "--authorization-webhook-config-file",
+                    "requires Webhook in --authorization-mode");
+            require(ReviewWebhook.VERSIONS.contains(authorizationWebhookVersion), "--authorization-webhook-version",
+                    "must be v1 or v1beta1");
         }
     }
 }

@@ -14,6 +14,8 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.registry.conversion.Conversion;
 import io.myriad.apiserver.registry.conversion.Conversions;
@@ -21,20 +23,27 @@ import io.myriad.apiserver.storage.StoredKind;
 
 /** Creates the catalog of built-in resources: stable versions, adjusted by {@code --runtime-config}. */
 public final class BuiltinCatalog {
+    /** The resources that are served only if their feature gate is enabled. */
+    private static final Map<String, Feature> GATED = Map.of("clustertrustbundles", Feature.CLUSTER_TRUST_BUNDLE,
+            "podcertificaterequests", Feature.POD_CERTIFICATE_REQUEST, "storageversionmigrations",
+            Feature.STORAGE_VERSION_MIGRATOR);
+
+    private final Features features;
     private final Schema schema;
     private final Map<String, Boolean> runtimeConfig;
     private final StorageProvider storages;
     private final BiFunction<GroupVersionKind, Boolean, Strategy> strategies;
 
     /**
-     * @param schema the schema tables
+     * @param features the emulated version and its feature gates
      * @param runtimeConfig the group versions and resources enabled or disabled by {@code --runtime-config}
      * @param storages provides the storage of each resource
      * @param strategies returns the strategy of a kind, given whether it has a status subresource
      */
-    public BuiltinCatalog(Schema schema, Map<String, Boolean> runtimeConfig, StorageProvider storages,
+    public BuiltinCatalog(Features features, Map<String, Boolean> runtimeConfig, StorageProvider storages,
             BiFunction<GroupVersionKind, Boolean, Strategy> strategies) {
-        this.schema = schema;
+        this.features = features;
+        this.schema = Schema.of(features.version());
         this.runtimeConfig = runtimeConfig;
         this.storages = storages;
         this.strategies = strategies;
@@ -74,7 +83,7 @@ public final class BuiltinCatalog {
                         Collections.unmodifiableMap(versions)));
             }
         }
-        return new ResourceCatalog(new ResourceCatalog.State(List.copyOf(groups), Map.copyOf(served),
+        return new ResourceCatalog(features, new ResourceCatalog.State(List.copyOf(groups), Map.copyOf(served),
                 Map.copyOf(virtual), 1));
     }
 
@@ -87,7 +96,7 @@ public final class BuiltinCatalog {
             virtual.put(resource.name(), resource);
             return;
         }
-        ObjectForm form = form(schema, resource, stored.storedKind(), stored.encoding());
+        ObjectForm form = form(Schema.builtin(), resource, stored.storedKind(), stored.encoding());
         Conversion conversion = form.conversion();
         served.put(resource.name(),
                 new ServedResource(resource, conversion == null ? strategy : conversion.strategy(strategy),
@@ -109,6 +118,10 @@ public final class BuiltinCatalog {
 
     private boolean isOn(Resource resource) {
         GroupVersionResource name = resource.name();
+        Feature gate = GATED.get(name.resource());
+        if (gate != null && !features.isEnabled(gate)) {
+            return false;
+        }
         Boolean own = runtimeConfig.get(name.apiVersion() + "/" + name.resource());
         Boolean version = runtimeConfig.get(name.apiVersion());
         Boolean level = switch (resource.level()) {

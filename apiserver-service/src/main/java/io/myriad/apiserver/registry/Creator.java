@@ -111,7 +111,7 @@ final class Creator {
         if (resource.strategy().tracksGeneration()) {
             metadata.generation(1);
         }
-        resource.strategy().dropDisabledFields(object);
+        writes.dropDisabledFields(resource, object, null);
         resource.strategy().prepareForCreate(object);
         WriteHooks.Outcome outcome = writes.hooks(resource).beforeWrite(object, null, request.dryRun());
         boolean valid = false;

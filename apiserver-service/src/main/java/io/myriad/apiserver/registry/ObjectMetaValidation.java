@@ -140,6 +140,7 @@ public final class ObjectMetaValidation {
             case SUBDOMAIN -> Names.dns1123Subdomain(masked);
             case FINAL_SUBDOMAIN -> prefix ? Names.pathSegmentPrefix(name) : Names.dns1123Subdomain(name);
             case LABEL -> Names.dns1123Label(masked);
+            case RFC_1035_LABEL -> Names.dns1035Label(masked);
             case PATH_SEGMENT -> prefix ? Names.pathSegmentPrefix(name) : Names.pathSegment(name);
         };
     }

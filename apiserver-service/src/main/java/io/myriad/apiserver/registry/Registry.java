@@ -10,6 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.kind.strategy.Strategy;
@@ -39,9 +40,10 @@ public final class Registry {
      * @param clock for creation and deletion timestamps
      * @param random for UIDs and generated names
      */
-    public Registry(AdmissionChain admission, FieldOwnership ownership, Authorizer authorizer, InstantSource clock,
+    public Registry(Features features, AdmissionChain admission, FieldOwnership ownership, Authorizer authorizer,
+            InstantSource clock,
             RandomGenerator random) {
-        this(new Writes(admission, ownership, Map.of(), clock, random), authorizer);
+        this(new Writes(features, admission, ownership, Map.of(), clock, random), authorizer);
     }
 
     private Registry(Writes writes, Authorizer authorizer) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.schema.Resource;
+import io.myriad.api.version.Features;
 
 /**
  * The resources that are currently served. Readers see immutable snapshots; CustomResourceDefinitions publish new
@@ -67,14 +68,21 @@ public final class ResourceCatalog {
         }
     }
 
+    private final Features features;
     private final State builtin;
     private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<String>> deletionListeners = new CopyOnWriteArrayList<>();
     private volatile State state;
 
-    ResourceCatalog(State builtin) {
+    ResourceCatalog(Features features, State builtin) {
+        this.features = features;
         this.builtin = builtin;
         this.state = builtin;
+    }
+
+    /** Returns the emulated version and its feature gates. */
+    public Features features() {
+        return features;
     }
 
     /** Returns the current snapshot. */

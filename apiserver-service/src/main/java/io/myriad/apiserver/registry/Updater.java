@@ -167,7 +167,7 @@ public final class Updater {
         if (request.subresource().equals("status") && resource.strategy().statusStandsAlone()) {
             object.putObject("spec"); // the strategy restores the stored spec, which thus stays encoded
         }
-        resource.strategy().dropDisabledFields(object);
+        writes.dropDisabledFields(resource, object, old);
         scope.prepare().apply(object, old);
         if (resource.strategy().tracksGeneration() && now.generation() == before.generation()
                 && Writes.contentChanged(object, old)) {

@@ -20,6 +20,7 @@ import io.myriad.api.tree.Encoded;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.api.value.Uuids;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 
@@ -37,14 +38,19 @@ public final class Writes {
     /** An upper bound of the nesting depth of the types stored as protobuf, which have no recursive fields. */
     private static final int MAX_TYPE_DEPTH = 64;
 
+    private final Features features;
+    private final GatedFields gatedFields;
     private final AdmissionChain admission;
     private final FieldOwnership ownership;
     private final Map<String, WriteHooks> hooks;
     private final InstantSource clock;
     private final RandomGenerator random;
 
-    Writes(AdmissionChain admission, FieldOwnership ownership, Map<String, WriteHooks> hooks, InstantSource clock,
+    Writes(Features features, AdmissionChain admission, FieldOwnership ownership, Map<String, WriteHooks> hooks,
+            InstantSource clock,
             RandomGenerator random) {
+        this.features = features;
+        this.gatedFields = new GatedFields(features);
         this.admission = admission;
         this.ownership = ownership;
         this.hooks = hooks;
@@ -53,7 +59,17 @@ public final class Writes {
     }
 
     Writes withHooks(Map<String, WriteHooks> replacement) {
-        return new Writes(admission, ownership, Map.copyOf(replacement), clock, random);
+        return new Writes(features, admission, ownership, Map.copyOf(replacement), clock, random);
+    }
+
+    public Features features() {
+        return features;
+    }
+
+    /** Drops the fields of disabled feature gates; {@code old} is null on a create. */
+    void dropDisabledFields(ServedResource resource, ObjectNode object, @Nullable ObjectNode old) {
+        resource.strategy().dropDisabledFields(object);
+        gatedFields.drop(resource, object, old);
     }
 
     WriteHooks hooks(ServedResource resource) {

@@ -1,9 +1,5 @@
 package io.myriad.apiserver.review;
 
-import io.myriad.api.selector.FieldSelector;
-import io.myriad.api.selector.LabelSelector;
-import io.myriad.api.tree.JsonNodes;
-import io.myriad.apiserver.authentication.TokenWebhook;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -13,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,11 +17,12 @@ import io.myriad.api.FieldError;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
-import io.myriad.apiserver.authentication.Authenticator;
-import io.myriad.apiserver.authentication.ServiceAccountTokens;
+import io.myriad.api.selector.FieldSelector;
+import io.myriad.api.selector.LabelSelector;
+import io.myriad.api.tree.JsonNodes;
+import io.myriad.apiserver.authentication.TokenWebhook;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
-import io.myriad.apiserver.authorization.NodeAuthorizer;
 
 /** Answers access reviews, SelfSubjectReview and TokenReview. */
 public final class Reviews {
@@ -108,7 +104,8 @@ public final class Reviews {
     private static Authorizer.Attributes ofResource(User user, JsonNode requested) {
         return new Authorizer.Attributes(user, text(requested, "verb"), text(requested, "namespace"),
                 text(requested, "group"),
-                text(requested, "version").isEmpty() ? "*" : text(requested, "version"), text(requested, "resource"), text(requested, "subresource"),
+                text(requested, "version").isEmpty() ? "*" : text(requested, "version"), text(requested, "resource"),
+                text(requested, "subresource"),
                 text(requested, "name"), "",
                 fieldSelector(requested.path("fieldSelector")), labelSelector(requested.path("labelSelector")));
     }
@@ -198,7 +195,10 @@ public final class Reviews {
         ObjectNode status = review.putObject("status");
         if (user == null || user.name().equals(User.ANONYMOUS.name())) {
             status.putObject("user");
-            status.put("error", reviewed.error().isEmpty() ? "invalid bearer token" : "[invalid bearer token, " + reviewed.error() + "]");
+            status.put("error",
+                    reviewed.error().isEmpty()
+                            ? "invalid bearer token"
+                            : "[invalid bearer token, " + reviewed.error() + "]");
             return;
         }
         status.put("authenticated", true);

@@ -1,12 +1,14 @@
 package io.myriad.apiserver.review;
 
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.apiserver.authentication.Authenticator;
 import io.myriad.apiserver.authentication.ServiceAccountTokens;
 import io.myriad.apiserver.authentication.TokenWebhook;
 import io.myriad.apiserver.authentication.User;
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Authenticates the tokens of TokenReviews, for the audiences that they request. */
 public final class TokenReviews {
@@ -21,7 +23,8 @@ public final class TokenReviews {
      * @param webhook the token webhook, or null
      * @param audiences this server's API audiences
      */
-    public TokenReviews(Authenticator authenticator, @Nullable ServiceAccountTokens tokens, @Nullable TokenWebhook webhook, List<String> audiences) {
+    public TokenReviews(Authenticator authenticator, @Nullable ServiceAccountTokens tokens,
+            @Nullable TokenWebhook webhook, List<String> audiences) {
         this.authenticator = authenticator;
         this.tokens = tokens;
         this.webhook = webhook;
@@ -46,6 +49,8 @@ public final class TokenReviews {
             user = authenticator.authenticate(new Authenticator.Credentials(List.of(), token));
             accepted.addAll(audiences);
         }
-        return user == null && webhook != null ? webhook.review(token, requested) : new TokenWebhook.Reviewed(user, accepted, "");
+        return user == null && webhook != null
+                ? webhook.review(token, requested)
+                : new TokenWebhook.Reviewed(user, accepted, "");
     }
 }

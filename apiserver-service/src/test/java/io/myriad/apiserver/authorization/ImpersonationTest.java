@@ -7,6 +7,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.myriad.api.StatusException;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.authentication.User;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,7 +39,7 @@ class ImpersonationTest {
                 return List.of();
             }
         };
-        return new Impersonation(authorizer).apply(wanted,
+        return new Impersonation(authorizer, Features.LATEST).apply(wanted,
                 new Authorizer.Attributes(sender, "list", "x", "", "v1", "pods", "", "", "", ""));
     }
 

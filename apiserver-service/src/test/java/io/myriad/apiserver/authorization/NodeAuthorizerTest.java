@@ -13,6 +13,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.bootstrap.Bootstrap;
 import io.myriad.apiserver.storage.KnownObjects;
@@ -27,7 +28,8 @@ class NodeAuthorizerTest {
     void decidesAsTheRealOne() throws IOException {
         SoftAssertions verdicts = new SoftAssertions();
         KnownObjects objects = new KnownObjects();
-        NodeAuthorizer authorizer = new NodeAuthorizer(objects, Bootstrap.defaultClusterRole("system:node"));
+        NodeAuthorizer authorizer = new NodeAuthorizer(objects,
+                Bootstrap.defaultClusterRole("system:node", Features.LATEST));
         try (BufferedReader reader = new BufferedReader(new InputStreamReader(
                 NodeAuthorizerTest.class.getResourceAsStream("/access/node-authorizer.jsonl"),
                 StandardCharsets.UTF_8))) {
@@ -61,7 +63,8 @@ class NodeAuthorizerTest {
     }
 
     private static Authorizer.Decision list(String node, String selector) {
-        NodeAuthorizer authorizer = new NodeAuthorizer(new KnownObjects(), Bootstrap.defaultClusterRole("system:node"));
+        NodeAuthorizer authorizer = new NodeAuthorizer(new KnownObjects(),
+                Bootstrap.defaultClusterRole("system:node", Features.LATEST));
         User user = new User("system:node:" + node, "", List.of("system:nodes"), Map.of());
         return authorizer.authorize(
                 new Authorizer.Attributes(user, "list", "", "", "v1", "pods", "", "", "", selector));

@@ -25,6 +25,7 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.storage.testing.InMemoryKeyValueStore;
@@ -39,7 +40,7 @@ class BootstrapTest {
     private final Map<String, ObjectNode> objects = new ConcurrentHashMap<>();
     private final AtomicInteger failures = new AtomicInteger();
     private final Bootstrap bootstrap = new Bootstrap(new Lookup(), new Writer(),
-            new Bootstrap.Settings("10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), null),
+            new Bootstrap.Settings(Features.LATEST, "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), null),
             InstantSource.fixed(Instant.parse("2026-03-01T23:59:59Z")));
 
     private static String key(GroupVersionResource resource, String namespace, String name) {
@@ -77,7 +78,8 @@ class BootstrapTest {
     void aClusterGetsARangeOfTheOtherFamily() {
         bootstrap.run();
         new Bootstrap(new Lookup(), new Writer(),
-                new Bootstrap.Settings("10.0.0.1", List.of("10.0.0.0/16", "fd00::/108"), 6443, Map.of(), null),
+                new Bootstrap.Settings(Features.LATEST, "10.0.0.1", List.of("10.0.0.0/16", "fd00::/108"), 6443,
+                        Map.of(), null),
                 InstantSource.system()).run();
         assertThat(objects.get("servicecidrs /kubernetes").path("spec").path("cidrs"))
                 .hasToString("[\"10.0.0.0/16\",\"fd00::/108\"]");
@@ -101,7 +103,7 @@ class BootstrapTest {
                         {"resource":"storageclasses","object":{"apiVersion":"storage.k8s.io/v1","kind":"StorageClass","metadata":{"name":"standard"}}}
                         """);
         new Bootstrap(new Lookup(), new Writer(),
-                new Bootstrap.Settings("10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), file),
+                new Bootstrap.Settings(Features.LATEST, "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), file),
                 InstantSource.system()).run();
         assertThat(objects).containsKey("configmaps kube-public/cluster-info")
                 .as("users may have deleted it").doesNotContainKey("storageclasses /standard");
@@ -117,7 +119,7 @@ class BootstrapTest {
         String updated = "\"" + key + "\":\"true\"";
         Path file = Files.writeString(directory.resolve("objects.jsonl"), line.formatted("", "get"));
         Bootstrap server = new Bootstrap(new Lookup(), new Writer(),
-                new Bootstrap.Settings("10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), file),
+                new Bootstrap.Settings(Features.LATEST, "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), file),
                 InstantSource.system());
         server.run();
 
@@ -138,7 +140,7 @@ class BootstrapTest {
                 """;
         Path file = directory.resolve("objects.jsonl");
         Bootstrap server = new Bootstrap(new Lookup(), new Writer(),
-                new Bootstrap.Settings("10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), file),
+                new Bootstrap.Settings(Features.LATEST, "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), file),
                 InstantSource.system());
         Files.writeString(file, line.replace("UPDATE", ""));
         server.run();
@@ -160,7 +162,7 @@ class BootstrapTest {
                 """;
         Path file = Files.writeString(directory.resolve("objects.jsonl"), line.replace("NAME", "first"));
         Bootstrap server = new Bootstrap(new Lookup(), new Writer(),
-                new Bootstrap.Settings("10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), file),
+                new Bootstrap.Settings(Features.LATEST, "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), file),
                 InstantSource.system());
         server.run();
         try (AutoCloseable following = server.follow(Duration.ofMillis(1))) {

@@ -1,6 +1,8 @@
 package io.myriad.apiserver.client;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,12 +11,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpExchange;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 
 /** A webhook on the loopback that gives the responses it is told to, and keeps the reviews that it has received. */
 public final class MockReviewWebhook implements AutoCloseable {
@@ -64,7 +65,8 @@ public final class MockReviewWebhook implements AutoCloseable {
                     send(exchange, 200, "{");
                     closed.await();
                 }
-                case "oversized" -> send(exchange, 200, "{\"status\":{\"allowed\":true}}" + " ".repeat(OVERSIZED_BYTES));
+                case "oversized" ->
+                    send(exchange, 200, "{\"status\":{\"allowed\":true}}" + " ".repeat(OVERSIZED_BYTES));
                 default -> send(exchange, Integer.parseInt(response.substring(0, 3)), response.substring(3).strip());
             }
         } catch (InterruptedException _) {

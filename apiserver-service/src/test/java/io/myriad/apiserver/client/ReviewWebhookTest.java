@@ -1,23 +1,27 @@
 package io.myriad.apiserver.client;
 
-import io.myriad.api.GroupVersionKind;
-import io.myriad.api.tree.JsonNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicReference;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
-import java.util.concurrent.atomic.AtomicReference;
+
+import io.myriad.api.GroupVersionKind;
+import io.myriad.api.tree.JsonNodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class ReviewWebhookTest {
-    private static final GroupVersionKind KIND = new GroupVersionKind("authorization.k8s.io", "v1", "SubjectAccessReview");
+    private static final GroupVersionKind KIND = new GroupVersionKind("authorization.k8s.io", "v1",
+            "SubjectAccessReview");
     private static final ObjectNode SPEC = JsonNodes.FACTORY.objectNode().put("user", "ann");
 
     @TempDir
@@ -28,9 +32,11 @@ class ReviewWebhookTest {
     void aResponseThatDoesNotEndFailsTheCall(String response, int timeoutSeconds, String problem) throws IOException {
         try (MockReviewWebhook mock = new MockReviewWebhook()) {
             mock.respond(response);
-            ReviewWebhook webhook = new ReviewWebhook(mock.kubeconfig(directory), KIND, Duration.ofSeconds(timeoutSeconds));
+            ReviewWebhook webhook = new ReviewWebhook(mock.kubeconfig(directory), KIND,
+                    Duration.ofSeconds(timeoutSeconds));
 
-            assertThatThrownBy(() -> webhook.review(SPEC)).isInstanceOf(IOException.class).hasMessageContaining(problem);
+            assertThatThrownBy(() -> webhook.review(SPEC)).isInstanceOf(IOException.class)
+                    .hasMessageContaining(problem);
         }
     }
 
@@ -39,7 +45,8 @@ class ReviewWebhookTest {
         try (MockReviewWebhook mock = new MockReviewWebhook()) {
             mock.respond("429", "200 {\"status\": {\"allowed\": true}}");
 
-            JsonNode status = new ReviewWebhook(mock.kubeconfig(directory), KIND, ReviewWebhook.MAX_TIMEOUT).review(SPEC);
+            JsonNode status = new ReviewWebhook(mock.kubeconfig(directory), KIND, ReviewWebhook.MAX_TIMEOUT)
+                    .review(SPEC);
 
             assertThat(status.path("allowed").booleanValue()).isTrue();
             assertThat(mock.received).hasSize(2);

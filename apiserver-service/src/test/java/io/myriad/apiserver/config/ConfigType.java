@@ -1,6 +1,5 @@
 package io.myriad.apiserver.config;
 
-import io.myriad.apiserver.authorization.config.AuthorizationConfiguration;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Locale;
 import io.myriad.apiserver.admission.plugin.AdmissionSettings;
 import io.myriad.apiserver.audit.AuditPolicy;
 import io.myriad.apiserver.authentication.oidc.AuthenticationConfiguration;
+import io.myriad.apiserver.authorization.config.AuthorizationConfiguration;
 import io.myriad.apiserver.encryption.EncryptionConfiguration;
 import io.myriad.apiserver.encryption.KmsPlugins;
 

@@ -1,6 +1,5 @@
 package io.myriad.apiserver.config;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,9 +14,11 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.testing.Await;
@@ -30,6 +31,7 @@ public final class RealApiServer implements AutoCloseable {
     public static final String ISSUER = "https://accounts.example.com";
 
     private final Path directory;
+    private final String program;
     private final String store = "http://127.0.0.1:" + FreePorts.one();
     private final int port = FreePorts.one();
     private final HttpClient client;
@@ -37,6 +39,12 @@ public final class RealApiServer implements AutoCloseable {
     private Process server;
 
     public RealApiServer(Path directory) throws IOException, GeneralSecurityException {
+        this(directory, KubernetesVersion.LATEST);
+    }
+
+    public RealApiServer(Path directory, KubernetesVersion version) throws IOException, GeneralSecurityException {
+        this.program = "kube-apiserver"
+                + (version.equals(KubernetesVersion.LATEST) ? "" : "@" + version.gitVersion().substring(1));
         this.directory = directory;
         CertificateAuthority authority = CertificateAuthority.create("peers", InstantSource.system());
         authority.issueServer("kube-apiserver", List.of("127.0.0.1")).write(directory.resolve("tls.crt"),
@@ -48,22 +56,24 @@ public final class RealApiServer implements AutoCloseable {
                 "--advertise-client-urls=" + store, "--listen-peer-urls=http://127.0.0.1:" + FreePorts.one()));
     }
 
-    private Process run(String program, List<String> flags) throws IOException {
-        List<String> command = new ArrayList<>(List.of(Peers.program(program).toString()));
+    private Process run(String name, List<String> flags) throws IOException {
+        List<String> command = new ArrayList<>(List.of(Peers.program(name).toString()));
         command.addAll(flags);
         return new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
-                .redirectOutput(directory.resolve(program + ".log").toFile()).start();
+                .redirectOutput(directory.resolve(name + ".log").toFile()).start();
     }
 
     /** Replaces the API server by one with other flags; returns whether it serves, or else has exited. */
     public boolean start(String... flags) throws Exception {
         stop(server);
-        server = run("kube-apiserver", Stream.concat(Stream.of(flags), Stream.of("--etcd-servers=" + store, "--etcd-prefix=/" + UUID.randomUUID(),
-                "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none",
-                "--secure-port=" + port, "--tls-cert-file=tls.crt", "--tls-private-key-file=tls.key",
-                "--service-account-issuer=" + ISSUER, "--service-account-key-file=tls.crt",
-                "--service-account-signing-key-file=tls.key", "--service-cluster-ip-range=10.0.0.0/24",
-                "--audit-log-path=audit.log")).toList());
+        server = run(program, Stream.concat(Stream.of(flags),
+                Stream.of("--etcd-servers=" + store, "--etcd-prefix=/" + UUID.randomUUID(),
+                        "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none",
+                        "--secure-port=" + port, "--tls-cert-file=tls.crt", "--tls-private-key-file=tls.key",
+                        "--service-account-issuer=" + ISSUER, "--service-account-key-file=tls.crt",
+                        "--service-account-signing-key-file=tls.key", "--service-cluster-ip-range=10.0.0.0/24",
+                        "--audit-log-path=audit.log"))
+                .toList());
         Await.until("kube-apiserver serves or exits", Duration.ofMinutes(3), () -> !server.isAlive()
                 || log().contains("Serving securely"));
         return server.isAlive();
@@ -71,7 +81,7 @@ public final class RealApiServer implements AutoCloseable {
 
     /** What the API server has logged. */
     public String log() throws IOException {
-        return Files.readString(directory.resolve("kube-apiserver.log"), StandardCharsets.ISO_8859_1);
+        return Files.readString(directory.resolve(program + ".log"), StandardCharsets.ISO_8859_1);
     }
 
     /** Returns a client that trusts the server. */

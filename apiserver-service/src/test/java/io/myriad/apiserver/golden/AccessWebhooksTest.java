@@ -1,29 +1,32 @@
 package io.myriad.apiserver.golden;
 
-import io.myriad.apiserver.client.MockReviewWebhook;
-import io.myriad.apiserver.config.RealApiServer;
-import io.myriad.apiserver.config.RecordedCase;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.apiserver.client.MockReviewWebhook;
+import io.myriad.apiserver.config.RealApiServer;
+import io.myriad.apiserver.config.RecordedCase;
 import io.myriad.testing.Await;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** Token and authorization webhooks have the effects that {@code webhooks.txt} records of kube-apiserver. */
 class AccessWebhooksTest {
@@ -57,13 +60,16 @@ class AccessWebhooksTest {
                 {type: Webhook, name: %s, webhook: {timeout: 3s, %s, connectionInfo: {type: KubeConfigFile, kubeConfigFile: "%s"},
                   matchConditionSubjectAccessReviewVersion: v1,
                   matchConditions: [{expression: "%s"}, {expression: "request.user.startsWith('%s')"}]}}\
-                """.formatted(name, settings, mock.kubeconfig(directory), condition, name);
+                """
+                .formatted(name, settings, mock.kubeconfig(directory), condition, name);
     }
 
     private String[] flags() throws IOException {
         String deny = "failurePolicy: Deny, subjectAccessReviewVersion: v1";
-        return new String[]{"--api-audiences=api", "--authentication-token-webhook-config-file=" + mock.kubeconfig(directory),
-                "--token-auth-file=" + Files.writeString(directory.resolve("tokens.csv"), "admin,admin,1,system:masters\n"),
+        return new String[]{"--api-audiences=api",
+                "--authentication-token-webhook-config-file=" + mock.kubeconfig(directory),
+                "--token-auth-file="
+                        + Files.writeString(directory.resolve("tokens.csv"), "admin,admin,1,system:masters\n"),
                 "--authorization-config=" + writeConfiguration(webhook("deny", deny, "true"),
                         webhook("open", "failurePolicy: NoOpinion, subjectAccessReviewVersion: v1beta1", "true"),
                         webhook("uncached", deny + ", cacheAuthorizedRequests: false", "true"),
@@ -79,7 +85,8 @@ class AccessWebhooksTest {
     }
 
     private void awaitReady() {
-        Await.until("the server is ready", Duration.ofMinutes(2), () -> send("admin", "", "/readyz", "").statusCode() == 200);
+        Await.until("the server is ready", Duration.ofMinutes(2),
+                () -> send("admin", "", "/readyz", "").statusCode() == 200);
     }
 
     private HttpResponse<String> send(String token, String user, String path, String body) throws Exception {
@@ -107,19 +114,26 @@ class AccessWebhooksTest {
             case "token" -> {
                 send(name, "", "/version", "");
                 HttpResponse<String> self = send(name, "", REVIEWS + "selfsubjectreviews", "{}");
-                yield (self.statusCode() == 201 ? status(self) : self.statusCode()) + ", calls: " + mock.received.size();
+                yield (self.statusCode() == 201 ? status(self) : self.statusCode()) + ", calls: "
+                        + mock.received.size();
             }
             case "review" -> status(send("admin", "", REVIEWS + "tokenreviews",
                     "{\"spec\": {\"token\": \"%s\", \"audiences\": [\"%s\"]}}".formatted(name, columns.get(1))))
                     + " for " + lastReceived(name);
             case "access" -> "pods: " + send("admin", name, "/api/v1/pods", "").statusCode() + ", version: "
-                    + send("admin", name, "/version", "").statusCode() + ", pods again: " + send("admin", name, "/api/v1/pods", "").statusCode()
-                    + ", calls: " + mock.received.size() + ", " + status(send("admin", "", ACCESS_REVIEWS + "subjectaccessreviews",
-                            "{\"spec\": {\"user\": \"%s\", \"nonResourceAttributes\": {\"verb\": \"get\", \"path\": \"/a\"}}}".formatted(name)));
+                    + send("admin", name, "/version", "").statusCode() + ", pods again: "
+                    + send("admin", name, "/api/v1/pods", "").statusCode()
+                    + ", calls: " + mock.received.size() + ", "
+                    + status(send("admin", "", ACCESS_REVIEWS + "subjectaccessreviews",
+                            "{\"spec\": {\"user\": \"%s\", \"nonResourceAttributes\": {\"verb\": \"get\", \"path\": \"/a\"}}}"
+                                    .formatted(name)));
             case "sent" -> {
                 boolean review = columns.get(2).startsWith("{");
                 send("admin", review ? "" : name, review ? ACCESS_REVIEWS + "subjectaccessreviews" : columns.get(2),
-                        review ? "{\"spec\": {\"user\": \"%s\", \"resourceAttributes\": %s}}".formatted(name, columns.get(2)) : "");
+                        review
+                                ? "{\"spec\": {\"user\": \"%s\", \"resourceAttributes\": %s}}".formatted(name,
+                                        columns.get(2))
+                                : "");
                 yield lastReceived(name);
             }
             default -> throw new IllegalArgumentException(one.toString());
@@ -128,7 +142,8 @@ class AccessWebhooksTest {
 
     private String lastReceived(String name) {
         JsonNode review = mock.received.getLast();
-        return review.path("apiVersion").stringValue() + " " + JSON.writeValueAsString(review.path("spec")).replace(name, "NAME");
+        return review.path("apiVersion").stringValue() + " "
+                + JSON.writeValueAsString(review.path("spec")).replace(name, "NAME");
     }
 
     @Test
@@ -137,20 +152,24 @@ class AccessWebhooksTest {
             RecordedCase.record(getClass(), TABLE, this::verdict);
 
             mock.respond("200 {\"status\": {\"authenticated\": true}}");
-            assertThat(send("nameless", "", "/version", "").statusCode()).as("kube-apiserver accepts a user without a name").isEqualTo(401);
-            assertThat(status(send("admin", "ann", ACCESS_REVIEWS + "selfsubjectrulesreviews", "{\"spec\": {\"namespace\": \"default\"}}")))
+            assertThat(send("nameless", "", "/version", "").statusCode())
+                    .as("kube-apiserver accepts a user without a name").isEqualTo(401);
+            assertThat(status(send("admin", "ann", ACCESS_REVIEWS + "selfsubjectrulesreviews",
+                    "{\"spec\": {\"namespace\": \"default\"}}")))
                     .contains("\"incomplete\":true");
 
             mock.respond("200 {\"status\": {\"allowed\": true}}");
             writeConfiguration(webhook("added", "failurePolicy: Deny, subjectAccessReviewVersion: v1", "true"));
-            Await.until("the file is reloaded", Duration.ofSeconds(30), () -> send("admin", "added", "/api/v1/pods", "").statusCode() == 200);
+            Await.until("the file is reloaded", Duration.ofSeconds(30),
+                    () -> send("admin", "added", "/api/v1/pods", "").statusCode() == 200);
             assertThat(send("admin", "deny", "/api/v1/pods", "").statusCode()).isEqualTo(403);
         }
     }
 
     @Test
     void flagsConfigureAWebhookAfterTheOtherModes() throws Exception {
-        try (GoldenServer _ = start(flags()[2], "--authorization-mode=RBAC,Webhook", "--authorization-webhook-cache-authorized-ttl=0",
+        try (GoldenServer _ = start(flags()[2], "--authorization-mode=RBAC,Webhook",
+                "--authorization-webhook-cache-authorized-ttl=0",
                 "--authorization-webhook-config-file=" + mock.kubeconfig(directory))) {
             mock.respond("200 {\"status\": {\"allowed\": true}}", "503");
 

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -70,12 +71,16 @@ final class GoldenCase {
         }
     }
 
-    private static @Nullable String compare(JsonNode expected, JsonNode answer, String at) {
+    private @Nullable String compare(JsonNode expected, JsonNode answer, String at) {
         if (expected.isMissingNode()) {
             // A step that only waits, or starts a watch that a later step awaits.
             return null;
         }
         int code = answer.path("code").intValue(0);
+        if (code == 422 && definition.path("ignoreCauses").booleanValue(false)) {
+            Stream.of(expected, answer).filter(one -> one.path("body").isObject())
+                    .forEach(one -> one.path("body").asObject().remove("details"));
+        }
         boolean better = expected.path("code").intValue(0) == 500 && (code == 400 || code == 422);
         return better ? null : Difference.first(expected, answer, at);
     }

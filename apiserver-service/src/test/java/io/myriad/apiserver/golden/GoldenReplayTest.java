@@ -47,7 +47,7 @@ class GoldenReplayTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"defaulting", "validation", "updates", "rules", "patch", "apply", "custom", "semantics",
-            "requests"})
+            "requests", "versioned"})
     void answersLikeTheRealServer(String file) throws Exception {
         Map<String, String> listed = listed(file);
         Map<Boolean, List<JsonNode>> cases = cases(file).stream()
@@ -123,7 +123,7 @@ class GoldenReplayTest {
         return cases;
     }
 
-    private static Map<String, String> listed(String file) {
+    static Map<String, String> listed(String file) {
         Map<String, String> listed = new LinkedHashMap<>();
         for (String line : lines("differences.txt")) {
             String[] parts = line.split(" ", 3);

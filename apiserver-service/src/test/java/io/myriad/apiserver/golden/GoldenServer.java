@@ -1,6 +1,5 @@
 package io.myriad.apiserver.golden;
 
-import tools.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -21,6 +20,7 @@ import javax.net.ssl.TrustManagerFactory;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
+import tools.jackson.databind.JsonNode;
 
 import io.myriad.apiserver.ApiserverApplication;
 import io.myriad.certificates.CertificateAuthority;
@@ -82,7 +82,7 @@ final class GoldenServer implements AutoCloseable {
                         "127.0.0.1", "--endpoint-reconciler-type", "none", "--tls-cert-file",
                         directory.resolve("apiserver.crt").toString(), "--tls-private-key-file",
                         directory.resolve("apiserver.key").toString(), "--client-ca-file",
-                        directory.resolve("ca.crt").toString(), 
+                        directory.resolve("ca.crt").toString(),
                         "--service-account-issuer", "https://kubernetes.default.svc", "--service-account-key-file",
                         directory.resolve("sa.pub").toString(), "--service-account-signing-key-file",
                         directory.resolve("sa.key").toString(), "--service-cluster-ip-range", serviceRanges,

@@ -1,6 +1,7 @@
 package io.myriad.apiserver.golden;
 
 import org.junit.jupiter.api.Test;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Replays {@code plugins.cases} with the admission plugins that are disabled by default. */

@@ -29,6 +29,7 @@ import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.selector.FieldSelector;
 import io.myriad.api.selector.LabelSelector;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.allocation.AddressObjects;
 import io.myriad.apiserver.allocation.AddressRange;
@@ -162,7 +163,8 @@ class RecordedVerdictsTest {
 
     private void agree(List<JsonNode> definitions) {
         ResourceCatalog catalog = catalog();
-        Registry plain = new Registry(new AdmissionChain(List.of()), new SchemaOwnership(catalog::state, clock),
+        Registry plain = new Registry(Features.LATEST, new AdmissionChain(List.of()),
+                new SchemaOwnership(catalog::state, clock),
                 EVERYTHING, clock, new Random(1));
         Registry registry = plain.withHooks(hooks(catalog::state, plain));
         Map<String, String> differences = new TreeMap<>();
@@ -254,14 +256,14 @@ class RecordedVerdictsTest {
                 new RegistryWriter(catalog, registry), random),
                 new PortBitmap(new InMemoryKeyValueStore(random), "/registry/ranges/servicenodeports", 30000, 32767,
                         random));
-        WriteHooks devices = new DeviceAccessHooks(lookup, EVERYTHING);
+        WriteHooks devices = new DeviceAccessHooks(lookup, EVERYTHING, Features.LATEST);
         return Map.of("services", services, "resourceclaims", devices, "resourceclaimtemplates", devices);
     }
 
     private ResourceCatalog catalog() {
         InMemoryStore store = new InMemoryStore();
         Map<String, ObjectStorage> byPrefix = new HashMap<>();
-        return new BuiltinCatalog(schema, Map.of(), (resource, strategy) -> {
+        return new BuiltinCatalog(Features.LATEST, Map.of(), (resource, strategy) -> {
             StoredKind stored;
             try {
                 stored = keys.builtin(resource);

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.schema.Resource;
-import io.myriad.api.schema.Schema;
 import io.myriad.api.selector.FieldSelector;
 import io.myriad.api.selector.LabelSelector;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
@@ -56,7 +56,8 @@ class CollectionDeleterTest {
     @Test
     void onlyWhatHasChangedSinceTheListIsReadAgain() {
         ResourceCatalog.State catalog = catalog().state();
-        Registry registry = new Registry(new AdmissionChain(List.of()), new SchemaOwnership(() -> catalog, clock),
+        Registry registry = new Registry(Features.LATEST, new AdmissionChain(List.of()),
+                new SchemaOwnership(() -> catalog, clock),
                 EVERYTHING, clock, new Random(1));
         ServedResource configMaps = catalog.served(new GroupVersionResource("", "v1", "configmaps"));
         for (String name : List.of("changed", "deleted", "same", "same-too")) {
@@ -90,7 +91,7 @@ class CollectionDeleterTest {
         InMemoryStore store = new InMemoryStore();
         StorageKeys keys = new StorageKeys("/registry/");
         Strategies strategies = new Strategies(clock);
-        return new BuiltinCatalog(Schema.builtin(), Map.of(), (resource, strategy) -> {
+        return new BuiltinCatalog(Features.LATEST, Map.of(), (resource, strategy) -> {
             if (!resource.name().groupResource().equals("configmaps")) {
                 return null;
             }

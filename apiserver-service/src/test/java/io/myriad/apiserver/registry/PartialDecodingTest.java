@@ -17,6 +17,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.patch.MergePatch;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.kind.core.pod.PodStrategy;
@@ -81,7 +82,7 @@ class PartialDecodingTest {
         String step() {
             ServedResource served = memory.resource("", "v1", "pods");
             ServedResource pods = general
-                    ? new ServedResource(served.resource(), new PodStrategy(() -> now),
+                    ? new ServedResource(served.resource(), new PodStrategy(() -> now, Features.LATEST),
                             served.storage(), served.form().withoutLazyDecoding(), null)
                     : served;
             try {

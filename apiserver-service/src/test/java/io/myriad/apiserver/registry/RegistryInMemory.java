@@ -9,7 +9,7 @@ import java.util.function.Function;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.schema.Resource;
-import io.myriad.api.schema.Schema;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
@@ -51,7 +51,7 @@ final class RegistryInMemory {
     RegistryInMemory(Set<String> resources, AdmissionChain admission, InstantSource clock,
             Function<Resource, ObjectStorage> storages) {
         StorageKeys keys = new StorageKeys("/registry/");
-        catalog = new BuiltinCatalog(Schema.builtin(), Map.of(), (resource, strategy) -> {
+        catalog = new BuiltinCatalog(Features.LATEST, Map.of(), (resource, strategy) -> {
             String name = resource.name().groupResource();
             if (!resources.contains(name)) {
                 return null;
@@ -60,7 +60,8 @@ final class RegistryInMemory {
             return new StorageProvider.Stored(storages.apply(resource),
                     stored.kind(), stored.encoding());
         }, new Strategies(clock)::of).build().state();
-        registry = new Registry(admission, new SchemaOwnership(() -> catalog, clock), new Everything(), clock,
+        registry = new Registry(Features.LATEST, admission, new SchemaOwnership(() -> catalog, clock), new Everything(),
+                clock,
                 new Random(1));
     }
 

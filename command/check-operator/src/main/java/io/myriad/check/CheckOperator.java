@@ -1,6 +1,5 @@
 package io.myriad.check;
 
-import io.myriad.local.cluster.ServiceKind;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -29,6 +28,7 @@ import io.myriad.check.run.Traffic;
 import io.myriad.control.client.TransportException;
 import io.myriad.files.FileErrors;
 import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.settings.ClusterSize;
 import io.myriad.local.settings.ExtraFlags;
 import io.myriad.model.pool.NodePools;
@@ -99,7 +99,8 @@ public final class CheckOperator {
                 "Starting a cluster, and installing " + Listing.count(installation.manifests().size(), "manifest"),
                 _ -> {
                     ControlPlane cluster = ControlPlane.start(directory,
-                            new ClusterOptions(NodePools.of(ClusterSize.defaultPool(NODES)), List.of("*"),
+                            new ClusterOptions(request.version(), NodePools.of(ClusterSize.defaultPool(NODES)),
+                                    List.of("*"),
                                     FLAGS));
                     ClusterRunner started = new ClusterRunner(cluster, traffic.get(), installation, request,
                             directory.root().resolve("operator"));

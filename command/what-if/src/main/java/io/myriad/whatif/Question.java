@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.analysis.NodeInfo;
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.files.ControlCharacters;
 import io.myriad.importer.Importer;
 import io.myriad.importer.copy.Copy;
@@ -49,6 +50,7 @@ final class Question implements AutoCloseable {
     private final WhatIfRequest request;
     private final Cluster cluster;
     private final Progress progress;
+    private KubernetesVersion version = KubernetesVersion.LATEST;
     private final Scenario scenario;
     private final Manifests manifests;
     private final List<Profile> profiles;
@@ -86,6 +88,8 @@ final class Question implements AutoCloseable {
     WhatIfResponse answer() throws IOException, InterruptedException {
         Copy copy = Importer.read(ImportSource.ofArguments(request.source()), progress);
         progress.line(copy.report().text());
+        version = KubernetesVersion.find(request.kubernetesVersion()).orElse(copy.report().sourceVersion().nearest());
+        progress.line(copy.report().sourceVersion().describeCopy(version));
         Source source = new Source(copy,
                 request.poolLabel().isEmpty() ? NodeInfo.POOL_LABELS : List.of(request.poolLabel(), NodePool.LABEL));
         if (request.loseEach().isEmpty()) {
@@ -108,7 +112,8 @@ final class Question implements AutoCloseable {
     private Outcome rehearse(String title, Plan plan) throws IOException, InterruptedException {
         RunningCopy copy = progress.step("Starting the copy", step -> {
             close();
-            return new RunningCopy(cluster, plan, manifests, schedulers, Duration.ofMillis(request.waitMillis()));
+            return new RunningCopy(cluster.with(version), plan, manifests, schedulers,
+                    Duration.ofMillis(request.waitMillis()));
         });
         running = copy;
         return progress.step(title, step -> Rehearsal.run(plan, copy, step::detail));

@@ -66,7 +66,8 @@ final class QuestionTest {
                 new WhatIfRequest.Upgrade(all.apply("upgrade"), one.apply("surge", "1"),
                         one.apply("max-unavailable", "0"),
                         one.apply("surge-zone", ""), one.apply("replace-with", "")),
-                one.apply("lose-each", ""), one.apply("pools", ""), "", List.of(), List.of(), false, 120_000, true, "");
+                one.apply("lose-each", ""), one.apply("pools", ""), "", List.of(), List.of(), false, 120_000, true, "",
+                "");
         Cluster copy = Clusters.of(Map.of("MYRIAD_HOME", directory.toString()))
                 .create(ClusterSettings.resolve(Map.of(Setting.NODES, "0"), Map.of(), Optional.empty()),
                         directory.resolve("kubeconfig"), new Random())

@@ -16,6 +16,7 @@ import io.myriad.api.StatusReason;
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.JsonValues;
+import io.myriad.api.version.Feature;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.PatchType;
@@ -368,6 +369,9 @@ public final class DeploymentController implements LoopController {
         JsonNode known = tree.path("metadata").path("annotations").path(Annotations.REVISION);
         String revision = decision.revision();
         boolean newRevision = revision != null && !revision.equals(known.asString(""));
+        if (!context.features().isEnabled(Feature.DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS)) {
+            decision.status().remove("terminatingReplicas");
+        }
         if (!newRevision && JsonValues.equal(tree.path("status"), decision.status())) {
             return;
         }

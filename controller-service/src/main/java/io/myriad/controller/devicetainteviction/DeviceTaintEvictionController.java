@@ -17,6 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
+import io.myriad.api.version.Feature;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ListPage;
 import io.myriad.control.client.Selection;
@@ -55,7 +56,8 @@ public final class DeviceTaintEvictionController implements LoopController {
     private final Informer<Pod> pods;
     private final Informer<AllocatedClaim> claims;
     private final Informer<PoolSlice> slices;
-    private final Informer<TaintRule> rules;
+    /** Null if DeviceTaintRules are disabled. */
+    private final @Nullable Informer<TaintRule> rules;
     private final ControlLoop<Work> loop;
     private final Set<ObjectKey> scheduled = ConcurrentHashMap.newKeySet();
     /** The number of pods evicted by each rule, by rule UID. */
@@ -71,16 +73,24 @@ public final class DeviceTaintEvictionController implements LoopController {
                 .indexed(AllocatedClaim.BY_POD, AllocatedClaim.BY_POOL));
         this.slices = context.informers()
                 .own(InformerSpec.of(SLICES, object -> PoolSlice.of(object.tree())).indexed(PoolSlice.BY_POOL));
-        this.rules = context.informers().own(InformerSpec.of(RULES, object -> TaintRule.of(object.tree())));
+        this.rules = context.serves(Feature.DRA_DEVICE_TAINT_RULES, RULES)
+                ? context.informers().own(InformerSpec.of(RULES, object -> TaintRule.of(object.tree())))
+                : null;
         this.loop = new ControlLoop<>(context, workers,
-                () -> Stream.concat(rules.keys().stream().map(key -> new Work(false, key)),
+                () -> Stream.concat(rules().stream().map(rule -> new Work(false, ObjectKey.of(rule.name()))),
                         claims.indexKeys(AllocatedClaim.BY_POD).stream().map(DeviceTaintEvictionController::pod))
                         .toList(),
                 this::reconcile);
         pods.addHandler(new PodHandler());
         claims.addHandler(new ClaimHandler());
         slices.addHandler(new SliceHandler());
-        rules.addHandler(new RuleHandler());
+        if (rules != null) {
+            rules.addHandler(new RuleHandler());
+        }
+    }
+
+    private Collection<TaintRule> rules() {
+        return rules == null ? List.of() : rules.values();
     }
 
     private static GroupVersionResource resource(String name) {
@@ -192,7 +202,7 @@ public final class DeviceTaintEvictionController implements LoopController {
             scheduled.remove(key);
             return Requeue.NONE;
         }
-        Eviction eviction = eviction(pod, key, rules.values().stream().filter(TaintRule::evicts).toList());
+        Eviction eviction = eviction(pod, key, rules().stream().filter(TaintRule::evicts).toList());
         if (eviction == null) {
             if (scheduled.remove(key)) {
                 record(pod, "Cancelling deletion");
@@ -208,7 +218,7 @@ public final class DeviceTaintEvictionController implements LoopController {
         DISRUPTION.evict(pod, context.client(), now);
         scheduled.remove(key);
         deletions.increment();
-        for (TaintRule rule : rules.values()) {
+        for (TaintRule rule : rules()) {
             if (eviction.rules().contains(rule.uid())) {
                 evicted.merge(rule.uid(), 1, Integer::sum);
                 loop.enqueueAfter(new Work(false, ObjectKey.of(rule.name())), REPORT_PERIOD.toMillis());
@@ -236,7 +246,7 @@ public final class DeviceTaintEvictionController implements LoopController {
     }
 
     private Requeue reconcileRule(ObjectKey key) {
-        TaintRule rule = rules.get(key);
+        TaintRule rule = rules == null ? null : rules.get(key);
         if (rule == null) {
             return Requeue.NONE;
         }

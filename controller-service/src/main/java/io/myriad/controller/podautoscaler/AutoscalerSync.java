@@ -98,7 +98,9 @@ final class AutoscalerSync {
             if (rescale) {
                 update(path, scale, wanted, current);
                 history.scaled(current, wanted.replicas, now);
-                noteScaledToZero(range, wanted.replicas);
+                if (tools.options.scalesToZero()) {
+                    noteScaledToZero(range, wanted.replicas);
+                }
                 status.put("lastScaleTime", Timestamps.format(now));
             }
             report(current, wanted.replicas);
@@ -274,7 +276,11 @@ final class AutoscalerSync {
     }
 
     private void report(int current, int desired) {
-        status.put("observedGeneration", generation).put("currentReplicas", current).put("desiredReplicas", desired);
+        // Without HPAGeneration, an autoscaler has no generation.
+        if (generation > 0) {
+            status.put("observedGeneration", generation);
+        }
+        status.put("currentReplicas", current).put("desiredReplicas", desired);
         status.remove("currentMetrics");
         if (!measured.isEmpty()) {
             ArrayNode metrics = status.putArray("currentMetrics");

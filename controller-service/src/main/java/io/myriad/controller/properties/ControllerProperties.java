@@ -13,6 +13,8 @@ import static io.myriad.flags.FlagValues.requireRange;
 /** Which controllers run, and the settings of those without a record of their own. */
 @ConfigurationProperties("myriad.controller")
 public record ControllerProperties(
+        List<String> emulatedVersion,
+        List<String> featureGates,
         List<String> controllers,
         int mirroringMaxEndpointsPerSubset,
         int terminatedPodGcThreshold,

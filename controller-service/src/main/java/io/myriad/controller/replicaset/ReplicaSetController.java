@@ -15,6 +15,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
 import io.myriad.api.value.JsonValues;
+import io.myriad.api.version.Feature;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.TransportException;
@@ -212,8 +213,10 @@ public final class ReplicaSetController implements LoopController {
 
         private void report(String failure, Instant now) {
             ObjectNode status = ReplicaSetPlan.status(tree, active, terminating, failure, now);
-            if (variant == Variant.REPLICATION_CONTROLLER) {
-                status.remove("terminatingReplicas"); // this kind has no such field
+            // A ReplicationController has no such field.
+            if (variant == Variant.REPLICATION_CONTROLLER
+                    || !context.features().isEnabled(Feature.DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS)) {
+                status.remove("terminatingReplicas");
             }
             if (JsonValues.equal(tree.path("status"), status)) {
                 return;

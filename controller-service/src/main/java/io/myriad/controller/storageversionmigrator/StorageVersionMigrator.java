@@ -37,7 +37,7 @@ import io.myriad.controller.model.Conditions;
  * stopped.
  */
 public final class StorageVersionMigrator implements LoopController {
-    private static final GroupVersionResource MIGRATIONS = new GroupVersionResource("storagemigration.k8s.io", "v1",
+    public static final GroupVersionResource MIGRATIONS = new GroupVersionResource("storagemigration.k8s.io", "v1",
             "storageversionmigrations");
     private static final Set<String> VERBS = Set.of("update", "patch", "list");
     private static final Set<StatusReason> TRANSIENT = Set.of(StatusReason.SERVER_TIMEOUT, StatusReason.TIMEOUT,

@@ -7,6 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
+import io.myriad.api.version.Feature;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ListPage;
@@ -93,7 +94,8 @@ public final class ClaimProtectionController implements LoopController {
             return Requeue.NONE;
         }
         List<Pod> users = pods.byIndex(ClusterInformers.PODS_BY_CLAIM, key.toString());
-        if (!claim.meta().terminating() && claim.fields().phase().equals("Bound")) {
+        if (!claim.meta().terminating() && claim.fields().phase().equals("Bound")
+                && context.features().isEnabled(Feature.PERSISTENT_VOLUME_CLAIM_UNUSED_SINCE_TIME)) {
             boolean used = users.stream().anyMatch(pod -> ClaimUsage.uses(pod, claim));
             ApiErrors.ignoreNotFound(() -> say(key, claim, used));
         }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import io.myriad.api.version.Features;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ClientOptions;
 import io.myriad.control.client.Credentials;
@@ -37,7 +38,7 @@ class ControlLoopTest {
     private final AtomicLong nanos = new AtomicLong();
     private final List<Runnable> afterStart = new ArrayList<>();
     private final BlockingQueue<String> reconciled = new LinkedBlockingQueue<>();
-    private final ControlLoop<String> loop = new ControlLoop<>(new ControllerContext("test", client,
+    private final ControlLoop<String> loop = new ControlLoop<>(new ControllerContext("test", Features.LATEST, client,
             new ClusterInformers(new InformerFactory(client, registry)), registry, InstantSource.system(),
             nanos::get, new Random(1), afterStart::add), 1, () -> EVERYTHING, key -> {
                 reconciled.add(key);

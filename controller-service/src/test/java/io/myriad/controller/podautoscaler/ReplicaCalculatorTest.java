@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class ReplicaCalculatorTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final AutoscalerOptions OPTIONS = new AutoscalerOptions(15_000, Duration.ofMinutes(5), 0.1,
-            Duration.ofMinutes(2), Duration.ofSeconds(10));
+            Duration.ofMinutes(2), Duration.ofSeconds(10), true);
 
     /**
      * Each pod is written as its usage in thousandths of a processor, with {@code -} for none, and {@code !} behind it when it

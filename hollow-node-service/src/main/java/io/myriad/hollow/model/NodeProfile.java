@@ -5,6 +5,7 @@ import java.util.Map;
 
 import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Quantity;
+import io.myriad.api.version.Features;
 
 /**
  * The configuration shared by all simulated nodes.
@@ -22,12 +23,11 @@ import io.myriad.api.value.Quantity;
  * @param kubeletPort the port of the kubelet API
  * @param clusterRanges the cluster CIDRs from which new nodes take their pod CIDRs, one per IP family; may be empty
  * @param kubemark whether each kubelet acts independently of the others, so that nothing is batched or shared
+ * @param features the emulated version and its feature gates
  */
 public record NodeProfile(String namePrefix, long milliCpu, long memoryBytes, int pods, int leaseDurationSeconds,
         long statusIntervalMillis, long podStartMillis, long podStopMillis, boolean tainted,
-        String kubeletHost, int kubeletPort, List<Cidr> clusterRanges, boolean kubemark) {
-    /** The kubelet version that the nodes report. */
-    public static final String KUBELET_VERSION = "v1.37.2";
+        String kubeletHost, int kubeletPort, List<Cidr> clusterRanges, boolean kubemark, Features features) {
 
     /** The largest pod capacity that a node's pod CIDRs are sized for. */
     public static final int PODS_MAX = 32_000;

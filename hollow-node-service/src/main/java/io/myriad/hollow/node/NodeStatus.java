@@ -15,6 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Quantity;
 import io.myriad.api.value.Timestamps;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.hollow.model.NodeAddresses;
 import io.myriad.hollow.model.NodeProfile;
 import io.myriad.hollow.model.NodeResources;
@@ -33,8 +35,8 @@ record NodeStatus(NodeProfile profile, NodeState node, NodeResources resources, 
             "kubeletVersion", "operatingSystem", "architecture");
     private static final String RUNTIME = SimulatedNodes.RUNTIME_PREFIX + "0.1.0";
     /** The features that a node must declare for the scheduler to place pods that use them. */
-    private static final List<String> FEATURES = List.of("InPlacePodLevelResourcesVerticalScaling",
-            "InPlacePodVerticalScalingInitContainers", "RestartAllContainersOnContainerExits");
+    private static final List<Feature> FEATURES = List.of(Feature.IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING,
+            Feature.IN_PLACE_POD_VERTICAL_SCALING_INIT_CONTAINERS, Feature.RESTART_ALL_CONTAINERS_ON_CONTAINER_EXITS);
 
     /** Whether the Node's status names this process as its kubelet. */
     static boolean namesThisProcess(NodeProfile profile, NodeState node) {
@@ -42,6 +44,13 @@ record NodeStatus(NodeProfile profile, NodeState node, NodeResources resources, 
                 .findFirst().orElse("");
         return node.reported().simulated() && node.reported().kubeletPort() == profile.kubeletPort()
                 && host.equals(profile.kubeletHost());
+    }
+
+    private List<String> declaredFeatures() {
+        Features enabled = profile.features();
+        return enabled.isEnabled(Feature.NODE_DECLARED_FEATURES)
+                ? FEATURES.stream().filter(enabled::isEnabled).map(Feature::gate).toList()
+                : List.of();
     }
 
     private static boolean isDns(NodeAddresses.Entry entry) {
@@ -52,7 +61,7 @@ record NodeStatus(NodeProfile profile, NodeState node, NodeResources resources, 
     boolean isComplete() {
         NodeState.Reported reported = node.reported();
         return resources.equals(node.resources()) && namesThisProcess(profile, node) && !reported.pending()
-                && reported.info().size() == INFO_FIELDS.size() && reported.features().containsAll(FEATURES)
+                && reported.info().size() == INFO_FIELDS.size() && reported.features().containsAll(declaredFeatures())
                 && addresses().equals(node.addresses().entries());
     }
 
@@ -75,9 +84,9 @@ record NodeStatus(NodeProfile profile, NodeState node, NodeResources resources, 
         Map<String, String> defaults = defaultInfo();
         INFO_FIELDS.stream().filter(field -> !node.reported().info().contains(field))
                 .forEach(field -> info.put(field, defaults.get(field)));
-        Set<String> features = new TreeSet<>(FEATURES);
+        Set<String> features = new TreeSet<>(declaredFeatures());
         features.addAll(node.reported().features());
-        features.forEach(status.putArray("declaredFeatures")::add);
+        features.forEach(feature -> status.withArrayProperty("declaredFeatures").add(feature));
         if (node.reported().pending()) {
             status.put("phase", "Running");
         }
@@ -97,7 +106,7 @@ record NodeStatus(NodeProfile profile, NodeState node, NodeResources resources, 
         String machine = UUID.nameUUIDFromBytes((node.name() + node.uid()).getBytes(StandardCharsets.UTF_8)).toString();
         return Map.of("machineID", machine.replace("-", ""), "systemUUID", machine, "bootID", machine,
                 "kernelVersion", System.getProperty("os.version", "unknown"), "osImage", "Myriad hollow node",
-                "kubeletVersion", NodeProfile.KUBELET_VERSION, "operatingSystem", node.os(),
+                "kubeletVersion", profile.features().version().gitVersion(), "operatingSystem", node.os(),
                 "architecture", node.architecture());
     }
 

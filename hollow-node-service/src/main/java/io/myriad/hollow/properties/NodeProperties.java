@@ -13,6 +13,8 @@ import static io.myriad.flags.FlagValues.requireRange;
 /** The simulated nodes and the behaviour of their pods. */
 @ConfigurationProperties("myriad.hollow-nodes")
 public record NodeProperties(
+        List<String> emulatedVersion,
+        List<String> featureGates,
         int nodes,
         String nodeNamePrefix,
         int shardIndex,

@@ -29,6 +29,7 @@ import io.myriad.api.schema.Schema;
 import io.myriad.api.testing.Encodings;
 import io.myriad.api.value.Cidr;
 import io.myriad.api.value.Timestamps;
+import io.myriad.api.version.Features;
 import io.myriad.hollow.api.EventType;
 import io.myriad.hollow.api.NodeApi;
 import io.myriad.hollow.api.NodeInput;
@@ -79,7 +80,8 @@ final class FakeCluster {
             registrations.add(new NodeRegistration(prefix + i, i, node -> {}));
         }
         return start(new NodeProfile(prefix, 32_000, 256L << 30, 110, 40, 300_000, 100, 100, false, "127.0.0.1", port,
-                List.of(clusterRanges).stream().map(Cidr::parse).toList(), false), shard, registrations);
+                List.of(clusterRanges).stream().map(Cidr::parse).toList(), false, Features.LATEST), shard,
+                registrations);
     }
 
     Simulator start(NodeProfile profile, Shard shard, List<NodeRegistration> registrations) {

@@ -7,6 +7,7 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import io.myriad.api.version.Features;
 import io.myriad.hollow.api.FakeNodeApi;
 import io.myriad.hollow.api.NodeInput;
 import io.myriad.hollow.model.BehaviorRules;
@@ -29,7 +30,7 @@ class KubemarkKubeletTest extends NodeLoopFixture {
     void startTwoNodes() {
         loop = new NodeLoop(
                 new NodeProfile("node-", 32_000, 256L << 30, 1_000, 40, 300_000, 100, 200, false, "127.0.0.1", 10250,
-                        List.of(), true),
+                        List.of(), true, Features.LATEST),
                 Shard.ALL, FakeNodeApi.nodes(2), api, api, () -> START.plusMillis(now), new Random(1), now);
         exist(manifest(0), manifest(1));
         api.take();

@@ -10,6 +10,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Cidr;
+import io.myriad.api.version.Features;
 import io.myriad.hollow.api.FakeNodeApi;
 import io.myriad.hollow.api.NodeInput;
 import io.myriad.hollow.model.NodeProfile;
@@ -31,7 +32,7 @@ public abstract class NodeLoopFixture {
 
     public static NodeProfile profile(long podStartMillis, boolean tainted) {
         return new NodeProfile("node-", 32_000, 256L << 30, 110, 40, 300_000, podStartMillis, 200, tainted, "127.0.0.1",
-                10250, List.of(), false);
+                10250, List.of(), false, Features.LATEST);
     }
 
     public void pass(long millis) {

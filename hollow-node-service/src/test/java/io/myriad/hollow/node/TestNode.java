@@ -13,6 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.testing.Encodings;
+import io.myriad.api.version.Features;
 import io.myriad.hollow.api.FakeNodeApi;
 import io.myriad.hollow.api.NodeInput;
 import io.myriad.hollow.command.ObjectSource;
@@ -61,7 +62,7 @@ public final class TestNode {
         reader = new PodViewReader(rules);
         NodeProfile profile = new NodeProfile("node-", 32_000, 256L << 30, 110, 40, 300_000, 100, 200, false,
                 "127.0.0.1",
-                10250, List.of(), false);
+                10250, List.of(), false, Features.LATEST);
         loop = new NodeLoop(profile, Shard.ALL, FakeNodeApi.nodes(1), api, api,
                 () -> Instant.parse("2026-01-01T00:00:00Z").plusMillis(now + clockError),
                 new Random(1), now);

@@ -30,7 +30,8 @@ public final class AuthorizerFunctions {
             String name, String fieldSelector, String labelSelector) {
         CelAuthorizer.Decision check(String verb, String path) {
             return access.check(
-                    new CelAuthorizer.Attributes(verb, group, resource, subresource, namespace, name, fieldSelector, labelSelector,
+                    new CelAuthorizer.Attributes(verb, group, resource, subresource, namespace, name, fieldSelector,
+                            labelSelector,
                             path));
         }
     }

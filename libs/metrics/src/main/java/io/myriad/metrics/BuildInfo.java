@@ -20,7 +20,7 @@ import io.micrometer.core.instrument.MeterRegistry;
  * @param platform the operating system and architecture, by Go's names
  */
 public record BuildInfo(String commit, boolean dirty, String date, String compiler, String platform) {
-    /** The Kubernetes version that is reported to clients. */
+    /** The latest Kubernetes version that this build serves. */
     public static final String VERSION = "v1.37.2";
     public static final String MAJOR = "1";
     public static final String MINOR = "37";

@@ -80,7 +80,8 @@ final class ProfileReader {
                 plugins.weight("PodTopologySpread"), plugins.weight("InterPodAffinity"),
                 plugins.weight("NodeResourcesBalancedAllocation"), plugins.weight("ImageLocality"),
                 plugins.weight("DynamicResources")),
-                percent(given, path + ".", nodesToScorePercent, findings), fit(ignored), balanced(),
+                percent(given, path + ".", nodesToScorePercent, findings), fit(ignored),
+                new Profile.Balance(balanced(), true),
                 required.isMissingNode()
                         ? NodeRequirement.NONE
                         : NodeRequirement.of(LabelSelector.everything(), required),

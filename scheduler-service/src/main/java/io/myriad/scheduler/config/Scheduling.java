@@ -2,6 +2,7 @@ package io.myriad.scheduler.config;
 
 import java.util.List;
 
+import io.myriad.api.version.Features;
 import io.myriad.scheduler.core.Profile;
 
 /**
@@ -25,5 +26,11 @@ public record Scheduling(List<Profile> profiles, List<ExtenderSettings> extender
     /** Returns upstream's default configuration, with one profile for the given scheduler name. */
     public static Scheduling standard(String schedulerName) {
         return new Scheduling(List.of(Profile.standard(schedulerName)), List.of(), 1_000, 10_000, List.of());
+    }
+
+    /** Returns a copy whose profiles lack the plugins of disabled features. */
+    public Scheduling with(Features features) {
+        return new Scheduling(profiles.stream().map(profile -> profile.with(features)).toList(), extenders,
+                firstBackoffMillis, longestBackoffMillis, withoutEffect);
     }
 }

@@ -56,8 +56,7 @@ final class NodeScorer {
     }
 
     /**
-     * Returns the BalancedAllocation score: how much the pod improves the balance of CPU and memory usage, with 75 for
-     * no change.
+     * Returns the BalancedAllocation score for CPU and memory.
      */
     private static int balanced(PodClass pods, NodeState node) {
         long milliCpu = pods.template.requests().resources().milliCpu();
@@ -67,7 +66,7 @@ final class NodeScorer {
         }
         long with = balance(node, node.usedMilliCpu + milliCpu, node.usedMemoryBytes + memoryBytes);
         long without = balance(node, node.usedMilliCpu, node.usedMemoryBytes);
-        return (int) (MAX_SCORE / 2 + (MAX_SCORE / 2 + with - without) / 2);
+        return pods.profile.balanced().score(with, without);
     }
 
     private static long balance(NodeState node, long milliCpu, long memoryBytes) {

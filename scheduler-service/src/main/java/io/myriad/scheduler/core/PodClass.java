@@ -129,7 +129,7 @@ final class PodClass {
                 .toList();
         this.usesDefaultFitScore = profile.fit().strategy() == Profile.Strategy.LEAST
                 && profile.fit().weights().equals(Profile.Fit.CPU_AND_MEMORY);
-        this.usesDefaultBalanceScore = profile.balanced().equals(Profile.CPU_AND_MEMORY);
+        this.usesDefaultBalanceScore = profile.balanced().resources().equals(Profile.CPU_AND_MEMORY);
         this.spreadByDefault = template.spread().isEmpty();
         this.spreadNeedsLabels = !spreadByDefault || profile.spread() != null;
         var asked = template.requests().resources();

@@ -7,6 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.selector.NodeRequirement;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.scheduler.device.DeviceRequirements;
 import io.myriad.scheduler.device.DeviceState;
 import io.myriad.scheduler.model.Pod;
@@ -21,7 +23,7 @@ import io.myriad.scheduler.model.SpreadConstraint;
  * @param weights the weights of the score plugins
  * @param nodesToScorePercent {@code percentageOfNodesToScore}; 0 to adapt it to the cluster's size
  * @param fit the arguments of NodeResourcesFit
- * @param balanced the resources of NodeResourcesBalancedAllocation
+ * @param balanced the arguments of NodeResourcesBalancedAllocation
  * @param nodes the required part of NodeAffinity's {@code addedAffinity}
  * @param preferredNodes the preferred part of NodeAffinity's {@code addedAffinity}
  * @param spread the default topology spread constraints, whose selectors are ignored; null for the system defaults
@@ -31,7 +33,7 @@ import io.myriad.scheduler.model.SpreadConstraint;
  * @param devices the arguments of DynamicResources
  */
 public record Profile(String schedulerName, Set<Plugin> filters, Weights weights, int nodesToScorePercent, Fit fit,
-        List<String> balanced, NodeRequirement nodes, List<PreferredNodeTerm> preferredNodes,
+        Balance balanced, NodeRequirement nodes, List<PreferredNodeTerm> preferredNodes,
         @Nullable List<SpreadConstraint> spread, Affinity affinity, @Nullable Preemption preemption, Volumes volumes,
         Devices devices) {
 
@@ -113,6 +115,20 @@ public record Profile(String schedulerName, Set<Plugin> filters, Weights weights
         public static final Devices STANDARD = new Devices(10_000, 600_000);
     }
 
+    /**
+     * The arguments of NodeResourcesBalancedAllocation.
+     *
+     * @param scoresImprovement whether the score is the pod's improvement of the balance, with 75 for no change, or else the resulting balance
+     */
+    public record Balance(List<String> resources, boolean scoresImprovement) {
+        /** Returns the score, given a node's balance with and without the pod. */
+        int score(long with, long without) {
+            return (int) (scoresImprovement
+                    ? NodeScorer.MAX_SCORE / 2 + (NodeScorer.MAX_SCORE / 2 + with - without) / 2
+                    : with);
+        }
+    }
+
     /** The default resources of NodeResourcesBalancedAllocation. */
     public static final List<String> CPU_AND_MEMORY = List.of("cpu", "memory");
     private static final int MIN_CANDIDATES = 100;
@@ -123,9 +139,25 @@ public record Profile(String schedulerName, Set<Plugin> filters, Weights weights
     public static Profile standard(String schedulerName) {
         return new Profile(schedulerName, EnumSet.range(Plugin.NODE_UNSCHEDULABLE, Plugin.NODE_DECLARED_FEATURES),
                 Weights.STANDARD, 0, Fit.STANDARD,
-                CPU_AND_MEMORY, NodeRequirement.NONE, List.of(), null, new Affinity(1, false),
+                new Balance(CPU_AND_MEMORY, true), NodeRequirement.NONE, List.of(), null, new Affinity(1, false),
                 new Preemption(MIN_CANDIDATES, MIN_CANDIDATES_PERCENT),
                 new Volumes(VOLUME_WAIT_MILLIS, Shape.LEAST_USED), Devices.STANDARD);
+    }
+
+    /** Returns a copy without the filters and scores of disabled features. */
+    public Profile with(Features features) {
+        Set<Plugin> enabled = EnumSet.noneOf(Plugin.class);
+        enabled.addAll(filters);
+        if (!features.isEnabled(Feature.NODE_DECLARED_FEATURES)) {
+            enabled.remove(Plugin.NODE_DECLARED_FEATURES);
+        }
+        Weights scored = new Weights(weights.taints, weights.nodeAffinity, weights.fit,
+                features.isEnabled(Feature.STORAGE_CAPACITY_SCORING) ? weights.volumes : 0, weights.spread,
+                weights.podAffinity, weights.balance, weights.images,
+                features.isEnabled(Feature.DEVICE_SCORING) ? weights.devices : 0);
+        return new Profile(schedulerName, enabled, scored, nodesToScorePercent, fit,
+                new Balance(balanced.resources, features.isEnabled(Feature.BALANCE_IMPROVEMENT_SCORING)), nodes,
+                preferredNodes, spread, affinity, preemption, volumes, devices);
     }
 
     boolean filters(Plugin plugin) {

@@ -41,11 +41,10 @@ final class ResourceScorer {
     }
 
     /**
-     * Returns the BalancedAllocation score: how much the pod improves the balance of resource usage, with 75 for no
-     * change.
+     * Returns the BalancedAllocation score for the profile's resources.
      */
     static int balance(PodClass pods, NodeState node, ResourceNumbers numbers) {
-        List<String> names = pods.profile.balanced();
+        List<String> names = pods.profile.balanced().resources();
         Requests requests = pods.template.requests();
         double[] with = new double[names.size()];
         double[] without = new double[names.size()];
@@ -62,8 +61,7 @@ final class ResourceScorer {
             }
         }
         return asks
-                ? (int) (NodeScorer.MAX_SCORE / 2
-                        + (NodeScorer.MAX_SCORE / 2 + evenness(with, counted) - evenness(without, counted)) / 2)
+                ? pods.profile.balanced().score(evenness(with, counted), evenness(without, counted))
                 : 0;
     }
 

@@ -3,13 +3,15 @@ package io.myriad.testcluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
-import io.myriad.api.schema.Schema;
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.apiserver.http.call.QueryParameters;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.settings.ClusterSize;
 import io.myriad.local.settings.ExtraFlags;
+import io.myriad.local.settings.Setting;
 import io.myriad.model.pool.NodePools;
 import io.myriad.terminal.UserError;
 
@@ -19,14 +21,15 @@ import io.myriad.terminal.UserError;
  * @param controllers the values of {@code --controllers}; empty for none
  * @param userFlags the test's flags for the services
  */
-public record ClusterOptions(NodePools pools, List<String> controllers, ExtraFlags userFlags) {
+public record ClusterOptions(KubernetesVersion version, NodePools pools, List<String> controllers,
+        ExtraFlags userFlags) {
     private static final String APISERVER = ServiceKind.APISERVER.key();
     private static final String CONTROLLER = ServiceKind.CONTROLLER.key();
     private static final String DISABLED_PLUGINS = "disable-admission-plugins";
     private static final String TOKEN_FILE = "token-auth-file";
 
     public static ClusterOptions parse(QueryParameters in) throws IOException {
-        requireVersion(in.text("kubernetesVersion"));
+
         NodePools pools = NodePools.of(ClusterSize.defaultPool(Integer.parseInt(in.text("nodes"))));
         List<SourceFile> files = SourceFile.read(in.all("nodePools"));
         if (files.size() > 1) {
@@ -41,16 +44,16 @@ public record ClusterOptions(NodePools pools, List<String> controllers, ExtraFla
         if (controllers.isEmpty() && !in.all("controllerFlags").isEmpty()) {
             throw new UserError("controllerFlags have no effect without controllers; set controllers or nodes");
         }
-        return new ClusterOptions(pools, controllers,
-                flags(in, "apiServerFlags", APISERVER).overriddenBy(flags(in, "controllerFlags", CONTROLLER)));
+        ExtraFlags flags = flags(in, "apiServerFlags", APISERVER)
+                .overriddenBy(flags(in, "controllerFlags", CONTROLLER));
+        return new ClusterOptions(
+                pinned(in.text("kubernetesVersion")).or(flags::emulatedVersion).orElse(KubernetesVersion.LATEST), pools,
+                controllers, flags);
     }
 
-    private static void requireVersion(String pinned) {
-        String prefix = "v" + pinned.replaceFirst("^v", "").replaceFirst("\\.[*x]$", "") + ".";
-        if (!pinned.isEmpty() && !(Schema.VERSION + ".").startsWith(prefix)) {
-            throw new UserError("kubernetesVersion is " + pinned + ", but this version of Myriad serves only "
-                    + Schema.VERSION + "; change or remove kubernetesVersion");
-        }
+    /** A pattern without a minor version, such as {@code 1.*}, leaves the choice open. */
+    private static Optional<KubernetesVersion> pinned(String text) {
+        return text.matches("v?1(\\.[*x])?") ? Optional.empty() : Setting.version(text, "kubernetesVersion");
     }
 
     private static ExtraFlags flags(QueryParameters in, String option, String service) {

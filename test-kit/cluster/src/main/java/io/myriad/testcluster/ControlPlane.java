@@ -70,7 +70,8 @@ public final class ControlPlane {
         String token = UUID.randomUUID().toString();
         Path tokenFile = directory.root().resolve("tokens.csv");
         TextFile.replace(tokenFile, token + ",kubernetes-admin,kubernetes-admin,system:masters\n");
-        Function<Ports, Cluster> withPorts = ports -> new Cluster("test", options.size(), Cluster.ADDRESS, false,
+        Function<Ports, Cluster> withPorts = ports -> new Cluster("test", options.version(), options.size(),
+                Cluster.ADDRESS, false,
                 options.serviceFlags(tokenFile), ports, directory);
         Cluster cluster = withPorts.apply(freePorts(withPorts.apply(Ports.none())));
         writeFiles(cluster);
@@ -103,7 +104,8 @@ public final class ControlPlane {
         Files.createDirectories(directory.run());
         directory.pki().ensureServices(cluster.certificates(), InstantSource.system());
         if (cluster.size().controllers() > 0) {
-            BootstrapObjects.write(directory.bootstrapObjects(), directory.pki(), cluster.apiServerUrls().getFirst(),
+            BootstrapObjects.write(directory.bootstrapObjects(), directory.pki(), cluster.version(),
+                    cluster.apiServerUrls().getFirst(),
                     cluster.serviceRange(), false, false);
         }
         if (cluster.size().definesPools()) {

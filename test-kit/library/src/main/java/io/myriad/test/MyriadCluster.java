@@ -120,8 +120,8 @@ public final class MyriadCluster extends ClusterScope {
         }
 
         /**
-         * Requires a version, such as {@code 1.37}, {@code 1.37.*} or {@code v1.37.2}. Each release of Myriad serves one
-         * version, and does not start if another is required.
+         * Selects the version of Kubernetes, such as {@code 1.35}, {@code 1.35.*} or {@code v1.35.2}; the latest otherwise.
+         * The patch version is ignored. The cluster does not start if this release of Myriad does not support the version.
          */
         public Builder kubernetesVersion(String version) {
             kubernetesVersion = version;

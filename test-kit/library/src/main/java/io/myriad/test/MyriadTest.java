@@ -52,6 +52,6 @@ public @interface MyriadTest {
     /** Flags of kube-controller-manager, each as {@code --name=value}. */
     String[] controllerFlags() default {};
 
-    /** The version that the tests require; see {@link MyriadCluster.Builder#kubernetesVersion}. */
+    /** The version of Kubernetes; see {@link MyriadCluster.Builder#kubernetesVersion}. */
     String kubernetesVersion() default "";
 }

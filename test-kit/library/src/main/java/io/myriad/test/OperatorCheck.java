@@ -123,6 +123,11 @@ public final class OperatorCheck {
         return with("namespace", List.of(name));
     }
 
+    /** Selects the version of Kubernetes; see {@link MyriadCluster.Builder#kubernetesVersion}. */
+    public OperatorCheck kubernetesVersion(String version) {
+        return with("kubernetesVersion", List.of(version));
+    }
+
     /** Sets the port of the operator's webhook server, if it is not the target port of its Service. */
     public OperatorCheck webhookPort(int port) {
         return with("webhookPort", List.of(Integer.toString(port)));

@@ -68,7 +68,7 @@ class LifecycleIT {
 
     @Test
     void reportsAnotherKubernetesVersion() {
-        assertFails(MyriadCluster.builder().kubernetesVersion("1.3"), "serves only v1.", "remove kubernetesVersion");
+        assertFails(MyriadCluster.builder().kubernetesVersion("1.3"), "kubernetesVersion", "from 1.34 to 1.37");
     }
 
     @Test

@@ -127,7 +127,8 @@ class CheckOperatorTest {
     @Test
     void findsMissingPermissionsAndWritesRolesThatSuffice() throws Exception {
         assertThat(report(2, "lacks-a-permission", "--only=permissions", "--write-rbac=rbac.yaml"))
-                .contains("may not list nodes in the whole cluster", "may not create services in default", "may not update shops.example.com/finalizers in default");
+                .contains("may not list nodes in the whole cluster", "may not create services in default",
+                        "may not update shops.example.com/finalizers in default");
         Files.writeString(home.resolve("definition.yaml"),
                 Files.readString(OPERATOR.resolve("config/operator.yaml")).split("---", 2)[0]);
 

@@ -1,12 +1,14 @@
 package io.myriad.apiserver.admission.placement;
 
-import io.myriad.apiserver.admission.Pods;
-import io.myriad.apiserver.admission.AdmissionPlugin;
-import io.myriad.apiserver.kind.validation.ResourceValidation;
 import java.util.stream.Stream;
+
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.apiserver.admission.AdmissionPlugin;
+import io.myriad.apiserver.admission.Pods;
+import io.myriad.apiserver.kind.validation.ResourceValidation;
 
 /**
  * Lets a pod tolerate the {@code NoSchedule} taints that are named after the extended resources it requests. Disabled by

@@ -1,13 +1,15 @@
 package io.myriad.apiserver.admission.placement;
 
+import java.util.Optional;
+
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.storage.ObjectLookup;
-import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the annotations that configure a plugin for one namespace. */
 final class NamespaceAnnotations {

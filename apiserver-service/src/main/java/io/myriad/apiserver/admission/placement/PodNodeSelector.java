@@ -1,19 +1,21 @@
 package io.myriad.apiserver.admission.placement;
 
-import io.myriad.apiserver.admission.Pods;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.admission.AdmissionPlugin;
-import io.myriad.apiserver.storage.ObjectLookup;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import tools.jackson.databind.node.ObjectNode;
+import io.myriad.apiserver.admission.Pods;
 import io.myriad.apiserver.config.ConfigNode;
+import io.myriad.apiserver.storage.ObjectLookup;
 
 /**
  * Adds the node selector of a pod's namespace, and rejects selectors that conflict with it or exceed the namespace's
@@ -57,8 +59,9 @@ public final class PodNodeSelector implements AdmissionPlugin {
     public void admit(Attributes attributes) {
         ObjectNode pod = Pods.created(attributes);
         if (pod != null) {
-            ofNamespace(attributes).forEach((key, value) -> pod.withObjectProperty("spec").withObjectProperty("nodeSelector")
-                    .putIfAbsent(key, JsonNodes.FACTORY.stringNode(value)));
+            ofNamespace(attributes)
+                    .forEach((key, value) -> pod.withObjectProperty("spec").withObjectProperty("nodeSelector")
+                            .putIfAbsent(key, JsonNodes.FACTORY.stringNode(value)));
             validate(attributes);
         }
     }
@@ -88,8 +91,9 @@ public final class PodNodeSelector implements AdmissionPlugin {
 
     private Map<String, String> ofNamespace(Attributes attributes) {
         return NamespaceAnnotations.get(lookup, attributes, ANNOTATION)
-                .map(text -> parse(text).orElseThrow(() -> NamespaceAnnotations.error("annotation " + ANNOTATION + " of namespace "
-                        + attributes.namespace() + " is not a list of labels, such as a=b,c=d")))
+                .map(text -> parse(text)
+                        .orElseThrow(() -> NamespaceAnnotations.error("annotation " + ANNOTATION + " of namespace "
+                                + attributes.namespace() + " is not a list of labels, such as a=b,c=d")))
                 .orElse(settings.selector(CLUSTER_DEFAULT));
     }
 
@@ -98,7 +102,8 @@ public final class PodNodeSelector implements AdmissionPlugin {
         Map<String, String> labels = new TreeMap<>();
         for (String label : text.isEmpty() ? new String[0] : text.split(",", -1)) {
             String[] parts = label.split("=", -1);
-            if (parts.length != 2 || !Names.qualifiedName(parts[0].strip()).isEmpty() || !Names.labelValue(parts[1].strip()).isEmpty()) {
+            if (parts.length != 2 || !Names.qualifiedName(parts[0].strip()).isEmpty()
+                    || !Names.labelValue(parts[1].strip()).isEmpty()) {
                 return Optional.empty();
             }
             labels.put(parts[0].strip(), parts[1].strip());

@@ -1,24 +1,27 @@
 package io.myriad.apiserver.admission.placement;
 
-import io.myriad.apiserver.admission.Pods;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.FieldError;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.tree.JsonNodes;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.admission.AdmissionPlugin;
+import io.myriad.apiserver.admission.Pods;
+import io.myriad.apiserver.config.ConfigNode;
 import io.myriad.apiserver.kind.core.pod.QualityOfService;
 import io.myriad.apiserver.kind.core.pod.TolerationValidation;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.storage.ObjectLookup;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-import tools.jackson.databind.node.ObjectNode;
-import io.myriad.apiserver.config.ConfigNode;
 
 /**
  * Adds the default tolerations of a pod's namespace, and rejects tolerations that its whitelist does not cover. The
@@ -27,7 +30,8 @@ import io.myriad.apiserver.config.ConfigNode;
 public final class PodTolerationRestriction implements AdmissionPlugin {
     private static final String DEFAULTS = "scheduler.alpha.kubernetes.io/defaultTolerations";
     private static final String WHITELIST = "scheduler.alpha.kubernetes.io/tolerationsWhitelist";
-    private static final Toleration MEMORY_PRESSURE = new Toleration("node.kubernetes.io/memory-pressure", "Exists", "", "NoSchedule", null);
+    private static final Toleration MEMORY_PRESSURE = new Toleration("node.kubernetes.io/memory-pressure", "Exists", "",
+            "NoSchedule", null);
     private static final ObjectType POD_SPEC = Schema.builtin().type("io.k8s.api.core.v1.PodSpec");
 
     /** The tolerations for the whole cluster. An empty whitelist allows all. */
@@ -36,7 +40,8 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
 
         public static Settings of(ConfigNode document) {
             ConfigNode.Fields fields = document.document(
-                    List.of("podtolerationrestriction.admission.k8s.io/v1alpha1 Configuration"), "default", "whitelist");
+                    List.of("podtolerationrestriction.admission.k8s.io/v1alpha1 Configuration"), "default",
+                    "whitelist");
             return new Settings(tolerations(fields.at("default")), tolerations(fields.at("whitelist")));
         }
 
@@ -46,7 +51,8 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
                 ConfigNode.Fields fields = item.fields("key", "operator", "value", "effect", "tolerationSeconds");
                 ConfigNode seconds = fields.at("tolerationSeconds");
                 Toleration toleration = new Toleration(fields.at("key").text(), fields.at("operator").text(),
-                        fields.at("value").text(), fields.at("effect").text(), seconds.isSet() ? seconds.number() : null);
+                        fields.at("value").text(), fields.at("effect").text(),
+                        seconds.isSet() ? seconds.number() : null);
                 List<FieldError> errors = new ArrayList<>();
                 TolerationValidation.validate(Check.of(JsonNodes.FACTORY.arrayNode().add(toleration.toJson()), errors));
                 item.requireNone(errors.stream().map(FieldError::detail).toList());
@@ -58,10 +64,12 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
 
     private final ObjectLookup lookup;
     private final Settings settings;
+    private final Features features;
 
-    public PodTolerationRestriction(ObjectLookup lookup, Settings settings) {
+    public PodTolerationRestriction(ObjectLookup lookup, Settings settings, Features features) {
         this.lookup = lookup;
         this.settings = settings;
+        this.features = features;
     }
 
     @Override
@@ -79,12 +87,14 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
         if (attributes.operation() == Operation.CREATE) {
             added.addAll(ofNamespace(attributes, DEFAULTS).orElse(settings.defaults));
         }
-        if (!pod.path("status").path("qosClass").stringValue(QualityOfService.of(pod.path("spec"))).equals("BestEffort")) {
+        if (!pod.path("status").path("qosClass").stringValue(QualityOfService.of(pod.path("spec"), features))
+                .equals("BestEffort")) {
             added.add(MEMORY_PRESSURE);
         }
         if (!added.isEmpty()) {
             added.addAll(0, Toleration.listOf(pod.path("spec").path("tolerations")));
-            pod.withObjectProperty("spec").putArray("tolerations").addAll(withoutRedundant(added).stream().map(Toleration::toJson).toList());
+            pod.withObjectProperty("spec").putArray("tolerations")
+                    .addAll(withoutRedundant(added).stream().map(Toleration::toJson).toList());
         }
         validate(attributes);
     }
@@ -111,18 +121,21 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
         List<Toleration> whitelist = own.orElse(settings.whitelist);
         if (!whitelist.isEmpty() && !Toleration.listOf(pod.path("spec").path("tolerations")).stream()
                 .allMatch(toleration -> whitelist.stream().anyMatch(allowed -> allowed.covers(toleration)))) {
-            throw NamespaceAnnotations.error("pod tolerations (possibly merged with namespace default tolerations) conflict with its "
-                    + (own.isPresent() ? "namespace" : "cluster") + " whitelist");
+            throw NamespaceAnnotations
+                    .error("pod tolerations (possibly merged with namespace default tolerations) conflict with its "
+                            + (own.isPresent() ? "namespace" : "cluster") + " whitelist");
         }
     }
 
     private Optional<List<Toleration>> ofNamespace(Attributes attributes, String annotation) {
         return NamespaceAnnotations.get(lookup, attributes, annotation).map(json -> {
             try {
-                byte[] spec = ("{\"tolerations\":" + (json.isEmpty() ? "[]" : json) + "}").getBytes(StandardCharsets.UTF_8);
+                byte[] spec = ("{\"tolerations\":" + (json.isEmpty() ? "[]" : json) + "}")
+                        .getBytes(StandardCharsets.UTF_8);
                 return Toleration.listOf(JsonReader.read(spec, POD_SPEC).object().path("tolerations"));
             } catch (StatusException _) {
-                throw NamespaceAnnotations.error("annotation " + annotation + " of namespace " + attributes.namespace() + " is not a JSON list of tolerations");
+                throw NamespaceAnnotations.error("annotation " + annotation + " of namespace " + attributes.namespace()
+                        + " is not a JSON list of tolerations");
             }
         });
     }

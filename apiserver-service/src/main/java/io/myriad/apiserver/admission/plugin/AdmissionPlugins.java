@@ -1,8 +1,5 @@
 package io.myriad.apiserver.admission.plugin;
 
-import io.myriad.apiserver.admission.placement.PodNodeSelector;
-import io.myriad.apiserver.admission.placement.PodTolerationRestriction;
-import io.myriad.apiserver.admission.placement.ExtendedResourceToleration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -27,11 +24,16 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.admission.AdmittedObjects;
 import io.myriad.apiserver.admission.Configurations;
 import io.myriad.apiserver.admission.IndexedInformer;
+import io.myriad.apiserver.admission.placement.ExtendedResourceToleration;
+import io.myriad.apiserver.admission.placement.PodNodeSelector;
+import io.myriad.apiserver.admission.placement.PodTolerationRestriction;
 import io.myriad.apiserver.admission.policy.Binding;
 import io.myriad.apiserver.admission.policy.Invocations;
 import io.myriad.apiserver.admission.policy.MutatingPolicies;
@@ -96,24 +98,34 @@ public final class AdmissionPlugins {
      */
     public static AdmissionChain chain(PluginSelection choice, ObjectLookup lookup,
             Function<GroupVersionResource, Source> sources, AdmittedObjects objects, RandomGenerator random,
-            @Nullable RbacAuthorizer rbac, Authorizer authorizer, Authorizer owners, WebhookClient client, List<AdmissionPlugin> embedded, MeterRegistry registry) {
+            @Nullable RbacAuthorizer rbac, Authorizer authorizer, Authorizer owners, WebhookClient client,
+            List<AdmissionPlugin> embedded, MeterRegistry registry) {
         return new AdmissionPlugins(sources, choice.settings().manifests(), registry).chain(choice, lookup, objects,
                 random, rbac, authorizer, owners, client, embedded);
     }
 
     private AdmissionChain chain(PluginSelection choice, ObjectLookup lookup, AdmittedObjects objects,
-            RandomGenerator random, @Nullable RbacAuthorizer rbac, Authorizer authorizer, Authorizer owners, WebhookClient client, List<AdmissionPlugin> embedded) {
+            RandomGenerator random, @Nullable RbacAuthorizer rbac, Authorizer authorizer, Authorizer owners,
+            WebhookClient client, List<AdmissionPlugin> embedded) {
         List<AdmissionPlugin> plugins = new ArrayList<>(List.of(new NamespaceLifecycle(lookup), limitRanger(),
                 new ServiceAccountAdmission(lookup, random), new NodeRestriction(lookup, authorizer),
                 new TaintNodesByCondition(), new AlwaysPullImages(),
-                podSecurity(lookup, choice.settings().podSecurity()), new PodNodeSelector(lookup, choice.settings().nodeSelectors()), new PriorityAdmission(lookup), new DefaultTolerationSeconds(choice.pods()), new PodTolerationRestriction(lookup, choice.settings().tolerations()), new ExtendedResourceToleration(),
-                DefaultClass.ofClaims(lookup), new StorageObjectInUseProtection(), new OwnerReferencesPermissionEnforcement(owners, objects),
+                podSecurity(lookup, choice.settings().podSecurity(), choice.features().version()),
+                new PodNodeSelector(lookup, choice.settings().nodeSelectors()), new PriorityAdmission(lookup),
+                new DefaultTolerationSeconds(choice.pods()),
+                new PodTolerationRestriction(lookup, choice.settings().tolerations(), choice.features()),
+                new ExtendedResourceToleration(),
+                DefaultClass.ofClaims(lookup), new StorageObjectInUseProtection(),
+                new OwnerReferencesPermissionEnforcement(owners, objects),
                 new PersistentVolumeClaimResize(lookup), new RuntimeClassAdmission(lookup),
                 CertificateRights.toApprove(authorizer), CertificateRights.toSign(authorizer),
                 new ClusterTrustBundleAttest(authorizer),
                 new CertificateSubjectRestriction(), DefaultClass.ofIngresses(lookup),
                 new DenyServiceExternalIps(), podTopologyLabels(), new PodResizeValidator(lookup),
-                new MutatingPolicies(policies("MutatingAdmissionPolicy", lookup, objects, authorizer)),
+                new MutatingPolicies(choice.features().isEnabled(Feature.MUTATING_ADMISSION_POLICY)
+                        ? policies("MutatingAdmissionPolicy", lookup, objects, authorizer)
+                        : new Invocations(new Configurations<>(List::of, List::of),
+                                new Configurations<>(List::of, List::of), lookup, objects, authorizer)),
                 new MutatingWebhooks(new WebhookDispatcher(webhooks("MutatingWebhookConfiguration"), lookup, objects,
                         client, authorizer, random, registry), objects)));
         plugins.addAll(embedded);
@@ -221,10 +233,10 @@ public final class AdmissionPlugins {
                 (namespace, name) -> name, stored -> PodTopologyLabels.of(ObjectView.of(stored.bytes(), NODE)))));
     }
 
-    private PodSecurity podSecurity(ObjectLookup lookup, PodSecuritySettings settings) {
+    private PodSecurity podSecurity(ObjectLookup lookup, PodSecuritySettings settings, KubernetesVersion latest) {
         Source source = source("namespaces");
         return new PodSecurity(informer(new IndexedInformer<>("namespaces", source.storage, (namespace, name) -> name,
                 stored -> settings.policy(source.decoder.apply(stored).path("metadata").path("labels")))),
-                lookup, settings);
+                lookup, settings, latest);
     }
 }

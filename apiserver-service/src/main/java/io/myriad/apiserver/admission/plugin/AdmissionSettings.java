@@ -1,7 +1,5 @@
 package io.myriad.apiserver.admission.plugin;
 
-import io.myriad.apiserver.admission.placement.PodNodeSelector;
-import io.myriad.apiserver.admission.placement.PodTolerationRestriction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -13,6 +11,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.apiserver.admission.placement.PodNodeSelector;
+import io.myriad.apiserver.admission.placement.PodTolerationRestriction;
 import io.myriad.apiserver.config.ConfigFile;
 import io.myriad.apiserver.config.ConfigNode;
 
@@ -26,9 +26,12 @@ import io.myriad.apiserver.config.ConfigNode;
  * @param tolerations the configuration of PodTolerationRestriction
  * @param manifests the static manifest directories, by plugin name
  */
-public record AdmissionSettings(PodSecuritySettings podSecurity, LimitedResources limited, PodNodeSelector.Settings nodeSelectors, PodTolerationRestriction.Settings tolerations, Map<String, Path> manifests) {
+public record AdmissionSettings(PodSecuritySettings podSecurity, LimitedResources limited,
+        PodNodeSelector.Settings nodeSelectors, PodTolerationRestriction.Settings tolerations,
+        Map<String, Path> manifests) {
     /** The settings without a configuration file, which are upstream's defaults. */
-    public static final AdmissionSettings NONE = new AdmissionSettings(PodSecuritySettings.NONE, LimitedResources.NONE, PodNodeSelector.Settings.NONE, PodTolerationRestriction.Settings.NONE, Map.of());
+    public static final AdmissionSettings NONE = new AdmissionSettings(PodSecuritySettings.NONE, LimitedResources.NONE,
+            PodNodeSelector.Settings.NONE, PodTolerationRestriction.Settings.NONE, Map.of());
 
     private static final Logger log = LoggerFactory.getLogger(AdmissionSettings.class);
     private static final String VERSION = "apiserver.config.k8s.io/v1 ";

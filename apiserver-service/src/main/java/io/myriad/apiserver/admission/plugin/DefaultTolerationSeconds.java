@@ -1,6 +1,5 @@
 package io.myriad.apiserver.admission.plugin;
 
-import io.myriad.apiserver.admission.Pods;
 import java.util.List;
 import java.util.Map;
 
@@ -8,6 +7,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.apiserver.admission.AdmissionPlugin;
+import io.myriad.apiserver.admission.Pods;
 
 /** Adds tolerations for nodes that are not ready or unreachable to pods that have none. */
 final class DefaultTolerationSeconds implements AdmissionPlugin {

@@ -1,6 +1,5 @@
 package io.myriad.apiserver.admission.plugin;
 
-import io.myriad.apiserver.admission.Pods;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,6 +15,7 @@ import io.myriad.api.quota.PodResources;
 import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.admission.IndexedInformer;
+import io.myriad.apiserver.admission.Pods;
 
 /**
  * Enforces the LimitRanges of a namespace on pods and claims: sets default requests and limits, and rejects values

@@ -1,6 +1,5 @@
 package io.myriad.apiserver.admission.plugin;
 
-import io.myriad.apiserver.admission.Pods;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +21,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.apiserver.admission.AdmissionPlugin;
+import io.myriad.apiserver.admission.Pods;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.storage.ObjectLookup;
 

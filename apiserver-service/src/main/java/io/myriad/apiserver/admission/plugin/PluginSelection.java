@@ -2,20 +2,25 @@ package io.myriad.apiserver.admission.plugin;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 
 /**
  * The enabled admission plugins: upstream's defaults and NodeRestriction unless they are disabled, and those that are
  * explicitly enabled. NodeRestriction is on by default because every cluster with nodes needs it.
  *
+ * @param features the feature gates, on which some plugins depend
  * @param enabled {@code --enable-admission-plugins}
  * @param disabled {@code --disable-admission-plugins}
  * @param pods the flags that concern pods
  * @param settings the admission configuration file
  */
-public record PluginSelection(Collection<String> enabled, Collection<String> disabled, PodSettings pods,
+public record PluginSelection(Features features, Collection<String> enabled, Collection<String> disabled,
+        PodSettings pods,
         AdmissionSettings settings) {
     /**
      * The admission flags that concern pods.
@@ -26,7 +31,12 @@ public record PluginSelection(Collection<String> enabled, Collection<String> dis
      */
     public record PodSettings(boolean privileged, long notReadySeconds, long unreachableSeconds) {}
 
-    private static final Set<String> OFF_BY_DEFAULT = Set.of("AlwaysPullImages", "DenyServiceExternalIPs", "ExtendedResourceToleration", "OwnerReferencesPermissionEnforcement", "PodNodeSelector", "PodTolerationRestriction");
+    private static final Set<String> OFF_BY_DEFAULT = Set.of("AlwaysPullImages", "DenyServiceExternalIPs",
+            "ExtendedResourceToleration", "OwnerReferencesPermissionEnforcement", "PodNodeSelector",
+            "PodTolerationRestriction");
+    private static final Map<String, Feature> GATED = Map.of("ClusterTrustBundleAttest", Feature.CLUSTER_TRUST_BUNDLE,
+            "MutatingAdmissionPolicy", Feature.MUTATING_ADMISSION_POLICY, "PodResizeValidator",
+            Feature.POD_RESIZE_VALIDATOR, "PodTopologyLabels", Feature.POD_TOPOLOGY_LABELS_ADMISSION);
     /** Upstream plugin names for which this server has no plugin. */
     static final Set<String> UNSUPPORTED = Set.of("AlwaysDeny", "EventRateLimit",
             "ImagePolicyWebhook", "LimitPodHardAntiAffinityTopology",
@@ -42,6 +52,11 @@ public record PluginSelection(Collection<String> enabled, Collection<String> dis
      * @throws IllegalArgumentException with a one-line message that names the flag and the plugin
      */
     void check(List<String> names) {
+        if (!settings.manifests().isEmpty() && !features.isEnabled(Feature.MANIFEST_BASED_ADMISSION_CONTROL_CONFIG)) {
+            throw new IllegalArgumentException(
+                    "--admission-control-config-file: staticManifestsDir requires the feature gate "
+                            + Feature.MANIFEST_BASED_ADMISSION_CONTROL_CONFIG.gate());
+        }
         for (String name : enabled) {
             if (disabled.contains(name)) {
                 throw new IllegalArgumentException(
@@ -68,7 +83,8 @@ public record PluginSelection(Collection<String> enabled, Collection<String> dis
     }
 
     boolean isEnabled(AdmissionPlugin plugin) {
-        return !disabled.contains(plugin.name())
+        Feature gate = GATED.get(plugin.name());
+        return (gate == null || features.isEnabled(gate)) && !disabled.contains(plugin.name())
                 && (!OFF_BY_DEFAULT.contains(plugin.name()) || enabled.contains(plugin.name()));
     }
 }

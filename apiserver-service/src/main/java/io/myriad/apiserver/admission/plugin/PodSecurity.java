@@ -19,6 +19,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.tree.JsonNodes;
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.admission.IndexedInformer;
 import io.myriad.apiserver.admission.plugin.PodSecurityPolicy.Standard;
@@ -41,6 +42,7 @@ final class PodSecurity implements AdmissionPlugin {
 
     private final IndexedInformer<PodSecurityPolicy> namespaces;
     private final ObjectLookup lookup;
+    private final KubernetesVersion latest;
     private final PodSecuritySettings settings;
 
     /**
@@ -48,7 +50,9 @@ final class PodSecurity implements AdmissionPlugin {
      * @param lookup reads namespaces that the informer has not seen yet
      * @param settings the default policy and the exemptions
      */
-    PodSecurity(IndexedInformer<PodSecurityPolicy> namespaces, ObjectLookup lookup, PodSecuritySettings settings) {
+    PodSecurity(IndexedInformer<PodSecurityPolicy> namespaces, ObjectLookup lookup, PodSecuritySettings settings,
+            KubernetesVersion latest) {
+        this.latest = latest;
         this.namespaces = namespaces;
         this.lookup = lookup;
         this.settings = settings;
@@ -131,19 +135,21 @@ final class PodSecurity implements AdmissionPlugin {
             return;
         }
         Map<Standard, List<String>> violations = new HashMap<>();
-        List<String> audited = violations.computeIfAbsent(policy.audited(), it -> it.violations(metadata, spec));
+        List<String> audited = violations.computeIfAbsent(policy.audited(),
+                it -> it.violations(latest, metadata, spec));
         if (!audited.isEmpty()) {
             annotate(attributes, "audit-violations", "would violate" + shown(policy.audited(), audited));
         }
         if (enforces) {
             annotate(attributes, "enforce-policy", policy.enforced().toString());
-            List<String> refused = violations.computeIfAbsent(policy.enforced(), it -> it.violations(metadata, spec));
+            List<String> refused = violations.computeIfAbsent(policy.enforced(),
+                    it -> it.violations(latest, metadata, spec));
             if (!refused.isEmpty()) {
                 throw attributes.forbidden(
                         "violates" + shown(policy.enforced(), refused));
             }
         }
-        List<String> warned = violations.computeIfAbsent(policy.warned(), it -> it.violations(metadata, spec));
+        List<String> warned = violations.computeIfAbsent(policy.warned(), it -> it.violations(latest, metadata, spec));
         if (!warned.isEmpty()) {
             attributes.warnings().accept("would violate" + shown(policy.warned(), warned));
         }
@@ -206,7 +212,7 @@ final class PodSecurity implements AdmissionPlugin {
         List<ObjectNode> pods = prioritizePods(lookup.select(PODS, attributes.name(), "", ""));
         Map<String, TreeSet<String>> names = new TreeMap<>();
         for (ObjectNode pod : pods.subList(0, Math.min(pods.size(), MAX_PODS))) {
-            List<String> reason = enforced.violations(pod.path("metadata"), pod.path("spec")).stream()
+            List<String> reason = enforced.violations(latest, pod.path("metadata"), pod.path("spec")).stream()
                     .map(violation -> violation.substring(0, violation.indexOf(" ("))).toList();
             if (!reason.isEmpty()) {
                 names.computeIfAbsent(String.join(", ", reason), first -> new TreeSet<>())

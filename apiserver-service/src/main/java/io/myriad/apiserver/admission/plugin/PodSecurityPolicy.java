@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.version.KubernetesVersion;
 
 /**
  * The pod security policy defined by a namespace's labels.
@@ -19,7 +20,7 @@ record PodSecurityPolicy(Standard enforced, Standard audited, Standard warned) {
     static final String PREFIX = "pod-security.kubernetes.io/";
 
     private static final String LATEST = "latest";
-    private static final int LATEST_MINOR = Integer.MAX_VALUE;
+
     private static final Pattern VERSION = Pattern.compile("v1\\.(0|[1-9][0-9]{0,3})");
     private static final String[] MODES = {"enforce", "audit", "warn"};
 
@@ -36,8 +37,10 @@ record PodSecurityPolicy(Standard enforced, Standard audited, Standard warned) {
         static final Standard PRIVILEGED = new Standard(PodSecurityLevel.PRIVILEGED, LATEST);
 
         /** Returns the violations of a pod or pod template; empty if it complies. */
-        List<String> violations(JsonNode metadata, JsonNode spec) {
-            int minor = version.equals(LATEST) ? LATEST_MINOR : Integer.parseInt(version.substring("v1.".length()));
+        List<String> violations(KubernetesVersion latest, JsonNode metadata, JsonNode spec) {
+            int minor = version.equals(LATEST)
+                    ? latest.minor()
+                    : Math.min(latest.minor(), Integer.parseInt(version.substring("v1.".length())));
             return PodSecurityChecks.violations(level, minor, metadata, spec);
         }
 

@@ -1,6 +1,5 @@
 package io.myriad.apiserver.admission.plugin;
 
-import io.myriad.apiserver.admission.Pods;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -9,6 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.apiserver.admission.AdmissionPlugin;
+import io.myriad.apiserver.admission.Pods;
 import io.myriad.apiserver.storage.ObjectLookup;
 
 /** Resolves the priority class of a pod, and allows only one default PriorityClass. */

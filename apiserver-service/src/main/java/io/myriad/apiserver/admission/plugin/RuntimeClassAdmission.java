@@ -1,6 +1,5 @@
 package io.myriad.apiserver.admission.plugin;
 
-import io.myriad.apiserver.admission.Pods;
 import java.util.Map;
 import java.util.Set;
 
@@ -13,6 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.admission.AdmissionPlugin;
+import io.myriad.apiserver.admission.Pods;
 import io.myriad.apiserver.storage.ObjectLookup;
 
 /**

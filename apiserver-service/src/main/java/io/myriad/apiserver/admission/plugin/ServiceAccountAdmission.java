@@ -1,6 +1,5 @@
 package io.myriad.apiserver.admission.plugin;
 
-import io.myriad.apiserver.admission.Pods;
 import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
@@ -11,6 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.admission.AdmissionPlugin;
+import io.myriad.apiserver.admission.Pods;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.model.pod.PodReferences;
 

@@ -1,13 +1,15 @@
 package io.myriad.apiserver.authorization.config;
 
-import io.myriad.api.value.Names;
-import io.myriad.apiserver.authorization.webhook.WebhookSettings;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.jspecify.annotations.Nullable;
+
+import io.myriad.api.value.Names;
+import io.myriad.apiserver.authorization.webhook.WebhookSettings;
 import io.myriad.apiserver.config.ConfigNode;
 
 /** The authorizers, in the order in which they are asked. */
@@ -25,14 +27,16 @@ public record AuthorizationConfiguration(List<Entry> authorizers) {
     /** Returns the configuration of {@code --authorization-mode} and {@code --authorization-webhook-*}. */
     public static AuthorizationConfiguration ofFlags(List<AuthorizationMode> modes, @Nullable WebhookSettings webhook) {
         return new AuthorizationConfiguration(modes.stream().distinct()
-                .map(mode -> new Entry(mode, mode.authorizerName(), mode == AuthorizationMode.WEBHOOK ? webhook : null)).toList());
+                .map(mode -> new Entry(mode, mode.authorizerName(), mode == AuthorizationMode.WEBHOOK ? webhook : null))
+                .toList());
     }
 
     /** Decodes and validates the document of {@code --authorization-config}. */
     public static AuthorizationConfiguration of(ConfigNode document) {
         Set<String> names = new HashSet<>();
-        return new AuthorizationConfiguration(document.document(TYPES, "authorizers").at("authorizers").requiredItems().stream()
-                .map(item -> entry(item.fields("type", "name", "webhook"), names)).toList());
+        return new AuthorizationConfiguration(
+                document.document(TYPES, "authorizers").at("authorizers").requiredItems().stream()
+                        .map(item -> entry(item.fields("type", "name", "webhook"), names)).toList());
     }
 
     private static Entry entry(ConfigNode.Fields fields, Set<String> names) {
@@ -52,6 +56,7 @@ public record AuthorizationConfiguration(List<Entry> authorizers) {
 
     /** Returns the modes other than webhooks. */
     public Set<AuthorizationMode> builtinModes() {
-        return authorizers.stream().map(Entry::mode).filter(mode -> mode != AuthorizationMode.WEBHOOK).collect(Collectors.toUnmodifiableSet());
+        return authorizers.stream().map(Entry::mode).filter(mode -> mode != AuthorizationMode.WEBHOOK)
+                .collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -1,18 +1,20 @@
 package io.myriad.apiserver.authorization.webhook;
 
-import io.myriad.api.StatusException;
-import io.myriad.api.selector.FieldSelector;
-import io.myriad.api.selector.LabelSelector;
-import io.myriad.api.tree.JsonNodes;
-import io.myriad.apiserver.authentication.User;
-import io.myriad.apiserver.authorization.Authorizer;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.StatusException;
+import io.myriad.api.selector.FieldSelector;
+import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.selector.Requirement;
+import io.myriad.api.tree.JsonNodes;
+import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.authorization.Authorizer;
 
 /** Converts authorization attributes to the spec of a SubjectAccessReview. */
 final class AccessReviewSpec {
@@ -24,7 +26,8 @@ final class AccessReviewSpec {
         if (request.isResource()) {
             ObjectNode resource = spec.putObject("resourceAttributes").put("namespace", request.namespace())
                     .put("verb", request.verb()).put("group", request.group()).put("version", request.version())
-                    .put("resource", request.resource()).put("subresource", request.subresource()).put("name", request.name());
+                    .put("resource", request.resource()).put("subresource", request.subresource())
+                    .put("name", request.name());
             addFieldSelector(resource, request.fieldSelector());
             addLabelSelector(resource, request.labelSelector());
         } else {
@@ -53,7 +56,8 @@ final class AccessReviewSpec {
 
     private static void addFieldSelector(ObjectNode resource, String selector) {
         for (FieldSelector.Requirement requirement : parsed(() -> FieldSelector.parse(selector).requirements())) {
-            add(resource, "fieldSelector", requirement.field(), requirement.equal() ? "In" : "NotIn", List.of(requirement.value()));
+            add(resource, "fieldSelector", requirement.field(), requirement.equal() ? "In" : "NotIn",
+                    List.of(requirement.value()));
         }
     }
 
@@ -81,7 +85,8 @@ final class AccessReviewSpec {
         }
     }
 
-    private static void add(ObjectNode resource, String selector, String key, String operator, Collection<String> values) {
+    private static void add(ObjectNode resource, String selector, String key, String operator,
+            Collection<String> values) {
         ObjectNode requirement = resource.withObjectProperty(selector).withArrayProperty("requirements").addObject()
                 .put("key", key).put("operator", operator);
         values.forEach(value -> requirement.withArrayProperty("values").add(value));

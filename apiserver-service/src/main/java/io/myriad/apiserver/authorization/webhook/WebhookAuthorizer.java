@@ -1,7 +1,17 @@
 package io.myriad.apiserver.authorization.webhook;
 
 import java.io.IOException;
+import java.net.http.HttpTimeoutException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+
 import io.micrometer.core.instrument.MeterRegistry;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.GroupVersionKind;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
@@ -10,14 +20,6 @@ import io.myriad.apiserver.client.ReviewWebhook;
 import io.myriad.cel.CostBudget;
 import io.myriad.cel.admission.AdmissionExpression;
 import io.myriad.process.LogMarkers;
-import java.time.InstantSource;
-import java.util.List;
-import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-import java.net.http.HttpTimeoutException;
 
 /** Authorizes requests with SubjectAccessReviews. A call that fails never allows a request. */
 public final class WebhookAuthorizer implements Authorizer {
@@ -31,11 +33,13 @@ public final class WebhookAuthorizer implements Authorizer {
     private final MeterRegistry metrics;
 
     /** @throws IOException if the kubeconfig file is unusable */
-    public WebhookAuthorizer(String name, WebhookSettings settings, InstantSource clock, MeterRegistry metrics) throws IOException {
+    public WebhookAuthorizer(String name, WebhookSettings settings, InstantSource clock, MeterRegistry metrics)
+            throws IOException {
         this.name = name;
         this.settings = settings;
         this.webhook = new ReviewWebhook(settings.kubeconfig(),
-                new GroupVersionKind("authorization.k8s.io", settings.version(), "SubjectAccessReview"), settings.timeout());
+                new GroupVersionKind("authorization.k8s.io", settings.version(), "SubjectAccessReview"),
+                settings.timeout());
         this.cache = new ReviewCache(clock);
         this.metrics = metrics;
     }
@@ -75,7 +79,8 @@ public final class WebhookAuthorizer implements Authorizer {
         JsonNode status = cache.get(spec);
         if (status == null) {
             status = call(spec);
-            cache.put(spec, status, status.path("allowed").booleanValue(false) ? settings.authorizedTtl() : settings.unauthorizedTtl());
+            cache.put(spec, status,
+                    status.path("allowed").booleanValue(false) ? settings.authorizedTtl() : settings.unauthorizedTtl());
         }
         return status;
     }
@@ -87,11 +92,13 @@ public final class WebhookAuthorizer implements Authorizer {
         } catch (IOException e) {
             result = e instanceof HttpTimeoutException ? "timeout" : "error";
             if (!settings.deniesOnFailure()) {
-                metrics.counter("apiserver_authorization_webhook_evaluations_fail_open_total", "name", name, "result", result).increment();
+                metrics.counter("apiserver_authorization_webhook_evaluations_fail_open_total", "name", name, "result",
+                        result).increment();
             }
             throw e;
         } finally {
-            metrics.counter("apiserver_authorization_webhook_evaluations_total", "name", name, "result", result).increment();
+            metrics.counter("apiserver_authorization_webhook_evaluations_total", "name", name, "result", result)
+                    .increment();
         }
     }
 

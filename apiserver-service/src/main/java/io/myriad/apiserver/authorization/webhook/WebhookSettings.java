@@ -1,16 +1,17 @@
 package io.myriad.apiserver.authorization.webhook;
 
-import io.myriad.apiserver.client.ReviewWebhook;
-import io.myriad.apiserver.config.ConfigNode;
-import io.myriad.cel.admission.AdmissionExpression;
-import io.myriad.cel.admission.ExpressionResult;
-import io.myriad.cel.admission.ExpressionScope;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+
+import io.myriad.apiserver.client.ReviewWebhook;
+import io.myriad.apiserver.config.ConfigNode;
+import io.myriad.cel.admission.AdmissionExpression;
+import io.myriad.cel.admission.ExpressionResult;
+import io.myriad.cel.admission.ExpressionScope;
 
 /**
  * The settings of an authorization webhook.
@@ -33,7 +34,8 @@ public record WebhookSettings(Path kubeconfig, String version, Duration timeout,
                 "cacheUnauthorizedRequests", "timeout", "subjectAccessReviewVersion",
                 "matchConditionSubjectAccessReviewVersion", "failurePolicy", "connectionInfo", "matchConditions");
         Duration timeout = fields.at("timeout").duration();
-        fields.at("timeout").require(timeout.isPositive() && timeout.compareTo(ReviewWebhook.MAX_TIMEOUT) <= 0, "must be > 0s and <= 30s");
+        fields.at("timeout").require(timeout.isPositive() && timeout.compareTo(ReviewWebhook.MAX_TIMEOUT) <= 0,
+                "must be > 0s and <= 30s");
         List<AdmissionExpression> conditions = conditions(fields.at("matchConditions"));
         ConfigNode conditionsVersion = fields.at("matchConditionSubjectAccessReviewVersion");
         if (!conditions.isEmpty() || !conditionsVersion.text().isEmpty()) {
@@ -42,7 +44,8 @@ public record WebhookSettings(Path kubeconfig, String version, Duration timeout,
         return new WebhookSettings(kubeconfig(fields.at("connectionInfo")),
                 fields.at("subjectAccessReviewVersion").oneOf(ReviewWebhook.VERSIONS), timeout,
                 timeToLive(fields.at("authorizedTTL"), fields.at("cacheAuthorizedRequests"), DEFAULT_AUTHORIZED_TTL),
-                timeToLive(fields.at("unauthorizedTTL"), fields.at("cacheUnauthorizedRequests"), DEFAULT_UNAUTHORIZED_TTL),
+                timeToLive(fields.at("unauthorizedTTL"), fields.at("cacheUnauthorizedRequests"),
+                        DEFAULT_UNAUTHORIZED_TTL),
                 fields.at("failurePolicy").oneOf(List.of("NoOpinion", "Deny")).equals("Deny"), conditions);
     }
 
@@ -70,7 +73,8 @@ public record WebhookSettings(Path kubeconfig, String version, Duration timeout,
         List<AdmissionExpression> conditions = new ArrayList<>();
         for (ConfigNode item : node.items()) {
             ConfigNode expression = item.fields("expression").at("expression");
-            AdmissionExpression compiled = ExpressionScope.ofAccessReview().compile(expression.uniqueText(seen), ExpressionResult.CONDITION);
+            AdmissionExpression compiled = ExpressionScope.ofAccessReview().compile(expression.uniqueText(seen),
+                    ExpressionResult.CONDITION);
             expression.require(compiled.error().isEmpty(), compiled.error());
             conditions.add(compiled);
         }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.schema.Resource;
+import io.myriad.api.version.KubernetesVersion;
 
 /** The deprecated resources, and the warnings sent with every response for them. */
 public final class Deprecations {
@@ -31,8 +32,8 @@ public final class Deprecations {
     private Deprecations() {}
 
     /** Adds a warning to the response if the resource is deprecated. */
-    public static void warn(HttpCall call, Resource resource) {
-        String text = text(resource);
+    public static void warn(HttpCall call, Resource resource, KubernetesVersion version) {
+        String text = text(resource, version);
         if (text != null) {
             call.warnings().accept(text);
         }
@@ -42,21 +43,21 @@ public final class Deprecations {
      * Returns the release that removes a deprecated resource, or empty if none is planned; null if it is not
      * deprecated.
      */
-    public static @Nullable String removed(Resource resource) {
-        if (text(resource) == null) {
+    public static @Nullable String removed(Resource resource, KubernetesVersion version) {
+        if (text(resource, version) == null) {
             return null;
         }
         Integer release = VERSIONS.get(resource.name().apiVersion());
         return release == null ? "" : "1." + (release + RELEASES_UNTIL_REMOVAL);
     }
 
-    static @Nullable String text(Resource resource) {
+    static @Nullable String text(Resource resource, KubernetesVersion version) {
         GroupVersionResource name = resource.name();
         if (resource.level() == Resource.Level.STABLE || NOT_DEPRECATED.contains(name)) {
             return TEXTS.get(name);
         }
         Integer release = VERSIONS.get(name.apiVersion());
-        if (release == null) {
+        if (release == null || release > version.minor()) {
             return null;
         }
         String kind = resource.kind().kind();

@@ -1,9 +1,9 @@
 package io.myriad.apiserver.http.call;
 
-import io.myriad.apiserver.authorization.Authorizer;
 import io.netty.channel.Channel;
 
 import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.storage.WatchCursor;
 
 /**

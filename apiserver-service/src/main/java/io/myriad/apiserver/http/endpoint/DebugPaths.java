@@ -17,12 +17,12 @@ final class DebugPaths implements NonResourcePaths.PathHandler {
 
     @Override
     public List<String> paths() {
-        return DebugPages.PATHS;
+        return pages.enabledPaths();
     }
 
     @Override
     public boolean serve(HttpCall call) {
-        if (!DebugPages.PATHS.contains(call.path())) {
+        if (!pages.enabledPaths().contains(call.path())) {
             return false;
         }
         DebugPages.Page page = pages.find(call.path(), call.header("Accept"));

@@ -67,7 +67,7 @@ public final class NonResourcePaths {
         this.version = version;
         this.metrics = metrics;
         this.others.addAll(others);
-        this.others.add(new DebugPaths(DebugPages.ofProcess("apiserver", flags, this::listed)));
+        this.others.add(new DebugPaths(DebugPages.ofProcess("apiserver", catalog.features(), flags, this::listed)));
     }
 
     void serve(HttpCall call, RequestInfo info) {

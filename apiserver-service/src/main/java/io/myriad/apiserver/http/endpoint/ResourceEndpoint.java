@@ -237,8 +237,8 @@ public final class ResourceEndpoint {
         results.write(call, result, format);
     }
 
-    private static DeleteOptions deleteOptions(HttpCall call, ServedResource resource, @Nullable ObjectNode body) {
-        DeleteOptions options = WriteParameters.delete(call.query(), body);
+    private DeleteOptions deleteOptions(HttpCall call, ServedResource resource, @Nullable ObjectNode body) {
+        DeleteOptions options = WriteParameters.delete(call.query(), body, registry.writes().features());
         if (resource.groupResource().equals("jobs.batch") && options.propagationPolicy() == null
                 && options.orphanDependents() == null) {
             call.warnings().accept("child pods are preserved by default when jobs are deleted; set propagationPolicy="

@@ -91,7 +91,7 @@ public final class Router {
             if (!info.isProxied()) {
                 requireVerb(subresource.verbs(), info.verb());
             }
-            Deprecations.warn(call, resource);
+            Deprecations.warn(call, resource, catalog.features().version());
             if (served != null && info.subresource().equals("status")) {
                 resources.serve(call, info, user, served);
             } else if (served != null) {
@@ -106,7 +106,7 @@ public final class Router {
         if (call.method().equals("POST") && !info.name().isEmpty() || onObject && info.name().isEmpty()) {
             throw ResourceEndpoint.methodNotAllowed();
         }
-        Deprecations.warn(call, resource);
+        Deprecations.warn(call, resource, catalog.features().version());
         if (served == null) {
             virtual.serve(call, info, user, resource);
         } else {

@@ -14,6 +14,8 @@ import io.myriad.api.StatusException;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
@@ -58,6 +60,7 @@ public final class Subresources implements SubresourceEndpoint {
     private final PodBinding binding;
     private final @Nullable PodEviction eviction;
     private final Authorizer authorizer;
+    private final Features features;
     private final PodStreams streams;
     private final ProxyEndpoint proxies;
     private final Map<GroupVersionResource, ScaleResource> scales = new ConcurrentHashMap<>();
@@ -66,6 +69,7 @@ public final class Subresources implements SubresourceEndpoint {
             Authorizer authorizer, ResultWriter results, PodStreams streams,
             ProxyEndpoint proxies) {
         this.schema = schema;
+        this.features = catalog.features();
         this.registry = registry;
         this.results = results;
         this.tokens = tokens;
@@ -87,7 +91,9 @@ public final class Subresources implements SubresourceEndpoint {
             case "eviction" -> evict(call, info, user, resource, subresource);
             case "log" -> streams.log(call, info);
             case "exec", "attach", "portforward" -> {
-                requireCreate(info, user);
+                if (features.isEnabled(Feature.AUTHORIZE_POD_WEBSOCKET_UPGRADE_CREATE_PERMISSION)) {
+                    requireCreate(info, user);
+                }
                 streams.connect(call, info, admitConnection(call, info, user, resource, subresource));
             }
             case "proxy" -> {
@@ -183,7 +189,9 @@ public final class Subresources implements SubresourceEndpoint {
                 request);
         ObjectNode sent = body.get("deleteOptions") instanceof ObjectNode options ? options : null;
         boolean dryRun = request.dryRun() || sent != null && !sent.path("dryRun").isEmpty();
-        DeleteOptions options = sent == null ? DeleteOptions.NONE : WriteParameters.delete(call.query(), sent);
+        DeleteOptions options = sent == null
+                ? DeleteOptions.NONE
+                : WriteParameters.delete(call.query(), sent, registry.writes().features());
         Result result = eviction.evict(pods, body, options, request.withDryRun(dryRun));
         results.write(call, result, format);
     }

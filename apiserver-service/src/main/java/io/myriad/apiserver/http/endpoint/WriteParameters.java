@@ -15,6 +15,8 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.apply.ManagedFields;
 import io.myriad.api.tree.JsonNodes;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.admission.WarningRecorder;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.http.call.HttpCall;
@@ -87,18 +89,20 @@ final class WriteParameters {
      *
      * @param body the DeleteOptions in the body, or null
      */
-    static DeleteOptions delete(QueryParameters query, @Nullable ObjectNode body) {
+    static DeleteOptions delete(QueryParameters query, @Nullable ObjectNode body, Features features) {
+        boolean unsafeAllowed = features.isEnabled(Feature.ALLOW_UNSAFE_MALFORMED_OBJECT_DELETION);
         DeleteOptions options;
         if (body != null) {
             JsonNode preconditions = body.path("preconditions");
             options = new DeleteOptions(number(body.get("gracePeriodSeconds")), text(preconditions.get("uid")),
                     text(preconditions.get("resourceVersion")), flag(body.get("orphanDependents")),
-                    text(body.get("propagationPolicy")), Boolean.TRUE.equals(flag(body.get(DeleteOptions.UNREADABLE))));
+                    text(body.get("propagationPolicy")),
+                    unsafeAllowed && Boolean.TRUE.equals(flag(body.get(DeleteOptions.UNREADABLE))));
         } else {
             options = new DeleteOptions(number(query, "gracePeriodSeconds"), query.first("uid"),
                     query.first("resourceVersion"),
                     query.has("orphanDependents") ? query.flag("orphanDependents") : null,
-                    query.first("propagationPolicy"), query.flag(DeleteOptions.UNREADABLE));
+                    query.first("propagationPolicy"), unsafeAllowed && query.flag(DeleteOptions.UNREADABLE));
         }
         options.validate(body == null ? MissingNode.getInstance() : body.path("dryRun"));
         return options;

@@ -243,7 +243,7 @@ public final class MeterRequestMetrics implements RequestMetrics {
         GroupVersionResource name = key.resource;
         ServedResource served = catalog.state().served(name);
         Resource resource = served != null ? served.resource() : catalog.state().virtual().get(name);
-        String removed = resource == null ? null : Deprecations.removed(resource);
+        String removed = resource == null ? null : Deprecations.removed(resource, catalog.features().version());
         if (removed == null && served != null && served.customKind() instanceof CustomKind kind
                 && !kind.deprecationWarning().isEmpty()) {
             removed = "";

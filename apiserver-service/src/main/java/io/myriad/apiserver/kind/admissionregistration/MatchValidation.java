@@ -9,6 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.Expressions;
@@ -33,7 +34,7 @@ final class MatchValidation {
     /** Rejects names with the suffix that is reserved for static manifests. */
     static void name(Check configuration) {
         Check name = configuration.at("metadata").at("name");
-        if (name.text().endsWith(RESERVED_SUFFIX)) {
+        if (name.text().endsWith(RESERVED_SUFFIX) && name.has(Feature.MANIFEST_BASED_ADMISSION_CONTROL_CONFIG)) {
             name.invalid("names ending with \"" + RESERVED_SUFFIX
                     + "\" are reserved for static manifest-based configurations and cannot be managed via the API");
         }

@@ -8,6 +8,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.Strategy;
@@ -20,7 +22,7 @@ import io.myriad.cel.admission.ExpressionScope;
 public final class WebhookStrategies {
     private WebhookStrategies() {}
 
-    public static Strategy webhooks(boolean mutating) {
+    public static Strategy webhooks(boolean mutating, Features features) {
         return DeclaredStrategy.plain().generation().conditionalUpdates().defaults(object -> {
             for (JsonNode hook : object.path("webhooks")) {
                 if (hook instanceof ObjectNode webhook) {
@@ -31,7 +33,10 @@ public final class WebhookStrategies {
             Check hooks = check.at("webhooks");
             hooks.items(hook -> webhook(hook, mutating));
             hooks.uniqueBy("name");
-        }).createRules(MatchValidation::name).warns(WebhookStrategies::rulesWithoutEffect);
+        }).createRules(MatchValidation::name)
+                .warns(configuration -> features.isEnabled(Feature.EXCLUDE_ADMISSION_WEBHOOK_VIRTUAL_RESOURCES)
+                        ? rulesWithoutEffect(configuration)
+                        : List.of());
     }
 
     private static List<String> rulesWithoutEffect(ObjectNode configuration) {

@@ -12,6 +12,7 @@ import io.myriad.api.FieldError;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.value.JsonValues;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.core.pod.PodSpecDefaults;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.strategy.Defaults;
@@ -26,6 +27,12 @@ public final class DaemonSetStrategy implements Strategy {
      */
     private static final String TEMPLATE_GENERATION = "deprecated.daemonset.template.generation";
     private static final Pattern WHOLE_NUMBER = Pattern.compile("[+-]?\\d{1,18}");
+
+    private final Features features;
+
+    public DaemonSetStrategy(Features features) {
+        this.features = features;
+    }
 
     @Override
     public void applyDefaults(ObjectNode object) {
@@ -92,7 +99,7 @@ public final class DaemonSetStrategy implements Strategy {
     @Override
     public List<FieldError> validateCreate(ObjectNode object) {
         List<FieldError> errors = new ArrayList<>();
-        Check spec = Check.of(object, errors).at("spec");
+        Check spec = Check.of(object, errors, features).at("spec");
         PodTemplateValidation.selectorAndTemplate(spec, true, false);
         PodTemplateValidation.replacedPods(spec.at("template"));
         spec.at("minReadySeconds").min(0);
@@ -125,13 +132,13 @@ public final class DaemonSetStrategy implements Strategy {
     public List<FieldError> validateUpdate(Target target, ObjectNode object, ObjectNode old) {
         List<FieldError> errors = new ArrayList<>();
         if (target == Target.STATUS) {
-            Check status = Check.of(object, errors).at("status");
+            Check status = Check.of(object, errors, features).at("status");
             PodTemplateValidation.counts(status);
             PodTemplateValidation.collisions(status, old.path("status"));
             return errors;
         }
         errors.addAll(validateCreate(object));
-        Check.of(object, errors).at("spec").at("selector").unchanged(old.path("spec").path("selector"));
+        Check.of(object, errors, features).at("spec").at("selector").unchanged(old.path("spec").path("selector"));
         return errors;
     }
 

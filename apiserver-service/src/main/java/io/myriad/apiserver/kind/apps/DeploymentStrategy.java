@@ -9,6 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.core.pod.PodSpecDefaults;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.strategy.Defaults;
@@ -18,6 +19,12 @@ import io.myriad.apiserver.kind.validation.Check;
 
 /** The strategy of Deployments. */
 public final class DeploymentStrategy implements Strategy {
+    private final Features features;
+
+    public DeploymentStrategy(Features features) {
+        this.features = features;
+    }
+
     @Override
     public void applyDefaults(ObjectNode deployment) {
         ObjectNode spec = Defaults.object(deployment, "spec");
@@ -75,7 +82,7 @@ public final class DeploymentStrategy implements Strategy {
     @Override
     public List<FieldError> validateCreate(ObjectNode deployment) {
         List<FieldError> errors = new ArrayList<>();
-        spec(Check.of(deployment, errors).at("spec"));
+        spec(Check.of(deployment, errors, features).at("spec"));
         return errors;
     }
 
@@ -85,7 +92,7 @@ public final class DeploymentStrategy implements Strategy {
             return status(deployment, old);
         }
         List<FieldError> errors = new ArrayList<>(validateCreate(deployment));
-        Check.of(deployment, errors).at("spec").at("selector").unchanged(old.path("spec").path("selector"));
+        Check.of(deployment, errors, features).at("spec").at("selector").unchanged(old.path("spec").path("selector"));
         return errors;
     }
 

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.core.pod.PodSpecDefaults;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.strategy.Defaults;
@@ -16,6 +17,12 @@ import io.myriad.apiserver.kind.validation.Check;
 
 /** The strategy of ReplicaSets. */
 public final class ReplicaSetStrategy implements Strategy {
+    private final Features features;
+
+    public ReplicaSetStrategy(Features features) {
+        this.features = features;
+    }
+
     @Override
     public void applyDefaults(ObjectNode object) {
         ObjectNode spec = Defaults.object(object, "spec");
@@ -41,7 +48,7 @@ public final class ReplicaSetStrategy implements Strategy {
     @Override
     public List<FieldError> validateCreate(ObjectNode object) {
         List<FieldError> errors = new ArrayList<>();
-        Check spec = Check.of(object, errors).at("spec");
+        Check spec = Check.of(object, errors, features).at("spec");
         spec.at("replicas").min(0);
         spec.at("minReadySeconds").min(0);
         PodTemplateValidation.selectorAndTemplate(spec, false, true);
@@ -53,13 +60,13 @@ public final class ReplicaSetStrategy implements Strategy {
     public List<FieldError> validateUpdate(Target target, ObjectNode object, ObjectNode old) {
         if (target == Target.STATUS) {
             List<FieldError> errors = new ArrayList<>();
-            PodTemplateValidation.replicas(Check.of(object, errors).at("status"), old.path("status"),
+            PodTemplateValidation.replicas(Check.of(object, errors, features).at("status"), old.path("status"),
                     "fullyLabeledReplicas",
                     "readyReplicas", "availableReplicas");
             return errors;
         }
         List<FieldError> errors = new ArrayList<>(validateCreate(object));
-        Check.of(object, errors).at("spec").at("selector").unchanged(old.path("spec").path("selector"));
+        Check.of(object, errors, features).at("spec").at("selector").unchanged(old.path("spec").path("selector"));
         return errors;
     }
 

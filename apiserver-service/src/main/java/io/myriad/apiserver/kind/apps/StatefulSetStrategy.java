@@ -11,6 +11,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.core.pod.PodSpecDefaults;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.core.volume.ClaimValidation;
@@ -24,6 +26,12 @@ import io.myriad.apiserver.kind.validation.NameRule;
 /** The strategy of StatefulSets. */
 public final class StatefulSetStrategy implements Strategy {
     private static final String[] IMMUTABLE = {"selector", "serviceName", "podManagementPolicy"};
+
+    private final Features features;
+
+    public StatefulSetStrategy(Features features) {
+        this.features = features;
+    }
 
     @Override
     public NameRule nameRule() {
@@ -44,7 +52,9 @@ public final class StatefulSetStrategy implements Strategy {
         if (strategy.path("type").stringValue("").equals("RollingUpdate")
                 && strategy.path("rollingUpdate") instanceof ObjectNode rolling) {
             Defaults.number(rolling, "partition", 0);
-            Defaults.number(rolling, "maxUnavailable", 1);
+            if (features.isEnabled(Feature.MAX_UNAVAILABLE_STATEFUL_SET)) {
+                Defaults.number(rolling, "maxUnavailable", 1);
+            }
         }
         ObjectNode retention = Defaults.object(spec, "persistentVolumeClaimRetentionPolicy");
         Defaults.text(retention, "whenDeleted", "Retain");
@@ -79,7 +89,7 @@ public final class StatefulSetStrategy implements Strategy {
     @Override
     public List<FieldError> validateCreate(ObjectNode object) {
         List<FieldError> errors = new ArrayList<>();
-        Check spec = Check.of(object, errors).at("spec");
+        Check spec = Check.of(object, errors, features).at("spec");
         spec(spec);
         // Immutable fields are validated only on create.
         spec.at("serviceName").named(Names::dns1123Label);
@@ -132,17 +142,26 @@ public final class StatefulSetStrategy implements Strategy {
     public List<FieldError> validateUpdate(Target target, ObjectNode object, ObjectNode old) {
         List<FieldError> errors = new ArrayList<>();
         if (target == Target.STATUS) {
-            PodTemplateValidation.replicas(Check.of(object, errors).at("status"), old.path("status"), "readyReplicas",
+            PodTemplateValidation.replicas(Check.of(object, errors, features).at("status"), old.path("status"),
+                    "readyReplicas",
                     "currentReplicas", "updatedReplicas", "availableReplicas");
             return errors;
         }
-        Check spec = Check.of(object, errors).at("spec");
+        Check spec = Check.of(object, errors, features).at("spec");
         spec(spec);
+        int others = errors.size();
         for (String field : IMMUTABLE) {
             spec.at(field).fresh().unchanged(old.path("spec").path(field));
         }
         spec.at("volumeClaimTemplates").fresh().unchanged("[]PersistentVolumeClaim",
                 old.path("spec").path("volumeClaimTemplates"));
+        if (errors.size() > others && !features.isEnabled(Feature.IMMUTABLE_STATEFUL_SET_FIELDS)) {
+            // Some operators recognize this text.
+            errors.subList(others, errors.size()).clear();
+            spec.fresh().forbidden(
+                    "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy',"
+                            + " 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden");
+        }
         return errors;
     }
 

@@ -10,6 +10,8 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.api.value.Quantity;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.Strategy;
@@ -27,8 +29,10 @@ public final class AutoscalerStrategy {
 
     private AutoscalerStrategy() {}
 
-    public static Strategy create() {
-        return DeclaredStrategy.withStatus().generation().defaults(AutoscalerStrategy::defaults)
+    public static Strategy create(Features features) {
+        DeclaredStrategy strategy = DeclaredStrategy.withStatus();
+        return (features.isEnabled(Feature.HPA_GENERATION) ? strategy.generation() : strategy)
+                .defaults(AutoscalerStrategy::defaults)
                 .rules(check -> rules(check.at("spec"))).createRules(check -> apiVersion(check.at("spec")))
                 .updateRules((check, old) -> {
                     JsonNode before = old.path("spec").path("scaleTargetRef");
@@ -84,7 +88,7 @@ public final class AutoscalerStrategy {
     }
 
     private static void rules(Check spec) {
-        Check min = spec.at("minReplicas").min(0);
+        Check min = spec.at("minReplicas").min(spec.has(Feature.HPA_SCALE_TO_ZERO) ? 0 : 1);
         boolean scalesOnObjects = spec.at("metrics").value().valueStream()
                 .anyMatch(metric -> Set.of("Object", "External").contains(metric.path("type").stringValue("")));
         if (min.present() && min.number() == 0 && !scalesOnObjects) {

@@ -9,6 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.core.pod.PodSpecValidation;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.strategy.Defaults;
@@ -200,14 +201,23 @@ final class JobValidation {
             manager.invalid("field is immutable"); // an empty managedBy differs from an absent one
         }
         Check template = spec.at("template");
-        if (!isWaiting(old)) {
+        // Without its gate, the scheduling directives are mutable only until the Job has started.
+        boolean scheduling = isWaiting(old) && (check.has(Feature.MUTABLE_SCHEDULING_DIRECTIVES_FOR_SUSPENDED_JOBS)
+                || !old.path("status").hasNonNull("startTime"));
+        boolean resources = isWaiting(old) && check.has(Feature.MUTABLE_POD_RESOURCES_FOR_SUSPENDED_JOBS);
+        if (!scheduling && !resources) {
             template.fresh().unchanged("PodTemplateSpec", before.path("template"));
             return;
         }
         ObjectNode now = template.value().deepCopy().asObject();
         ObjectNode then = before.path("template").deepCopy().asObject();
         for (ObjectNode either : List.of(now, then)) {
-            withoutScheduling(either);
+            if (scheduling) {
+                withoutScheduling(either);
+            }
+            if (resources) {
+                withoutResources(either.path("spec"));
+            }
         }
         // Upstream's error path has "template.spec" as a single element.
         spec.at("template.spec").on(now.path("spec")).unchanged("PodSpec", then.path("spec"));
@@ -231,6 +241,9 @@ final class JobValidation {
                 spec.remove("affinity");
             }
         }
+    }
+
+    private static void withoutResources(JsonNode spec) {
         for (String list : new String[]{"containers", "initContainers"}) {
             for (JsonNode container : spec.path(list)) {
                 ((ObjectNode) container).remove("resources");

@@ -246,7 +246,7 @@ public final class CoreStrategies {
         });
         taints.unique("", taint -> taint.path("key").stringValue("") + ":" + taint.path("effect").stringValue(""));
         Check cidrs = check.at("spec").at("podCIDRs");
-        cidrs.items(cidr -> cidr.matches(Addresses::subnetProblems));
+        cidrs.items(cidr -> cidr.matches(Addresses.legacy(cidr, Addresses::subnetProblems)));
         boolean unknownFamily = cidrs.size() > 1 && cidrs.value().valueStream()
                 .anyMatch(cidr -> IpPrefix.tryParse(cidr.stringValue("")) == null);
         if (unknownFamily) {

@@ -7,6 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.value.IpAddresses;
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.core.service.ServiceValidation;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
@@ -106,7 +107,8 @@ public final class IngressStrategies {
         if (!service.present() || resource) {
             return;
         }
-        service.at("name").required().named(Names::dns1123Label);
+        service.at("name").required().named(
+                service.has(Feature.RELAXED_SERVICE_NAME_VALIDATION) ? Names::dns1123Label : Names::dns1035Label);
         Check port = service.at("port");
         boolean named = !port.at("name").empty();
         boolean numbered = port.at("number").number() != 0;

@@ -9,6 +9,8 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.value.IpAddresses;
 import io.myriad.api.value.IpPrefix;
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Addresses;
@@ -45,8 +47,10 @@ public final class IpAllocationStrategies {
         }
     }
 
-    public static Strategy serviceCidr() {
-        return DeclaredStrategy.withStatus().statusKeepsMetadata()
+    public static Strategy serviceCidr(Features features) {
+        return (features.isEnabled(Feature.SERVICE_CIDR_STATUS_FIELD_WIPING)
+                ? DeclaredStrategy.withStatus()
+                : DeclaredStrategy.plain()).statusKeepsMetadata()
                 .createRules(check -> cidrs(check.at("spec").at("cidrs"))).updateRules((check, old) -> {
                     Check cidrs = check.at("spec").at("cidrs");
                     JsonNode before = old.path("spec").path("cidrs");

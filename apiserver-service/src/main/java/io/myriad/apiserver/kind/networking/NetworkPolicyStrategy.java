@@ -86,7 +86,7 @@ public final class NetworkPolicyStrategy {
 
     private static void subnet(Check range, Set<String> before) {
         if (IpPrefix.tryParse(range.text()) != null && !before.contains(range.text())) {
-            range.matches(Addresses::subnetProblems);
+            range.matches(Addresses.legacy(range, Addresses::subnetProblems));
         }
     }
 
@@ -139,7 +139,7 @@ public final class NetworkPolicyStrategy {
             return;
         }
         block.at("except").items(except -> {
-            except.matches(Addresses::rangeProblems);
+            except.matches(Addresses.legacy(except, Addresses::rangeProblems));
             IpPrefix excluded = IpPrefix.tryParse(except.text());
             if (excluded != null
                     && (!range.network().contains(excluded.network()) || range.length() == excluded.length())) {

@@ -13,6 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Names;
 import io.myriad.api.value.Timestamps;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.DisabledFields;
@@ -160,7 +162,7 @@ public final class DeviceStrategies {
         return problems;
     }
 
-    public static Strategy slice(InstantSource clock) {
+    public static Strategy slice(InstantSource clock, Features features) {
         return DeclaredStrategy.plain().generation().defaults(slice -> {
             for (JsonNode device : slice.path("spec").path("devices")) {
                 device.path("taints").forEach(taint -> taintDefaults(taint, clock));
@@ -177,9 +179,10 @@ public final class DeviceStrategies {
                 }).warns(slice -> {
                     String driver = slice.path("spec").path("driver").stringValue("");
                     return driver.equals(driver.toLowerCase(Locale.ROOT))
-                            ? List.of()
-                            : List.of("spec.driver: driver names should be lowercase; \"" + driver
-                                    + "\" contains uppercase characters");
+                            || !features.isEnabled(Feature.DRIVER_NAME_WARNING)
+                                    ? List.of()
+                                    : List.of("spec.driver: driver names should be lowercase; \"" + driver
+                                            + "\" contains uppercase characters");
                 }).selectable(Map.of("spec.nodeName", List.of("spec", "nodeName"), "spec.driver",
                         List.of("spec", "driver"), "spec.pool.name", List.of("spec", "pool", "name")))
                 .notSelectableByNamespace();

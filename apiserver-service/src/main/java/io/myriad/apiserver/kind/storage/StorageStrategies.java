@@ -11,6 +11,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.core.VolumeStrategies;
 import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
@@ -103,7 +105,7 @@ public final class StorageStrategies {
         return texts;
     }
 
-    public static Strategy csiDriver() {
+    public static Strategy csiDriver(Features features) {
         return DeclaredStrategy.plain().conditionalUpdates().defaults(driver -> {
             ObjectNode spec = Defaults.object(driver, "spec");
             Defaults.flag(spec, "attachRequired", true);
@@ -115,7 +117,9 @@ public final class StorageStrategies {
             }
             Defaults.flag(spec, "requiresRepublish", false);
             Defaults.flag(spec, "seLinuxMount", false);
-            Defaults.flag(spec, "preventPodSchedulingIfMissing", false);
+            if (features.isEnabled(Feature.VOLUME_LIMIT_SCALING)) {
+                Defaults.flag(spec, "preventPodSchedulingIfMissing", false);
+            }
         }).rules(check -> {
             Check spec = check.at("spec");
             Check modes = spec.at("volumeLifecycleModes");
@@ -158,7 +162,8 @@ public final class StorageStrategies {
                 Defaults.object(driver, "metadata").put("generation",
                         old.path("metadata").path("generation").longValue(0) + 1);
             }
-        }).warnsOfChange((driver, old) -> driver.path("spec").path("tokenRequests").isEmpty()
+        }).warnsOfChange((driver, old) -> !features.isEnabled(Feature.CSI_SERVICE_ACCOUNT_TOKEN_SECRETS)
+                || driver.path("spec").path("tokenRequests").isEmpty()
                 || driver.path("spec").has("serviceAccountTokenInSecrets")
                 || old != null && driver.path("spec").path("tokenRequests")
                         .equals(old.path("spec").path("tokenRequests"))
@@ -168,7 +173,7 @@ public final class StorageStrategies {
                                                 + " to prevent possible logging of tokens in volume attributes"));
     }
 
-    public static Strategy csiNode() {
+    public static Strategy csiNode(Features features) {
         return DeclaredStrategy.withStatus().statusKeepsMetadata().conditionalUpdates().rules(check -> {
             Check drivers = check.at("spec").at("drivers");
             drivers.items(driver -> {
@@ -185,7 +190,9 @@ public final class StorageStrategies {
             Check drivers = check.at("spec").at("drivers");
             drivers.items(driver -> old.path("spec").path("drivers").forEach(before -> {
                 if (driver.at("name").is(before.path("name").stringValue(""))
-                        && !sameDriver(driver.value(), before)) {
+                        && !(features.isEnabled(Feature.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT)
+                                ? sameDriver(driver.value(), before)
+                                : TreeComparison.same(driver.value(), before))) {
                     drivers.fresh().invalid("field is immutable");
                 }
             }));

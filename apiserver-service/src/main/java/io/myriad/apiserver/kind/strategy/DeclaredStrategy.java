@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.NameRule;
 
@@ -29,6 +30,7 @@ public final class DeclaredStrategy implements Strategy {
         List<String> of(ObjectNode object, @Nullable ObjectNode old);
     }
 
+    private Features features = Features.LATEST;
     private NameRule nameRule = NameRule.SUBDOMAIN;
     private boolean status;
     private boolean generation;
@@ -61,6 +63,12 @@ public final class DeclaredStrategy implements Strategy {
         DeclaredStrategy strategy = new DeclaredStrategy();
         strategy.status = true;
         return strategy;
+    }
+
+    /** Sets the features that the rules see. */
+    public DeclaredStrategy with(Features enabled) {
+        features = enabled;
+        return this;
     }
 
     public DeclaredStrategy named(NameRule rule) {
@@ -240,7 +248,7 @@ public final class DeclaredStrategy implements Strategy {
     @Override
     public List<FieldError> validateCreate(ObjectNode object) {
         List<FieldError> errors = new ArrayList<>();
-        Check check = Check.of(object, errors);
+        Check check = Check.of(object, errors, features);
         rules.accept(check);
         createRules.accept(check);
         return errors;
@@ -250,11 +258,11 @@ public final class DeclaredStrategy implements Strategy {
     public List<FieldError> validateUpdate(Target target, ObjectNode object, ObjectNode old) {
         List<FieldError> errors = new ArrayList<>();
         if (target == Target.MAIN) {
-            Check check = Check.of(object, errors);
+            Check check = Check.of(object, errors, features);
             rules.accept(check);
             updateRules.accept(check, old);
         } else {
-            statusRules.accept(Check.of(object, errors), old);
+            statusRules.accept(Check.of(object, errors, features), old);
         }
         return errors;
     }

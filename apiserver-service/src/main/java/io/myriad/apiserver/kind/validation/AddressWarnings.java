@@ -9,16 +9,30 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.value.IpAddresses;
 import io.myriad.api.value.IpPrefix;
 
-/** Warnings for IPv6 addresses and CIDRs that are valid but not in canonical form (RFC 5952). */
+/** Warnings for IP addresses and CIDRs that are accepted, but are ambiguous or not in canonical form (RFC 5952). */
 public final class AddressWarnings {
+    private static final String FUTURE = "\" will be considered invalid in a future Kubernetes release: use \"";
+
     private AddressWarnings() {}
 
     public static List<String> ofAddress(String at, String text) {
+        String standard = Addresses.standardized(text);
+        if (!standard.equals(text)) {
+            return List.of(at + ": non-standard IP address \"" + text + FUTURE + standard + "\"");
+        }
         InetAddress address = Addresses.isV6(text) ? IpAddresses.tryParse(text) : null;
         return address == null ? List.of() : compare(at + ": IPv6 address ", text, IpAddresses.format(address));
     }
 
     public static List<String> ofRange(String at, String text) {
+        String standard = Addresses.standardized(text);
+        if (!standard.equals(text)) {
+            return List.of(IpPrefix.tryParse(text) instanceof IpPrefix given
+                    ? at + ": CIDR value \"" + text + "\" is ambiguous in this context (should be \"" + standard
+                            + "\" or \""
+                            + new IpPrefix(given.address(), given.network().bits()) + "\"?)"
+                    : at + ": non-standard CIDR value \"" + text + FUTURE + standard + "\"");
+        }
         IpPrefix range = Addresses.isV6(text) ? IpPrefix.tryParse(text) : null;
         return range == null
                 ? List.of()

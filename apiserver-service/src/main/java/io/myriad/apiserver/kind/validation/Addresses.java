@@ -3,14 +3,20 @@ package io.myriad.apiserver.kind.validation;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 
 import io.myriad.api.value.IpAddresses;
 import io.myriad.api.value.IpPrefix;
+import io.myriad.api.version.Feature;
 
 /** Validates IP addresses and CIDRs, without DNS lookups. */
 public final class Addresses {
     private static final String NOT_IP = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)";
     private static final String NOT_CIDR = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)";
+
+    private static final Pattern LEADING_ZEROS = Pattern.compile("(?<!\\d)0+(?=\\d)");
+    private static final Pattern MAPPED = Pattern.compile("^::ffff:(?=[\\d.]+$)", Pattern.CASE_INSENSITIVE);
 
     private Addresses() {}
 
@@ -25,7 +31,22 @@ public final class Addresses {
 
     /** Validates an IP address, unless the value is empty. */
     public static Check ip(Check check) {
-        return check.named(Addresses::problems);
+        return check.named(legacy(check, Addresses::unmappedProblems));
+    }
+
+    /** Returns a rule for a field that also accepts the forms of {@link #standardized} without StrictIPCIDRValidation. */
+    public static Function<String, List<String>> legacy(Check check, Function<String, List<String>> strict) {
+        return check.has(Feature.STRICT_IP_CIDR_VALIDATION) ? strict : strict.compose(Addresses::standardized);
+    }
+
+    /** Returns an address or CIDR without leading zeros, IPv4 mapping and host bits; other texts are returned unchanged. */
+    static String standardized(String text) {
+        String plain = MAPPED.matcher(text).replaceFirst("");
+        plain = isV6(plain) ? plain : LEADING_ZEROS.matcher(plain).replaceAll("");
+        if (IpPrefix.tryParse(plain) instanceof IpPrefix range) {
+            return range.hasHostBits() ? range.network().toString() : plain;
+        }
+        return IpAddresses.tryParse(plain) == null ? text : plain;
     }
 
     /** Returns the errors for an invalid IP address; empty if it is valid. */
@@ -42,7 +63,7 @@ public final class Addresses {
 
     /** Validates a CIDR, unless the value is empty. */
     public static Check cidr(Check check) {
-        return check.named(Addresses::rangeProblems);
+        return check.named(legacy(check, Addresses::rangeProblems));
     }
 
     /** Returns the errors for an invalid CIDR; empty if it is valid. */
@@ -76,7 +97,8 @@ public final class Addresses {
 
     /** Validates an endpoint address, which must not be unspecified, loopback, link-local or multicast. */
     public static void endpoint(Check check) {
-        InetAddress address = IpAddresses.tryParse(check.text());
+        InetAddress address = IpAddresses
+                .tryParse(check.has(Feature.STRICT_IP_CIDR_VALIDATION) ? check.text() : standardized(check.text()));
         if (address == null) {
             check.invalid(NOT_IP);
             return;

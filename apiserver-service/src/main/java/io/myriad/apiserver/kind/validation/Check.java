@@ -17,6 +17,8 @@ import tools.jackson.databind.node.StringNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.difference.Difference;
 import io.myriad.api.value.Quantity;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 
 /**
  * A value under validation, with its path and the list that collects errors. Checks of a missing value pass, except
@@ -26,6 +28,7 @@ import io.myriad.api.value.Quantity;
  */
 public final class Check {
     private final List<FieldError> errors;
+    private final Features features;
     /** The enclosing value; null for the root object. */
     private final @Nullable Check parent;
     /** The last path element: a field name, or a map key or list index, which paths show in brackets. */
@@ -34,8 +37,10 @@ public final class Check {
     private final JsonNode value;
     private boolean failed;
 
-    private Check(List<FieldError> errors, @Nullable Check parent, Object step, boolean bracketed, JsonNode value) {
+    private Check(List<FieldError> errors, Features features, @Nullable Check parent, Object step, boolean bracketed,
+            JsonNode value) {
         this.errors = errors;
+        this.features = features;
         this.parent = parent;
         this.step = step;
         this.bracketed = bracketed;
@@ -43,13 +48,27 @@ public final class Check {
     }
 
     /** Returns a check of the root object, whose path is empty. */
-    public static Check of(JsonNode object, List<FieldError> errors) {
-        return new Check(errors, null, "", false, object);
+    public static Check of(JsonNode object, List<FieldError> errors, Features features) {
+        return new Check(errors, features, null, "", false, object);
+    }
+
+    /** Returns a check of a value whose rules are the same in all versions. */
+    public static Check of(JsonNode value, List<FieldError> errors) {
+        return of(value, errors, Features.LATEST);
+    }
+
+    public Features features() {
+        return features;
+    }
+
+    /** Whether a feature is enabled in the server that validates. */
+    public boolean has(Feature feature) {
+        return features.isEnabled(feature);
     }
 
     /** Returns a check of a field. */
     public Check at(String field) {
-        return new Check(errors, this, field, false, value.path(field));
+        return new Check(errors, features, this, field, false, value.path(field));
     }
 
     /** Returns a check of a nested field. */
@@ -59,12 +78,12 @@ public final class Check {
 
     /** Returns a check of a map entry. */
     public Check key(String key) {
-        return new Check(errors, this, key, true, value.path(key));
+        return new Check(errors, features, this, key, true, value.path(key));
     }
 
     /** Returns a check of a list element. */
     public Check item(int index) {
-        return new Check(errors, this, index, true, value.path(index));
+        return new Check(errors, features, this, index, true, value.path(index));
     }
 
     /** Applies a rule to every element of a list, in order. */
@@ -89,7 +108,7 @@ public final class Check {
     /** Applies a rule to every entry of a map, abbreviating keys longer than {@code shown} in the paths. */
     public void entries(int shown, BiConsumer<String, Check> rule) {
         for (String key : value.propertyNames()) {
-            rule.accept(key, new Check(errors, this, abbreviated(key, shown), true, value.path(key)));
+            rule.accept(key, new Check(errors, features, this, abbreviated(key, shown), true, value.path(key)));
         }
     }
 
@@ -325,12 +344,12 @@ public final class Check {
 
     /** Returns a check of another value under this path, for upstream errors whose path is not the value's real one. */
     public Check on(JsonNode other) {
-        return new Check(errors, parent, step, bracketed, other);
+        return new Check(errors, features, parent, step, bracketed, other);
     }
 
     /** Returns a check of the same value that has not failed yet, to report several errors for one field. */
     public Check fresh() {
-        return new Check(errors, parent, step, bracketed, value);
+        return new Check(errors, features, parent, step, bracketed, value);
     }
 
     /**

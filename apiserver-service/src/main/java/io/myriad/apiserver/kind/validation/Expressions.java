@@ -2,6 +2,7 @@ package io.myriad.apiserver.kind.validation;
 
 import io.myriad.api.FieldError;
 import io.myriad.cel.DeviceSelector;
+import io.myriad.cel.NewExpressions;
 import io.myriad.cel.admission.AdmissionExpression;
 import io.myriad.cel.admission.ExpressionResult;
 import io.myriad.cel.admission.ExpressionScope;
@@ -17,6 +18,15 @@ public final class Expressions {
             expression.invalid(selector.error());
         } else if (selector.isTooComplex()) {
             expression.forbidden("too complex, exceeds cost limit");
+        } else {
+            ofNewFunctions(expression);
+        }
+    }
+
+    private static void ofNewFunctions(Check expression) {
+        String problem = NewExpressions.problem(expression.text(), expression.features());
+        if (!problem.isEmpty()) {
+            expression.invalid(problem);
         }
     }
 
@@ -32,6 +42,8 @@ public final class Expressions {
             expression.add(FieldError.required(expression.path(), absent));
         } else if (!compiled.error().isEmpty()) {
             expression.invalid(compiled.error());
+        } else {
+            ofNewFunctions(expression);
         }
         return compiled;
     }

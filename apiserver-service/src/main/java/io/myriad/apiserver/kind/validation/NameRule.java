@@ -8,6 +8,8 @@ public enum NameRule {
     FINAL_SUBDOMAIN,
     /** RFC 1123 label, up to 63 characters. */
     LABEL,
+    /** Like {@link #LABEL}, but starting with a letter. */
+    RFC_1035_LABEL,
     /** Anything that can be a path segment (RBAC names). */
     PATH_SEGMENT
 }

@@ -15,6 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.registry.Metadata;
 import io.myriad.apiserver.registry.WriteHooks;
@@ -34,16 +36,18 @@ public final class DeviceAccessHooks implements WriteHooks {
 
     private final ObjectLookup lookup;
     private final Authorizer authorizer;
+    private final Features features;
 
-    public DeviceAccessHooks(ObjectLookup lookup, Authorizer authorizer) {
+    public DeviceAccessHooks(ObjectLookup lookup, Authorizer authorizer, Features features) {
         this.lookup = lookup;
         this.authorizer = authorizer;
+        this.features = features;
     }
 
     @Override
     public List<FieldError> check(ObjectNode claim, @Nullable ObjectNode old, WriteRequest request) {
         List<FieldError> errors = new ArrayList<>(administrative(claim, old));
-        if (old != null) {
+        if (old != null && features.isEnabled(Feature.DRA_RESOURCE_CLAIM_GRANULAR_STATUS_AUTHORIZATION)) {
             JsonNode status = claim.path("status");
             errors.addAll(binding(status, old.path("status"), request));
             // Device status only exists for an allocated claim.

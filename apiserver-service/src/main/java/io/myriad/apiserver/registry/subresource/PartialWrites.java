@@ -9,6 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.schema.ObjectType;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.certificates.SigningRequestStatus;
 import io.myriad.apiserver.kind.core.pod.EphemeralContainers;
 import io.myriad.apiserver.kind.core.pod.PodResize;
@@ -62,6 +63,7 @@ public record PartialWrites(Registry registry, ServedResource resource) implemen
     }
 
     private Updater.Scope scope(String subresource) {
+        Features features = registry.writes().features();
         return switch (subresource) {
             case "finalize" -> new Updater.Scope(Strategy.Target.STATUS, (object, old) -> keep(object, old, "status"),
                     (object, old) -> finalizerErrors(object));
@@ -69,8 +71,10 @@ public record PartialWrites(Registry registry, ServedResource resource) implemen
                     (object, old) -> SigningRequestStatus.prepareApproval(object, old, registry.writes().now()),
                     (object, old) -> SigningRequestStatus.validate(object, old, true));
             case "ephemeralcontainers" -> new Updater.Scope(Strategy.Target.STATUS, EphemeralContainers::prepare,
-                    EphemeralContainers::validate);
-            default -> new Updater.Scope(Strategy.Target.STATUS, PodResize::prepare, PodResize::validate);
+                    (object, old) -> EphemeralContainers.validate(object, old, features));
+            default ->
+                new Updater.Scope(Strategy.Target.STATUS, (object, old) -> PodResize.prepare(object, old, features),
+                        (object, old) -> PodResize.validate(object, old, features));
         };
     }
 

@@ -10,6 +10,7 @@ import io.myriad.api.FieldError;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.registry.Metadata;
 import io.myriad.apiserver.registry.Registry;
@@ -85,10 +86,13 @@ public final class PodBinding {
             throw conflict(metadata.name(), "pod " + metadata.name() + " has non-empty .spec.schedulingGates");
         }
         spec.put("nodeName", node);
-        if (pod.get("status") instanceof ObjectNode status) {
+        if (pod.get("status") instanceof ObjectNode status
+                && writes.features().isEnabled(Feature.CLEARING_NOMINATED_NODE_NAME_AFTER_BINDING)) {
             status.remove("nominatedNodeName");
         }
-        for (String kept : List.of("annotations", "labels")) {
+        for (String kept : writes.features().isEnabled(Feature.POD_TOPOLOGY_LABELS_ADMISSION)
+                ? List.of("annotations", "labels")
+                : List.of("annotations")) {
             JsonNode sent = binding.path("metadata").path(kept);
             if (!sent.isEmpty()) {
                 metadata.node().withObjectProperty(kept).setAll((ObjectNode) sent);

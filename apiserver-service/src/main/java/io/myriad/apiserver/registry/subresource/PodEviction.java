@@ -17,6 +17,7 @@ import io.myriad.api.StatusReason;
 import io.myriad.api.selector.FieldSelector;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.value.Timestamps;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.registry.DeleteOptions;
 import io.myriad.apiserver.registry.Metadata;
@@ -66,7 +67,8 @@ public final class PodEviction {
         if (!metadata.name().equals(request.name())) {
             throw new StatusException(Status.badRequest("name in URL does not match name in Eviction object"));
         }
-        if (eviction.path("deleteOptions").path(DeleteOptions.UNREADABLE).booleanValue(false)) {
+        if (eviction.path("deleteOptions").path(DeleteOptions.UNREADABLE).booleanValue(false)
+                && registry.writes().features().isEnabled(Feature.ALLOW_UNSAFE_MALFORMED_OBJECT_DELETION)) {
             throw new StatusException(Status.invalid(KIND, request.name(),
                     List.of(FieldError.invalid("deleteOptions." + DeleteOptions.UNREADABLE, true,
                             "can not be set for pod eviction, try after removing the option"))));

@@ -16,6 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.admission.AdmittedObjects;
 import io.myriad.apiserver.admission.webhook.WebhookClient;
@@ -70,12 +71,15 @@ class PluginSelectionTest {
     private static List<String> running(String enabled, String disabled) {
         KnownObjects lookup = new KnownObjects();
         Map<GroupVersionResource, Objects> stored = new ConcurrentHashMap<>();
-        try (AdmissionChain chain = AdmissionPlugins.chain(new PluginSelection(names(enabled), names(disabled),
-                new PluginSelection.PodSettings(true, 300, 300), AdmissionSettings.NONE), lookup,
+        try (AdmissionChain chain = AdmissionPlugins.chain(
+                new PluginSelection(Features.LATEST, names(enabled), names(disabled),
+                        new PluginSelection.PodSettings(true, 300, 300), AdmissionSettings.NONE),
+                lookup,
                 name -> new AdmissionPlugins.Source(
                         stored.computeIfAbsent(name, any -> new Objects(name.resource(), "ConfigMap")).storage(),
                         Objects::read, Objects::bytes, UnaryOperator.identity()),
-                NO_OBJECTS, new Random(1), null, new AuthorizerChain(List::of), new AuthorizerChain(List::of),
+                NO_OBJECTS, new Random(1), null, new AuthorizerChain(List::of, Features.LATEST),
+                new AuthorizerChain(List::of, Features.LATEST),
                 new WebhookClient(new ServiceAddresses(lookup, new Random(1))), List.of(),
                 new SimpleMeterRegistry())) {
             return chain.names();
@@ -106,7 +110,7 @@ class PluginSelectionTest {
     @ParameterizedTest(name = "enable {0}, disable {1}: {2}")
     @CsvSource({"Nonsense,'',--enable-admission-plugins: unknown admission plugin \"Nonsense\"",
             "'',Nonsense,--disable-admission-plugins: unknown admission plugin \"Nonsense\"",
-            "PodNodeSelector,'',\"PodNodeSelector\" is not supported", "Priority,Priority,both name \"Priority\""})
+            "EventRateLimit,'',\"EventRateLimit\" is not supported", "Priority,Priority,both name \"Priority\""})
     void whatCannotBeDoneIsRefused(String enabled, String disabled, String why) {
         assertThatThrownBy(() -> running(enabled, disabled)).hasMessageContaining(why);
     }

@@ -12,6 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.version.KubernetesVersion;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 class PodSecurityChecksTest {
@@ -105,7 +107,7 @@ class PodSecurityChecksTest {
                     {"pod-security.kubernetes.io/enforce": "baseline",
                      "pod-security.kubernetes.io/enforce-version": "%s"}""".formatted(version)),
                     PodSecurityPolicy.PRIVILEGED);
-            assertThat(policy.enforced().violations(none, pod).isEmpty()).as(version)
+            assertThat(policy.enforced().violations(KubernetesVersion.LATEST, none, pod).isEmpty()).as(version)
                     .isEqualTo(version.equals("v1.33"));
         }
     }

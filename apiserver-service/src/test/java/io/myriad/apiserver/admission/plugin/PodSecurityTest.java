@@ -15,6 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.admission.IndexedInformer;
 import io.myriad.apiserver.admission.WarningRecorder;
@@ -67,11 +68,14 @@ class PodSecurityTest {
                 stored -> settings.policy(Objects.read(stored).path("metadata").path("labels")))) {
             followed.start();
             boolean ofCluster = resource.equals("namespaces");
-            new PodSecurity(followed, known, settings).validate(new AdmissionPlugin.Attributes(
-                    old == null ? AdmissionPlugin.Operation.CREATE : AdmissionPlugin.Operation.UPDATE,
-                    new GroupVersionResource(group, "v1", resource), new GroupVersionKind(group, "v1", "Any"), "",
-                    ofCluster ? "" : "team", ofCluster ? "team" : "p", new User("alice", "", List.of(), Map.of()),
-                    object, old, false, remarks));
+            new PodSecurity(followed, known, settings, KubernetesVersion.LATEST)
+                    .validate(new AdmissionPlugin.Attributes(
+                            old == null ? AdmissionPlugin.Operation.CREATE : AdmissionPlugin.Operation.UPDATE,
+                            new GroupVersionResource(group, "v1", resource), new GroupVersionKind(group, "v1", "Any"),
+                            "",
+                            ofCluster ? "" : "team", ofCluster ? "team" : "p",
+                            new User("alice", "", List.of(), Map.of()),
+                            object, old, false, remarks));
             return true;
         } catch (StatusException refused) {
             assertThat(refused).hasMessageContaining("violates PodSecurity \"");

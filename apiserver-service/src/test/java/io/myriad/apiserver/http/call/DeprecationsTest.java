@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.version.KubernetesVersion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,7 +26,7 @@ class DeprecationsTest {
     void theSameResourcesAreDeprecatedAsUpstream() throws IOException {
         Set<String> texts = new TreeSet<>();
         for (Resource resource : Schema.builtin().resources()) {
-            String text = Deprecations.text(resource);
+            String text = Deprecations.text(resource, KubernetesVersion.LATEST);
             if (text != null) {
                 texts.add(resource.name().apiVersion() + "/" + resource.name().resource() + " " + text);
             }

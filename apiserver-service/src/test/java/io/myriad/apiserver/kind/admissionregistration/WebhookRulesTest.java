@@ -9,6 +9,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.Strategy;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,7 +28,7 @@ class WebhookRulesTest {
                 {"metadata": {"name": "c"}, "webhooks": [{"name": "a.example.com", "admissionReviewVersions": ["v1"],
                  "sideEffects": "None", "clientConfig": {"url": "https://127.0.0.1/"}, "rules": [{"operations": ["*"],
                  "apiGroups": ["*"], "apiVersions": ["*"], "resources": [%s]}]}]}""".formatted(resources));
-        Strategy webhooks = WebhookStrategies.webhooks(false);
+        Strategy webhooks = WebhookStrategies.webhooks(false, Features.LATEST);
         webhooks.applyDefaults(configuration);
         List<FieldError> errors = webhooks.validateCreate(configuration);
         if (problem.equals("-")) {
@@ -44,7 +45,7 @@ class WebhookRulesTest {
                          "sideEffects": "None", "clientConfig": {%s}, "rules": [{"operations": ["*"], "apiVersions": ["*"], %s}]}]}
                         """
                         .formatted(client, rule));
-        WebhookStrategies.webhooks(false).applyDefaults(configuration);
+        WebhookStrategies.webhooks(false, Features.LATEST).applyDefaults(configuration);
         return configuration;
     }
 
@@ -59,7 +60,7 @@ class WebhookRulesTest {
         String client = place.startsWith("http")
                 ? "\"url\": \"" + place + "\""
                 : "\"service\": {\"namespace\": \"n\", \"name\": \"s\", \"path\": \"" + place + "\"}";
-        List<FieldError> errors = WebhookStrategies.webhooks(false)
+        List<FieldError> errors = WebhookStrategies.webhooks(false, Features.LATEST)
                 .validateCreate(webhook(client, "\"apiGroups\": [\"*\"], \"resources\": [\"*\"]"));
         List<String> expected = problems.equals("-") ? List.of() : List.of(problems.split(","));
         assertThat(errors).hasSameSizeAs(expected);
@@ -73,7 +74,7 @@ class WebhookRulesTest {
     @Test
     void reviewsAreNotAdmitted() {
         String client = "\"url\": \"https://a/\"";
-        assertThat(WebhookStrategies.webhooks(false).warnings(webhook(client,
+        assertThat(WebhookStrategies.webhooks(false, Features.LATEST).warnings(webhook(client,
                 "\"apiGroups\": [\"authentication.k8s.io\"], \"resources\": [\"tokenreviews\", \"x\"]"), null))
                 .containsExactly("webhooks[0].rules[0]: tokenreviews.authentication.k8s.io is excluded from admission "
                         + "webhooks; this rule will have no effect");
@@ -83,7 +84,7 @@ class WebhookRulesTest {
     void someNamesAreForFiles() {
         ObjectNode webhook = webhook("\"url\": \"https://a/\"", "\"apiGroups\": [\"*\"], \"resources\": [\"*\"]");
         webhook.withObjectProperty("metadata").put("name", "a.static.k8s.io");
-        assertThat(WebhookStrategies.webhooks(false).validateCreate(webhook)).singleElement()
+        assertThat(WebhookStrategies.webhooks(false, Features.LATEST).validateCreate(webhook)).singleElement()
                 .extracting(FieldError::field).isEqualTo("metadata.name");
     }
 }

@@ -7,6 +7,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.core.service.ServiceValidation;
 import io.myriad.apiserver.kind.strategy.Strategy;
 
@@ -42,8 +43,8 @@ class SubnetsTest {
 
     @Test
     void staysWhatItWasInAService() {
-        assertThat(ServiceValidation.validate(service("10.0.0.1/8"), service("10.0.0.1/8"))).isEmpty();
-        assertThat(ServiceValidation.validate(service("10.0.0.2/8"), service("10.0.0.1/8")))
+        assertThat(ServiceValidation.validate(service("10.0.0.1/8"), service("10.0.0.1/8"), Features.LATEST)).isEmpty();
+        assertThat(ServiceValidation.validate(service("10.0.0.2/8"), service("10.0.0.1/8"), Features.LATEST))
                 .extracting(FieldError::field).isEqualTo(List.of("spec.LoadBalancerSourceRanges[0]"));
     }
 }

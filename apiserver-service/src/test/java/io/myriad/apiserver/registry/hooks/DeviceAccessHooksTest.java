@@ -9,6 +9,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.registry.FieldValidation;
@@ -42,7 +43,8 @@ class DeviceAccessHooksTest {
         };
         WriteRequest request = new WriteRequest(driver, "update", "x", "claim", "status", "test", false,
                 FieldValidation.IGNORE, warning -> {});
-        return new DeviceAccessHooks(new KnownObjects(), authorizer).check(claim(after), claim(before), request)
+        return new DeviceAccessHooks(new KnownObjects(), authorizer, Features.LATEST)
+                .check(claim(after), claim(before), request)
                 .stream().map(FieldError::field).toList();
     }
 

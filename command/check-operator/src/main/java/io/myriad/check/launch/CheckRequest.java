@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.settings.Setting;
 import io.myriad.terminal.UserError;
 
 /**
@@ -15,12 +17,14 @@ import io.myriad.terminal.UserError;
  * @param manifests the URLs of the operator's manifests
  * @param samples the URLs of the samples and their revisions
  * @param namespace the namespace of objects that name none
+ * @param version the version of Kubernetes
  * @param webhookPort the port of the operator's webhook server, or 0 for the one in the manifests
  * @param replay the only fault to inject
  * @param output {@code text}, {@code json} or {@code junit}
  */
 public record CheckRequest(List<String> manifests, List<String> samples, Program program, String serviceAccount,
-        String namespace, int webhookPort, Set<Check> checks, String replay, Limits limits, String output,
+        String namespace, KubernetesVersion version, int webhookPort, Set<Check> checks, String replay, Limits limits,
+        String output,
         ReplayCommands replayCommands) {
     public static final String DEFAULT_NAMESPACE = "default";
 
@@ -60,6 +64,8 @@ public record CheckRequest(List<String> manifests, List<String> samples, Program
         return new CheckRequest(form.all("manifests"), form.all("samples"),
                 new Program(form.all("command"), Path.of(form.text("directory", "")), form.all("environment")),
                 form.text("serviceAccount", ""), form.text("namespace", DEFAULT_NAMESPACE),
+                Setting.version(form.text("kubernetesVersion", ""), "kubernetesVersion")
+                        .orElse(KubernetesVersion.LATEST),
                 Integer.parseInt(form.text("webhookPort", "0")),
                 Check.select(form.all("only"), form.all("skip")), form.text("replay", ""),
                 new Limits(Duration.parse(form.text("quietPeriod", defaults.quietPeriod.toString())),
@@ -72,7 +78,8 @@ public record CheckRequest(List<String> manifests, List<String> samples, Program
     public void write(ClusterDirectory cluster) throws IOException {
         new Form().withAll("manifests", manifests).withAll("samples", samples).withAll("command", program.command)
                 .with("directory", program.directory).withAll("environment", program.environment)
-                .with("serviceAccount", serviceAccount).with("namespace", namespace).with("webhookPort", webhookPort)
+                .with("serviceAccount", serviceAccount).with("namespace", namespace).with("kubernetesVersion", version)
+                .with("webhookPort", webhookPort)
                 .withAll("only", checks.stream().map(Check::text).toList()).with("replay", replay)
                 .with("quietPeriod", limits.quietPeriod).with("wait", limits.step).with("maxFaults", limits.faults)
                 .with("output", output).with("replayCheck", replayCommands.check)

@@ -1,7 +1,5 @@
 package io.myriad.check.run;
 
-import io.myriad.check.model.Grant;
-import io.myriad.apiserver.authorization.Authorizer;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,16 +14,17 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.tree.JsonNodes;
+import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.check.model.ApiCall.Trait;
 import io.myriad.check.model.Fields;
+import io.myriad.check.model.Grant;
 import io.myriad.check.model.ObjectKey;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.TransportException;
-import io.myriad.testcluster.Manifest;
 
 /** Records the operator's requests during one run, and passes its writes to the run's fault. Thread-safe. */
 final class Recording {
@@ -109,12 +108,14 @@ final class Recording {
         if (!permission.user().name().equals(operator) || permission.resource().equals("*")) {
             return;
         }
-        ObjectKey object = new ObjectKey(permission.group(), permission.resource(), permission.namespace(), permission.name());
+        ObjectKey object = new ObjectKey(permission.group(), permission.resource(), permission.namespace(),
+                permission.name());
         if (!allowed) {
             log.add(permission.verb(), object, permission.subresource(), "", 403, Set.of(Trait.DENIED), null);
         } else if (required.size() < MAX_REQUIRED_GRANTS) {
             required.add(new Grant(permission.group(), permission.resource()
-                    + (permission.subresource().isEmpty() ? "" : "/" + permission.subresource()), permission.verb(), permission.namespace()));
+                    + (permission.subresource().isEmpty() ? "" : "/" + permission.subresource()), permission.verb(),
+                    permission.namespace()));
         }
     }
 

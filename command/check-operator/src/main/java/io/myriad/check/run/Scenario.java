@@ -86,7 +86,8 @@ final class Scenario {
         Transfers transfers = operator.recording.transfers;
         Map<Run.Transfer, Long> bytes = transfers.bytes();
         if (log.isTruncated() || transfers.isTruncated()) {
-            gaps.add("the operator exceeded the limits of the recording: " + CallLog.MAX_CALLS + " requests, or " + CallLog.MAX_DISTINCT + " objects written");
+            gaps.add("the operator exceeded the limits of the recording: " + CallLog.MAX_CALLS + " requests, or "
+                    + CallLog.MAX_DISTINCT + " objects written");
         }
         return new Run(List.copyOf(steps), log.calls(), bytes, transfers.takeChanging(),
                 operator.faultMillis(),
@@ -144,7 +145,8 @@ final class Scenario {
                 .filter(item -> item.key().group().equals(Grant.RBAC_GROUP) && written.contains(item.key()))
                 .flatMap(item -> Grant.of(item.object(), item.key().namespace()).stream());
         operator.readOutput();
-        steps.add(new Run.Step(action, title, settled, log.millis(), Snapshot.of(items), unready, Stream.concat(delegated, operator.recording.requiredGrants().stream()).toList(),
+        steps.add(new Run.Step(action, title, settled, log.millis(), Snapshot.of(items), unready,
+                Stream.concat(delegated, operator.recording.requiredGrants().stream()).toList(),
                 operator.takePeakBytes()));
     }
 

@@ -1,9 +1,7 @@
 package io.myriad.check.run;
 
-import io.myriad.check.model.ObjectKey;
-import java.util.Objects;
-import io.myriad.apiserver.authorization.Authorizer;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -11,10 +9,12 @@ import io.netty.channel.Channel;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.apiserver.storage.WatchCursor;
+import io.myriad.check.model.ObjectKey;
 import io.myriad.testcluster.OpenWatches;
 import io.myriad.testcluster.Outages;
 

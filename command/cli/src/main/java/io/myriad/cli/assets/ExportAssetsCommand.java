@@ -16,8 +16,10 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
+import io.myriad.cli.command.CommandSpecs;
 import io.myriad.files.TextFile;
 import io.myriad.local.cluster.JavaCommand;
 import io.myriad.local.cluster.ServiceKind;
@@ -47,16 +49,19 @@ public final class ExportAssetsCommand implements Action {
     public static CommandSpec spec() {
         return command(new ExportAssetsCommand(),
                 "Write executables named 'etcd' and 'kube-apiserver', and a link to kubectl, as envtest expects them in KUBEBUILDER_ASSETS.")
+                .addOption(CommandSpecs.kubernetesVersion("the version of kube-apiserver", "the latest"))
                 .addPositional(positional("DIR", "the output directory"));
     }
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException {
+        KubernetesVersion version = Arguments.kubernetesVersion(arguments).orElse(KubernetesVersion.LATEST);
         Path directory = Files.createDirectories(Path.of(Arguments.argument(arguments)).toAbsolutePath());
         JavaCommand java = BuildCopy.copy(session.java().get(), directory.resolve(LIBRARIES));
         for (Map.Entry<String, ServiceKind> program : PROGRAMS.entrySet()) {
             session.progress().replacing(directory.resolve(program.getKey()));
-            TextFile.replace(directory.resolve(program.getKey()), launcher(program.getKey(), program.getValue(), java),
+            TextFile.replace(directory.resolve(program.getKey()),
+                    launcher(program.getKey(), program.getValue(), version, java),
                     "rwxr-xr-x");
         }
         linkKubectl(directory.resolve("kubectl"), session);
@@ -83,7 +88,8 @@ public final class ExportAssetsCommand implements Action {
      * Returns a launcher script. Its JVM flags can be overridden, since those for a small process suit a test but not a
      * store with a million keys. The heap limit is the JVM's default, a quarter of the machine's memory.
      */
-    static String launcher(String program, ServiceKind kind, JavaCommand java) throws IOException {
+    static String launcher(String program, ServiceKind kind, KubernetesVersion version, JavaCommand java)
+            throws IOException {
         List<String> arguments = new ArrayList<>(List.of(kind.mainClass()));
         if (kind == ServiceKind.APISERVER) {
             // Tests run concurrently and do not use the Actuator.
@@ -123,11 +129,20 @@ public final class ExportAssetsCommand implements Action {
                 %7$s "$@"
                 exec %5$s %8$s "$@"
                 """.formatted(kind.key(), program, Supervisor.shellWord(build.toString()), LIBRARIES, command, tests,
-                kind == ServiceKind.STORE ? "host_store" : "join_store", shellWords(arguments, build),
+                kind == ServiceKind.STORE ? "host_store" : defaultVersion(version) + "join_store",
+                shellWords(arguments, build),
                 shellWords(java.ofCommand(), build), shellWords(List.of(java.java().toString()), build));
     }
 
     /** Quotes words for the shell, with the variable {@code build} in place of that directory. */
+    /** Returns the shell commands that add {@code --emulated-version} to the arguments, unless they have it. */
+    private static String defaultVersion(KubernetesVersion version) {
+        return version.equals(KubernetesVersion.LATEST) ? "" : """
+                value emulated-version "$@"
+                [ -n "$value" ] || set -- "$@" --emulated-version=%s
+                """.formatted(version);
+    }
+
     private static String shellWords(List<String> words, Path build) {
         return words.stream()
                 .map(word -> Stream.of(word.split(Pattern.quote(build.toString()), -1)).map(Supervisor::shellWord)

@@ -20,11 +20,13 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.check.launch.Check;
 import io.myriad.check.launch.CheckRequest;
 import io.myriad.check.launch.CheckResponse;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
+import io.myriad.cli.command.CommandSpecs;
 import io.myriad.cli.command.ProgramFailure;
 import io.myriad.cli.command.ThrowawayCluster;
 import io.myriad.files.TextFile;
@@ -78,6 +80,7 @@ public final class CheckOperatorCommand implements Action {
                         "the operator's ServiceAccount (the one that the manifests bind)"))
                 .addOption(text(NAMESPACE, "NAME",
                         "the namespace of objects that name none (" + CheckRequest.DEFAULT_NAMESPACE + ")"))
+                .addOption(CommandSpecs.kubernetesVersion("the version of Kubernetes", "the latest"))
                 .addOption(text(WEBHOOK_PORT, "PORT",
                         "the port of the operator's webhook server (the target port of its Service)"))
                 .addOption(text(QUIET_PERIOD, "DURATION",
@@ -132,6 +135,7 @@ public final class CheckOperatorCommand implements Action {
                                 .toList()),
                 arguments.matchedOptionValue(SERVICE_ACCOUNT, ""),
                 arguments.matchedOptionValue(NAMESPACE, CheckRequest.DEFAULT_NAMESPACE),
+                Arguments.kubernetesVersion(arguments).orElse(KubernetesVersion.LATEST),
                 number(arguments, WEBHOOK_PORT, 0, MAX_PORT), checks(arguments),
                 arguments.matchedOptionValue(REPLAY, ""),
                 new CheckRequest.Limits(duration(arguments, QUIET_PERIOD, limits.quietPeriod()),
@@ -181,7 +185,8 @@ public final class CheckOperatorCommand implements Action {
     /** Returns the command line with the flags that affect a run. */
     private static String replayCommand(ParseResult arguments, String selection, List<String> command) {
         List<String> words = new ArrayList<>(List.of("myriad", "check", "operator"));
-        for (String flag : List.of(MANIFESTS, SAMPLE, SERVICE_ACCOUNT, NAMESPACE, WEBHOOK_PORT, QUIET_PERIOD, WAIT)) {
+        for (String flag : List.of(MANIFESTS, SAMPLE, SERVICE_ACCOUNT, NAMESPACE, Setting.KUBERNETES_VERSION.flag(),
+                WEBHOOK_PORT, QUIET_PERIOD, WAIT)) {
             if (arguments.hasMatchedOption(flag)) {
                 arguments.matchedOption(flag).stringValues()
                         .forEach(value -> words.addAll(List.of(flag, quoted(value))));

@@ -10,6 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.command.Version;
@@ -18,11 +19,13 @@ import io.myriad.cli.snapshot.SnapshotFile;
 import io.myriad.control.kubeconfig.KubeConfigEditor;
 import io.myriad.files.FileErrors;
 import io.myriad.importer.launch.ImportProcess;
+import io.myriad.importer.launch.ImportReport;
 import io.myriad.importer.launch.ImportSource;
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.ClusterState;
 import io.myriad.local.cluster.Clusters;
 import io.myriad.local.cluster.LocalAddress;
+import io.myriad.local.cluster.Upgrade;
 import io.myriad.local.kubeconfig.KubeconfigFile;
 import io.myriad.local.lifecycle.Lifecycle;
 import io.myriad.local.lifecycle.ServiceCheck;
@@ -99,6 +102,8 @@ public final class CreateCommand implements Action {
                         .orElse(source.isPresent() ? IMPORT_DEFAULTS : ConfigFile.NONE),
                 PoolOptions.read(arguments))
                 .with(ServiceFlagOptions.read(arguments));
+        clone.ifPresent(present -> Upgrade.require("the snapshot", present.snapshot().kubernetesVersion(),
+                settings.version().orElseThrow()));
         Path kubeconfig = session.kubeconfig(Arguments.file(arguments, Arguments.KUBECONFIG));
         Clusters clusters = session.clusters();
         try (Clusters.Lock lock = clusters.lock(settings.name())) {
@@ -124,9 +129,15 @@ public final class CreateCommand implements Action {
                 }
                 if (source.isPresent()) {
                     ClusterDirectory directory = state.cluster().directory();
-                    progress.line(
-                            ImportProcess.run(source.get(), directory, session.java().get(), session.terminal()).text()
-                                    + "The full list is in " + directory.importReport() + "\n");
+                    ImportReport report = ImportProcess.run(source.get(), directory, session.java().get(),
+                            session.terminal());
+                    progress.line(report.text() + "The full list is in " + directory.importReport() + "\n");
+                    KubernetesVersion version = settings.version().orElse(report.sourceVersion().nearest());
+                    progress.line(report.sourceVersion().describeCopy(version));
+                    state = state.with(state.cluster().with(version));
+                    state.write();
+                    ServiceCheck.runForNew(session, state.cluster(), settings);
+                    lifecycle = new Lifecycle(session, state);
                 }
                 lifecycle.start(settings.waitLimit(), clone.isPresent());
                 if (clone.isPresent() || source.isPresent()) {

@@ -8,12 +8,15 @@ import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
+import io.myriad.cli.command.CommandSpecs;
 import io.myriad.local.cluster.ClusterState;
 import io.myriad.local.cluster.Clusters;
 import io.myriad.local.cluster.Component;
 import io.myriad.local.cluster.LocalAddress;
+import io.myriad.local.cluster.Upgrade;
 import io.myriad.local.lifecycle.Lifecycle;
 import io.myriad.local.lifecycle.ServiceCheck;
 import io.myriad.local.lifecycle.Session;
@@ -27,7 +30,9 @@ import static io.myriad.cli.command.CommandSpecs.waiting;
 /** {@code start}: starts a stopped cluster with its data. */
 public final class StartCommand implements Action {
     public static CommandSpec spec() {
-        return named(command(new StartCommand(), "Start a stopped cluster.")).addOption(waiting());
+        return named(command(new StartCommand(), "Start a stopped cluster.")).addOption(waiting())
+                .addOption(CommandSpecs.kubernetesVersion("upgrade it to the next minor version of Kubernetes",
+                        "its own"));
     }
 
     @Override
@@ -37,9 +42,16 @@ public final class StartCommand implements Action {
         Clusters clusters = session.clusters();
         try (Clusters.Lock lock = clusters.lock(name)) {
             ClusterState state = clusters.load(name);
+            KubernetesVersion own = state.cluster().version();
+            KubernetesVersion version = Arguments.kubernetesVersion(arguments).orElse(own);
+            Upgrade.require("cluster '" + name + "'", own, version);
             Lifecycle lifecycle = new Lifecycle(session, state);
             Supervisor supervisor = state.cluster().directory().supervisor();
             if (supervisor.supervisor().isPresent()) {
+                if (!version.equals(own)) {
+                    throw new UserError("cluster '" + name + "' is running; stop it before the upgrade with '"
+                            + state.cluster().command("stop") + "'");
+                }
                 if (lifecycle.isReady()) {
                     throw new UserError("cluster '" + name + "' is already running; see '"
                             + state.cluster().command("status") + "'");
@@ -68,7 +80,13 @@ public final class StartCommand implements Action {
                                 + "' is in use by another program; stop that program, and start the cluster again");
             }
             Files.deleteIfExists(state.cluster().directory().initialSnapshot());
-            ServiceCheck.run(session, state.cluster(), state.cluster().components().map(Component::kind));
+            ServiceCheck.run(session, state.cluster().with(version), state.cluster().components().map(Component::kind));
+            if (!version.equals(own)) {
+                session.progress()
+                        .line("Upgrading cluster \"" + name + "\" from Kubernetes " + own + " to " + version + " ...");
+                state = state.with(state.cluster().with(version));
+                state.write();
+            }
             session.progress().line("Starting cluster \"" + name + "\" ...");
             lifecycle = new Lifecycle(session, state);
             lifecycle.start(wait, copy);

@@ -9,6 +9,7 @@ import java.util.Optional;
 
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.importer.launch.ImportSource;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.kubeconfig.KubeconfigFile;
@@ -131,5 +132,11 @@ public final class Arguments {
     /** The output formats. The constants' names are the values of {@code --output}. */
     public enum OutputFormat {
         text, json
+    }
+
+    /** Returns the value of {@code --kubernetes-version}, if it is given. */
+    public static Optional<KubernetesVersion> kubernetesVersion(ParseResult arguments) {
+        String flag = Setting.KUBERNETES_VERSION.flag();
+        return Setting.version(arguments.matchedOptionValue(flag, ""), flag);
     }
 }

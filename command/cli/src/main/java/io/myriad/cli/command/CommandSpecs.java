@@ -9,6 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.local.settings.Setting;
 import io.myriad.terminal.UserError;
 
@@ -106,5 +107,11 @@ public final class CommandSpecs {
 
     private static OptionSpec help() {
         return OptionSpec.builder("-h", "--help").usageHelp(true).description("show this help").build();
+    }
+
+    /** Returns {@code --kubernetes-version}; its description gets the supported versions and the default. */
+    public static OptionSpec kubernetesVersion(String description, String byDefault) {
+        return text(Setting.KUBERNETES_VERSION.flag(), Setting.KUBERNETES_VERSION.placeholder(),
+                description + ", from " + KubernetesVersion.RANGE + " (" + byDefault + ")");
     }
 }

@@ -2,16 +2,16 @@ package io.myriad.cli.command;
 
 import java.util.Objects;
 
+import io.myriad.api.version.KubernetesVersion;
+
 /** The version of this command. */
 public final class Version {
-    /** The Kubernetes version whose API the servers implement. */
-    private static final String KUBERNETES = "v1.37";
 
     private Version() {}
 
     /** Returns a line with the versions of Myriad and of the Kubernetes API. */
     public static String text() {
-        return "myriad " + number() + " (Kubernetes " + KUBERNETES + ")";
+        return "myriad " + number() + " (Kubernetes v" + KubernetesVersion.LATEST + ")";
     }
 
     public static String number() {

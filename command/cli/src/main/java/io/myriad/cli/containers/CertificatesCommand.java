@@ -15,6 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.installation.HostCluster;
@@ -93,7 +94,7 @@ public final class CertificatesCommand implements Action {
             }
             Pki pki = new Pki(directory);
             pki.ensure(request, session.clock());
-            BootstrapObjects.write(directory.resolve(BootstrapObjects.FILE), pki,
+            BootstrapObjects.write(directory.resolve(BootstrapObjects.FILE), pki, KubernetesVersion.LATEST,
                     endpoint.isEmpty() ? request.serverUrl() : "https://" + endpoint, services, !endpoint.isEmpty(),
                     true);
             if (secret.isPresent()) {

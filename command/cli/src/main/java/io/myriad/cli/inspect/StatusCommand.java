@@ -167,6 +167,7 @@ public final class StatusCommand implements Action {
             Optional<ProcessIdentity> guard, List<ProcessExit> exits) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("name", cluster.name());
+        json.put("kubernetesVersion", cluster.version().gitVersion());
         json.put("context", cluster.contextName());
         json.put("servers", cluster.apiServerUrls());
         json.put("nodes", cluster.size().nodes());

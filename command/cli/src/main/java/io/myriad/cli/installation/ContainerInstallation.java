@@ -66,6 +66,7 @@ abstract sealed class ContainerInstallation implements Installation permits Comp
     @Override
     public ConfigFile exportSettings(ClusterDirectory target) throws IOException, InterruptedException {
         Map<Setting, String> settings = new EnumMap<>(Setting.class);
+        exportVersion(settings);
         settings.put(Setting.NODES, flag(ServiceKind.HOLLOW_NODES, "nodes").orElse("0"));
         Optional<PoolSettings> pools = Optional.empty();
         Path poolsFile = target.root().resolve("pools.yaml");

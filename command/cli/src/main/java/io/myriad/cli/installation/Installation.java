@@ -8,10 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import io.myriad.api.version.KubernetesVersion;
+import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.settings.ConfigFile;
+import io.myriad.local.settings.ExtraFlags;
+import io.myriad.local.settings.Setting;
 import io.myriad.terminal.Progress;
 
 /** A cluster whose services run as local processes, in Compose or in pods. Failures are messages for the user. */
@@ -75,5 +79,19 @@ public interface Installation extends AutoCloseable {
     /** Content that is read on demand. */
     interface Source {
         byte[] read() throws IOException, InterruptedException;
+    }
+
+    /** Returns the version of Kubernetes that its API servers emulate. */
+    default KubernetesVersion kubernetesVersion() {
+        return instances(ServiceKind.APISERVER).stream()
+                .flatMap(server -> server.flag(ExtraFlags.EMULATED_VERSION).stream())
+                .flatMap(text -> KubernetesVersion.find(text).stream()).findFirst().orElse(KubernetesVersion.LATEST);
+    }
+
+    /** Adds the version to exported settings, unless it is the one that earlier releases, which reject the key, assume. */
+    default void exportVersion(Map<Setting, String> settings) {
+        if (!kubernetesVersion().equals(Cluster.UNRECORDED_VERSION)) {
+            settings.put(Setting.KUBERNETES_VERSION, kubernetesVersion().toString());
+        }
     }
 }

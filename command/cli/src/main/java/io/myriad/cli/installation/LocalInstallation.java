@@ -92,6 +92,7 @@ public final class LocalInstallation implements Installation {
         if (cluster.size().simulators() <= 1) {
             settings.remove(Setting.SIMULATORS);
         }
+        exportVersion(settings);
         settings.put(Setting.TAINT, Boolean.toString(cluster.taint()));
         if (Files.exists(own.behavior())) {
             settings.put(Setting.BEHAVIOR, target.relative(Files.copy(own.behavior(), target.behavior())));

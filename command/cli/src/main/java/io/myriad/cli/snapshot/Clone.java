@@ -29,6 +29,7 @@ public record Clone(SnapshotFile snapshot) {
             name = number == 1 ? stem : stem + "-" + number;
         }
         settings.put(Setting.NAME, name);
+        settings.put(Setting.KUBERNETES_VERSION, snapshot.kubernetesVersion().toString());
         return new ConfigFile(settings, snapshot.settings().extraFlags(), snapshot.settings().pools());
     }
 

@@ -17,6 +17,7 @@ import io.myriad.files.TextFile;
 import io.myriad.local.client.Polling;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceKind;
+import io.myriad.local.cluster.Upgrade;
 import io.myriad.local.settings.ExtraFlags;
 import io.myriad.model.pool.PoolOwnership;
 import io.myriad.store.api.StatusResponse;
@@ -44,6 +45,7 @@ public record Restore(Installation installation, SnapshotFile snapshot, Progress
 
     /** Restores the data and, if they differ, the keys. Returns whether the keys were replaced. */
     public boolean run() throws IOException, InterruptedException {
+        Upgrade.require("the snapshot", snapshot.kubernetesVersion(), installation.kubernetesVersion());
         List<Instance> members = StoreClient.members(installation);
         try (ScratchDirectory scratch = ScratchDirectory.create()) {
             Pki pki = installation.pki(scratch.directory("before"));

@@ -17,11 +17,14 @@ import java.util.zip.ZipFile;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.cli.archive.ScratchDirectory;
+import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.settings.ConfigFile;
 import io.myriad.local.settings.ExtraFlags;
+import io.myriad.local.settings.Setting;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
 
@@ -251,5 +254,11 @@ public final class SnapshotFile implements AutoCloseable {
         try (ZipFile _ = zip) {
             scratch.close();
         }
+    }
+
+    /** Returns the version of Kubernetes that has written the data. */
+    public KubernetesVersion kubernetesVersion() {
+        return KubernetesVersion.find(settings().settings().getOrDefault(Setting.KUBERNETES_VERSION, ""))
+                .orElse(Cluster.UNRECORDED_VERSION);
     }
 }

@@ -17,6 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.command.CommandSpecs;
@@ -89,6 +90,8 @@ public final class WhatIfCommand implements Action {
                 .addOption(text(LOSE_EACH, "zone|node", "rank all zones or all nodes by the damage of losing them"))
                 .addOption(repeated(ASSUME, "KIND", "accept the unknowns of a kind that the report names"))
                 .addOption(text(FAIL_ON, "any|new", "new ignores the problems that existed before the change (any)"))
+                .addOption(CommandSpecs.kubernetesVersion("the copy's version of Kubernetes",
+                        "the nearest to its source's"))
                 .addOption(text(Setting.SCHEDULING.flag(), "FILE", Setting.SCHEDULING.description()))
                 .addOption(text(Setting.POOLS.flag(), "FILE",
                         "file of kind NodePools that defines pools for " + ADD_NODES + " and " + REPLACE_WITH))
@@ -189,7 +192,8 @@ public final class WhatIfCommand implements Action {
                 arguments.matchedOptionValue(POOL_LABEL, ""), values.apply(FIT_POOL), values.apply(ASSUME),
                 choice(arguments, FAIL_ON, "any", "new").equals("new"), wait.toMillis(),
                 Arguments.output(arguments) == Arguments.OutputFormat.json,
-                arguments.hasMatchedOption(REPORT) ? "myriad " + String.join(" ", arguments.originalArgs()) : "");
+                arguments.hasMatchedOption(REPORT) ? "myriad " + String.join(" ", arguments.originalArgs()) : "",
+                Arguments.kubernetesVersion(arguments).map(KubernetesVersion::toString).orElse(""));
     }
 
     private static WhatIfResponse simulate(WhatIfRequest request, String scheduling, Session session)

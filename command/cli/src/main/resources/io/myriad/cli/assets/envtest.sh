@@ -119,7 +119,10 @@ END
     "--kubelet-client-key=$pki/apiserver-kubelet-client.key" "$@"
   section apiserver --management-port=0 "$@" | sed '/^--token-auth-file=/d'
   echo "--token-auth-file=$room/tokens"
-  set -- "--kubeconfig=$room/kubeconfig" --management-port=0
+  value emulated-version "$@"
+  version=$value
+  value feature-gates "$@"
+  set -- "--kubeconfig=$room/kubeconfig" --management-port=0 ${version:+"--emulated-version=$version"} ${value:+"--feature-gates=$value"}
   [ -z "${MYRIAD_CONTROLLERS-}" ] || section controller "$@" --secure-port=0 --leader-elect=false "--controllers=$MYRIAD_CONTROLLERS"
   if [ "${MYRIAD_NODES:-0}" != 0 ]; then
     section scheduler "$@" --secure-port=0 --leader-elect=false

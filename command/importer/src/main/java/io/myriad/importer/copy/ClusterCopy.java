@@ -20,6 +20,7 @@ import io.myriad.api.codec.JsonReader;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.value.Timestamps;
+import io.myriad.importer.launch.SourceVersion;
 import io.myriad.model.simulation.Imported;
 
 /** Builds the copy: adapts each object as it arrives, and repairs the references between them at the end. */
@@ -115,6 +116,10 @@ public final class ClusterCopy {
         }
         if (addresses.repair(key, object)) {
             notes.changed("objects have other IP addresses or none, since theirs were masked", key);
+        }
+        if (key.kind().equals(Key.NODE)) {
+            notes.version(new SourceVersion(
+                    object.path("status").path("nodeInfo").path("kubeletVersion").stringValue(""), true));
         }
         adaptations.apply(key, object);
         objects.put(object);

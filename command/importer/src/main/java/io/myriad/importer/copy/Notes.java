@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.importer.launch.ImportReport;
+import io.myriad.importer.launch.SourceVersion;
 
 /** Collects the remarks for the report. Each call counts one object. It is thread-safe. */
 public final class Notes {
@@ -22,6 +24,7 @@ public final class Notes {
     private final Section leftOut = new Section();
     private final Section forbidden = new Section();
     private final Coverage coverage = new Coverage();
+    private SourceVersion version = SourceVersion.UNKNOWN;
 
     private static final class Section {
         private final Map<String, Integer> counts = new TreeMap<>();
@@ -41,6 +44,15 @@ public final class Notes {
 
     public Coverage coverage() {
         return coverage;
+    }
+
+    /** Notes the version that the source's API server or one of its nodes reports. */
+    public synchronized void version(SourceVersion seen) {
+        boolean better = version.gitVersion().isEmpty()
+                || (version.ofNodes() && (!seen.ofNodes() || seen.nearest().minor() > version.nearest().minor()));
+        if (better && KubernetesVersion.nearest(seen.gitVersion()).isPresent()) {
+            version = seen;
+        }
     }
 
     /** Notes an object that the copy should have had. The parts of the key are empty as far as they are unknown. */
@@ -73,6 +85,6 @@ public final class Notes {
                 .map(note -> new ImportReport.Note(note.getKey(), note.getValue().size(),
                         note.getValue().stream().limit(EXAMPLES_MAX).map(Key::toString).toList()))
                 .toList();
-        return new ImportReport(taken, changes, leftOut.notes(), forbidden.notes());
+        return new ImportReport(taken, changes, leftOut.notes(), forbidden.notes(), version);
     }
 }

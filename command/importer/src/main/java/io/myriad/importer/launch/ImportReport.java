@@ -23,7 +23,7 @@ import io.myriad.files.TextFile;
  * @param forbidden what the user had no permission to read
  */
 public record ImportReport(SortedMap<String, Integer> taken, List<Note> changed, List<Note> leftOut,
-        List<Note> forbidden) {
+        List<Note> forbidden, SourceVersion sourceVersion) {
     private static final int KINDS_SHOWN = 8;
     private static final int EXAMPLES_SHOWN = 2;
     private static final int CAUSES_SHOWN = 2;

@@ -32,6 +32,7 @@ import io.myriad.importer.copy.Gaps;
 import io.myriad.importer.copy.Key;
 import io.myriad.importer.copy.Notes;
 import io.myriad.importer.launch.ImportSource;
+import io.myriad.importer.launch.SourceVersion;
 import io.myriad.local.kubeconfig.UserKubeconfig;
 import io.myriad.terminal.UserError;
 
@@ -87,6 +88,7 @@ public final class LiveCluster {
 
     private void readAll() {
         String version = version();
+        notes.version(new SourceVersion(version, false));
         Matcher minor = VERSION.matcher(version);
         if (minor.lookingAt() && Integer.parseInt(minor.group(1)) < OLDEST_MINOR_VERSION) {
             throw new UserError("the cluster runs Kubernetes " + version + ", but the import needs 1."

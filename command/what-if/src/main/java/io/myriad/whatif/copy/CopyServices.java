@@ -74,7 +74,8 @@ final class CopyServices implements AutoCloseable {
         TextFile.replace(directory.behavior(), BEHAVIOR);
         directory.pki().ensureServices(cluster.certificates(), InstantSource.system());
         directory.pki().ensureUser(cluster.certificates(), InstantSource.system(), KeyPairs::generate);
-        BootstrapObjects.write(directory.bootstrapObjects(), directory.pki(), cluster.apiServerUrls().getFirst(),
+        BootstrapObjects.write(directory.bootstrapObjects(), directory.pki(), cluster.version(),
+                cluster.apiServerUrls().getFirst(),
                 cluster.serviceRange(), false, false);
         RecordedReasons.restrictTo(FailureEvent.REASONS);
         controlPlane.start(AllInOneArguments.render(cluster, List.of(ServiceKind.values())));

@@ -17,11 +17,12 @@ import io.myriad.local.cluster.ClusterDirectory;
  * @param source the arguments of an {@code ImportSource}
  * @param pools the text of a file of kind NodePools
  * @param command the command line, for the HTML report; empty if there is none
+ * @param kubernetesVersion the copy's version; empty for the nearest to its source's
  */
 public record WhatIfRequest(List<String> source, List<String> lose, List<String> remove, List<String> drain,
         Map<String, Integer> addNodes, List<String> apply, Upgrade upgrade, String loseEach, String pools,
         String poolLabel, List<String> fitPools, List<String> assume, boolean failOnNew, long waitMillis,
-        boolean json, String command) {
+        boolean json, String command, String kubernetesVersion) {
     /**
      * The flags of an upgrade.
      *

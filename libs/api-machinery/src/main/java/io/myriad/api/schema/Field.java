@@ -18,10 +18,17 @@ import tools.jackson.databind.JsonNode;
  * @param patchStrategy the strategic merge patch strategies of the field
  * @param patchMergeKey the merge key for strategic merge patch, or null
  * @param wire the protobuf encoding, or null if the field has none
+ * @param gate the feature gate without which the API server drops the field, or empty
  */
 public record Field(String name, Shape shape, boolean required, @Nullable JsonNode defaultValue, boolean omitEmpty,
         boolean omitZero, boolean pointer, List<PatchStrategy> patchStrategy, @Nullable String patchMergeKey,
-        @Nullable Wire wire) {
+        @Nullable Wire wire, String gate) {
+    /** Creates a field without a feature gate. */
+    public Field(String name, Shape shape, boolean required, @Nullable JsonNode defaultValue, boolean omitEmpty,
+            boolean omitZero, boolean pointer, List<PatchStrategy> patchStrategy, @Nullable String patchMergeKey,
+            @Nullable Wire wire) {
+        this(name, shape, required, defaultValue, omitEmpty, omitZero, pointer, patchStrategy, patchMergeKey, wire, "");
+    }
 
     public Field {
         name = name.intern(); // equals then succeeds at once for names in the code

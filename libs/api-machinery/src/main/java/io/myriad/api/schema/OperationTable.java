@@ -17,14 +17,18 @@ public final class OperationTable {
     private OperationTable() {}
 
     /**
-     * Loads the table. Its keys are {@code operations}, {@code parameters}, {@code queries}, {@code media},
+     * Loads the latest version's table; {@link History} has the patches for the others. Its keys are {@code operations}, {@code parameters}, {@code queries}, {@code media},
      * {@code other}, and {@code extensions}, which has the OpenAPI extensions of types and fields ({@code TYPE/FIELD})
      * that only clients use.
      */
     public static JsonNode read() {
-        try (InputStream in = OperationTable.class.getResourceAsStream(TABLE)) {
+        return readTree(TABLE);
+    }
+
+    static JsonNode readTree(String table) {
+        try (InputStream in = OperationTable.class.getResourceAsStream(table)) {
             if (in == null) {
-                throw new IllegalStateException("the table " + TABLE + " is missing from the class path");
+                throw new IllegalStateException("the table " + table + " is missing from the class path");
             }
             return JsonMapper.shared().readTree(in);
         } catch (IOException e) {

@@ -6,18 +6,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.cache.Caches;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
+import io.myriad.api.version.KubernetesVersion;
 
 /**
  * The schema tables: all types, kinds and resources. Immutable and thread-safe. The built-in schema is loaded from
  * this module's resources ({@link SchemaLoader}); CustomResourceDefinitions are compiled to the same types.
  */
 public final class Schema {
-    /** The Kubernetes version that this API implements and reports to clients. */
-    public static final String VERSION = "v1.37.2";
 
     /**
      * An API group.
@@ -28,20 +31,36 @@ public final class Schema {
      */
     public record Group(String name, List<String> versions, String preferredVersion) {}
 
+    private final KubernetesVersion version;
     private final Map<String, ObjectType> types;
     private final Map<GroupVersionKind, ObjectType> kinds;
     private final Map<GroupVersionResource, Resource> resources;
     private final List<Group> groups;
 
-    Schema(Map<String, ObjectType> types, Map<GroupVersionKind, ObjectType> kinds,
+    Schema(KubernetesVersion version, Map<String, ObjectType> types, Map<GroupVersionKind, ObjectType> kinds,
             Map<GroupVersionResource, Resource> resources, List<Group> groups) {
+        this.version = version;
         this.types = types;
         this.kinds = kinds;
         this.resources = resources;
         this.groups = List.copyOf(groups);
     }
 
-    /** The built-in API, loaded at the first call. */
+    /** Returns the built-in API of a version. */
+    public static Schema of(KubernetesVersion version) {
+        return version.equals(KubernetesVersion.LATEST) ? builtin() : Older.SCHEMAS.get(version, SchemaLoader::load);
+    }
+
+    /** Whether a feature is enabled, and the emulated version has the resource through which it is used. */
+    public static boolean serves(Features features, Feature feature, GroupVersionResource resource) {
+        return features.isEnabled(feature) && of(features.version()).resource(resource) != null;
+    }
+
+    public KubernetesVersion version() {
+        return version;
+    }
+
+    /** The built-in API of the latest version, loaded at the first call. It also decodes the objects of older versions. */
     public static Schema builtin() {
         return Builtin.SCHEMA;
     }
@@ -86,6 +105,11 @@ public final class Schema {
     }
 
     private static final class Builtin {
-        static final Schema SCHEMA = SchemaLoader.load();
+        static final Schema SCHEMA = SchemaLoader.load(KubernetesVersion.LATEST);
+    }
+
+    private static final class Older {
+        static final Cache<KubernetesVersion, Schema> SCHEMAS = Caches
+                .withMaximumSize(KubernetesVersion.SUPPORTED.size());
     }
 }

@@ -1,12 +1,15 @@
 package io.myriad.api.schema;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -16,9 +19,10 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.tree.JsonNodes;
+import io.myriad.api.version.KubernetesVersion;
 
 /**
- * Loads the tables {@code types.json} and {@code resources.json} into a {@link Schema}. All types are created by name
+ * Loads the tables {@code types.json} and {@code resources.json} into a {@link Schema}, with the {@link History} of an older version. All types are created by name
  * first, so that fields can refer to later types or to their own; the fields of a type are parsed on first access.
  */
 final class SchemaLoader {
@@ -29,33 +33,56 @@ final class SchemaLoader {
 
     private SchemaLoader() {}
 
-    static Schema load() {
-        SchemaLoader loader = new SchemaLoader();
-        TableText.load("types.json").start().members((part, value) -> {
+    static Schema load(KubernetesVersion version) {
+        Map<String, Head> heads = LinkedHashMap.newLinkedHashMap(1100);
+        TableText.load("types.json").start().members((part, table) -> {
             if (part.equals("types")) {
-                loader.readTypes(value);
+                table.members((name, value) -> heads.put(name, readHead(name, value)));
             } else {
-                value.skip();
+                table.skip();
             }
         });
-        loader.readResources(TableText.load("resources.json").start().object());
-        return new Schema(loader.types, loader.kinds, loader.resources, loader.groups);
+        Map<String, Object> api = TableText.load("resources.json").start().object();
+        Map<String, Object> rows = new TreeMap<>();
+        objects(api, "resources").forEach(
+                row -> rows.put(text(row, "group") + " " + text(row, "version") + " " + text(row, "resource"), row));
+        for (String file : History.files(version)) {
+            api = TableText.load(file).start().object();
+            patchTypes(heads, object(api, "types"));
+            Map<String, Object> patched = History.merged(rows, object(api, "resources"));
+            rows.clear();
+            rows.putAll(patched);
+        }
+        SchemaLoader loader = new SchemaLoader();
+        loader.readTypes(heads.values());
+        loader.readResources(objects(api, "groups"), rows);
+        return new Schema(version, loader.types, loader.kinds, loader.resources, loader.groups);
     }
 
-    /** A type's entry in the table: its unparsed fields and its other attributes. */
-    private record Head(ObjectType type, TableText.@Nullable Slice fields, Map<String, Object> facts) {}
+    /** A type's entry in the table: its fields, which are parsed on demand, and its other attributes. */
+    private record Head(ObjectType type, Supplier<Map<String, Object>> fields, Map<String, Object> facts) {}
 
-    private void readTypes(TableText.Cursor table) {
-        List<Head> heads = new ArrayList<>();
+    private static void patchTypes(Map<String, Head> heads, Map<String, Object> patches) {
+        for (String name : patches.keySet()) {
+            Map<String, Object> patch = object(patches, name);
+            Head head = heads.getOrDefault(name, new Head(new ObjectType(name), Map::of, Map.of()));
+            if (patch.isEmpty()) {
+                heads.remove(name);
+            } else {
+                heads.put(name, new Head(head.type, () -> History.merged(head.fields.get(), object(patch, "fields")),
+                        History.merged(head.facts, patch)));
+            }
+        }
+    }
+
+    private void readTypes(Collection<Head> heads) {
         Map<String, ObjectType> messages = HashMap.newHashMap(1100);
-        table.members((name, value) -> {
-            Head head = readHead(name, value);
-            heads.add(head);
-            types.put(name, head.type);
+        for (Head head : heads) {
+            types.put(head.type.name(), head.type);
             if (head.facts.get("proto") instanceof String message) {
                 messages.put(message, head.type);
             }
-        });
+        }
         for (Head head : heads) {
             complete(head, messages);
         }
@@ -71,7 +98,7 @@ final class SchemaLoader {
                 facts.put(key, fact.value());
             }
         });
-        return new Head(new ObjectType(name), fields[0], facts);
+        return new Head(new ObjectType(name), fields[0] == null ? Map::of : fields[0]::object, facts);
     }
 
     private void complete(Head head, Map<String, ObjectType> messages) {
@@ -87,9 +114,9 @@ final class SchemaLoader {
             }
             type.completeSchemaForm(form, schema, protoName);
         } else {
-            TableText.Slice fields = head.fields;
+            Supplier<Map<String, Object>> fields = head.fields;
             Map<String, Object> inline = object(head.facts, "inline");
-            type.completeLater(form, () -> fields == null ? List.of() : fields(fields.object(), inline),
+            type.completeLater(form, () -> fields(fields.get(), inline),
                     flag(head.facts, "typeMeta"), "atomic".equals(text(head.facts, "mapType")), protoName);
         }
         for (Map<String, Object> kind : objects(head.facts, "gvk")) {
@@ -120,7 +147,7 @@ final class SchemaLoader {
 
     private List<Field> fields(Map<String, Object> table, Map<String, Object> inline) {
         List<Field> fields = new ArrayList<>(table.size());
-        for (String name : table.keySet()) {
+        for (String name : new TreeSet<>(table.keySet())) {
             fields.add(field(name, object(table, name), inline));
         }
         return fields;
@@ -140,7 +167,7 @@ final class SchemaLoader {
         return new Field(name, shape(facts), flag(facts, "required"),
                 defaultValue == null ? null : defaultValue(defaultValue),
                 flag(facts, "omitempty"), flag(facts, "omitzero"), flag(facts, "pointer"), List.copyOf(strategies),
-                text(facts, "patchMergeKey"), wire(facts, inline));
+                text(facts, "patchMergeKey"), wire(facts, inline), text(facts, "gate", ""));
     }
 
     private static JsonNode defaultValue(Object value) {
@@ -215,13 +242,13 @@ final class SchemaLoader {
                 numbers);
     }
 
-    private void readResources(Map<String, Object> table) {
-        for (Map<String, Object> group : objects(table, "groups")) {
+    private void readResources(List<Map<String, Object>> groupRows, Map<String, Object> rows) {
+        for (Map<String, Object> group : groupRows) {
             groups.add(new Schema.Group(text(group, "name", ""), strings(group, "versions"),
                     text(group, "preferred", "")));
         }
-        for (Map<String, Object> row : objects(table, "resources")) {
-            Resource resource = resource(row);
+        for (String name : rows.keySet()) {
+            Resource resource = resource(object(rows, name));
             resources.put(resource.name(), resource);
         }
     }

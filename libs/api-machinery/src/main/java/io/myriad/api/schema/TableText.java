@@ -29,6 +29,9 @@ final class TableText {
         void read(String name, Cursor value);
     }
 
+    /** The value of {@code null}. */
+    static final Object NULL = new Object();
+
     private final byte[] text;
     /** Interned strings; the tables repeat them many times. */
     private final Map<String, String> known = new HashMap<>();
@@ -144,6 +147,7 @@ final class TableText {
             }
             String literal = new String(text, from, at - from, StandardCharsets.US_ASCII);
             return switch (literal) {
+                case "null" -> NULL;
                 case "true" -> Boolean.TRUE;
                 case "false" -> Boolean.FALSE;
                 default -> literal.indexOf('.') < 0 ? (Object) Long.valueOf(literal) : Double.valueOf(literal);

@@ -24,9 +24,10 @@ import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.output.MediaType;
 import io.myriad.api.codec.output.PrettyJson;
 import io.myriad.api.codec.output.YamlText;
-import io.myriad.api.schema.Schema;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 
 /**
  * The pages {@code /statusz} and {@code /flagz} of a component: plain text, or a structured document for clients that
@@ -75,6 +76,7 @@ public final class DebugPages {
     public record Page(String type, String text, String warning) {}
 
     private final String component;
+    private final Features features;
     private final Instant started;
     private final InstantSource clock;
     private final Supplier<Map<String, String>> flags;
@@ -86,9 +88,11 @@ public final class DebugPages {
      * @param flags the values of all flags by name
      * @param paths the paths that are served
      */
-    DebugPages(String component, Instant started, InstantSource clock, Supplier<Map<String, String>> flags,
+    DebugPages(String component, Features features, Instant started, InstantSource clock,
+            Supplier<Map<String, String>> flags,
             Supplier<? extends Collection<String>> paths) {
         this.component = component;
+        this.features = features;
         this.started = started;
         this.clock = clock;
         this.flags = flags;
@@ -96,9 +100,10 @@ public final class DebugPages {
     }
 
     /** Returns the pages for this process. */
-    public static DebugPages ofProcess(String component, Supplier<Map<String, String>> flags,
+    public static DebugPages ofProcess(String component, Features features, Supplier<Map<String, String>> flags,
             Supplier<? extends Collection<String>> paths) {
-        return new DebugPages(component, Instant.ofEpochMilli(ManagementFactory.getRuntimeMXBean().getStartTime()),
+        return new DebugPages(component, features,
+                Instant.ofEpochMilli(ManagementFactory.getRuntimeMXBean().getStartTime()),
                 InstantSource.system(), flags, paths);
     }
 
@@ -126,6 +131,13 @@ public final class DebugPages {
         }
         throw new StatusException(Status.of(StatusReason.NOT_ACCEPTABLE, "only the following media types are accepted: "
                 + String.join(", ", List.of(Form.JSON.mediaType, Form.YAML.mediaType, Form.TEXT.mediaType))));
+    }
+
+    /** Returns those of {@link #PATHS} whose feature gates are enabled. */
+    public List<String> enabledPaths() {
+        return PATHS.stream().filter(
+                path -> features.isEnabled(path.equals("/flagz") ? Feature.COMPONENT_FLAGZ : Feature.COMPONENT_STATUSZ))
+                .toList();
     }
 
     private static boolean isPlain(MediaType clause) {
@@ -186,12 +198,12 @@ public final class DebugPages {
         return "java" + Runtime.version().feature();
     }
 
-    private static String binaryVersion() {
-        return Schema.VERSION.substring(1);
+    private String binaryVersion() {
+        return features.version().gitVersion().substring(1);
     }
 
-    private static String emulationVersion() {
-        return binaryVersion().substring(0, binaryVersion().lastIndexOf('.'));
+    private String emulationVersion() {
+        return features.version().toString();
     }
 
     private Set<String> folders() {

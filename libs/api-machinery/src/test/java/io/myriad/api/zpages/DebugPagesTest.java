@@ -8,6 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 import io.myriad.api.StatusException;
+import io.myriad.api.version.Features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class DebugPagesTest {
     private static final Instant START = Instant.parse("2026-01-02T03:04:05Z");
 
-    private final DebugPages pages = new DebugPages("kube-scheduler", START,
+    private final DebugPages pages = new DebugPages("kube-scheduler", Features.LATEST, START,
             InstantSource.fixed(START.plusSeconds(3_723)), () -> Map.of("v", "0"),
             () -> List.of("/", "/api/v1", "/healthz", "/healthz/ping", "/metrics", "/openapi/v3"));
 

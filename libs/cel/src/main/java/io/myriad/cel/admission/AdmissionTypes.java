@@ -48,15 +48,22 @@ final class AdmissionTypes implements CelTypeProvider {
             Map.of("conditions", ListType.create(NAMESPACE_CONDITION), "phase", TEXT));
     static final StructType NAMESPACE = struct("Namespace",
             Map.of("metadata", NAMESPACE_METADATA, "spec", NAMESPACE_SPEC, "status", NAMESPACE_STATUS));
-    private static final StructType REQUIREMENT = struct("SelectorRequirement", Map.of("key", TEXT, "operator", TEXT, "values", TEXTS));
+    private static final StructType REQUIREMENT = struct("SelectorRequirement",
+            Map.of("key", TEXT, "operator", TEXT, "values", TEXTS));
     private static final StructType SELECTOR = struct("SelectorAttributes",
             Map.of("rawSelector", TEXT, "requirements", ListType.create(REQUIREMENT)));
-    private static final StructType RESOURCE_ATTRIBUTES = struct("ResourceAttributes", Map.of("namespace", TEXT, "verb", TEXT, "group", TEXT,
-            "version", TEXT, "resource", TEXT, "subresource", TEXT, "name", TEXT, "fieldSelector", SELECTOR, "labelSelector", SELECTOR));
-    private static final StructType NON_RESOURCE_ATTRIBUTES = struct("NonResourceAttributes", Map.of("path", TEXT, "verb", TEXT));
-    static final StructType ACCESS_REVIEW = struct("SubjectAccessReviewSpec", Map.of("resourceAttributes", RESOURCE_ATTRIBUTES,
-            "nonResourceAttributes", NON_RESOURCE_ATTRIBUTES, "user", TEXT, "groups", TEXTS, "extra", MapType.create(TEXT, TEXTS), "uid", TEXT));
-    private static final ImmutableList<CelType> FIXED = ImmutableList.of(REQUIREMENT, SELECTOR, RESOURCE_ATTRIBUTES, NON_RESOURCE_ATTRIBUTES, ACCESS_REVIEW, VERSION_KIND, VERSION_RESOURCE, USER, REQUEST,
+    private static final StructType RESOURCE_ATTRIBUTES = struct("ResourceAttributes",
+            Map.of("namespace", TEXT, "verb", TEXT, "group", TEXT,
+                    "version", TEXT, "resource", TEXT, "subresource", TEXT, "name", TEXT, "fieldSelector", SELECTOR,
+                    "labelSelector", SELECTOR));
+    private static final StructType NON_RESOURCE_ATTRIBUTES = struct("NonResourceAttributes",
+            Map.of("path", TEXT, "verb", TEXT));
+    static final StructType ACCESS_REVIEW = struct("SubjectAccessReviewSpec",
+            Map.of("resourceAttributes", RESOURCE_ATTRIBUTES,
+                    "nonResourceAttributes", NON_RESOURCE_ATTRIBUTES, "user", TEXT, "groups", TEXTS, "extra",
+                    MapType.create(TEXT, TEXTS), "uid", TEXT));
+    private static final ImmutableList<CelType> FIXED = ImmutableList.of(REQUIREMENT, SELECTOR, RESOURCE_ATTRIBUTES,
+            NON_RESOURCE_ATTRIBUTES, ACCESS_REVIEW, VERSION_KIND, VERSION_RESOURCE, USER, REQUEST,
             NAMESPACE_METADATA, NAMESPACE_SPEC, NAMESPACE_CONDITION, NAMESPACE_STATUS, NAMESPACE);
 
     private final ImmutableMap<String, CelType> types;

@@ -8,22 +8,25 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.custom.Structural;
+import io.myriad.api.version.Features;
 
 /** Compiles and evaluates the {@code x-kubernetes-validations} of a schema. */
 public final class CelEngine {
+    private final Features features;
     private final LongConsumer compilations;
     private final LongConsumer evaluations;
 
     /** Creates an engine without metrics. */
     public CelEngine() {
-        this(nanos -> {}, nanos -> {});
+        this(Features.LATEST, nanos -> {}, nanos -> {});
     }
 
     /**
      * @param compilations receives the nanoseconds spent compiling the rules of a schema
      * @param evaluations receives the nanoseconds spent evaluating them for an object
      */
-    public CelEngine(LongConsumer compilations, LongConsumer evaluations) {
+    public CelEngine(Features features, LongConsumer compilations, LongConsumer evaluations) {
+        this.features = features;
         this.compilations = compilations;
         this.evaluations = evaluations;
     }
@@ -41,7 +44,7 @@ public final class CelEngine {
      */
     public List<FieldError> check(Structural schema, String path) {
         long start = System.nanoTime();
-        List<FieldError> errors = new DefinitionCheck().check(schema, path);
+        List<FieldError> errors = new DefinitionCheck(features).check(schema, path);
         compilations.accept(System.nanoTime() - start);
         return errors;
     }

@@ -7,6 +7,8 @@ import java.util.Locale;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.custom.Structural;
+import io.myriad.api.version.Features;
+import io.myriad.cel.NewExpressions;
 import io.myriad.cel.SchemaSizes;
 
 /**
@@ -23,8 +25,13 @@ final class DefinitionCheck {
 
     private record RuleCost(String path, double cost) {}
 
+    private final Features features;
     private final List<FieldError> errors = new ArrayList<>();
     private final List<RuleCost> costs = new ArrayList<>();
+
+    DefinitionCheck(Features features) {
+        this.features = features;
+    }
 
     List<FieldError> check(Structural schema, String path) {
         check(schema, path, "", 1);
@@ -93,15 +100,17 @@ final class DefinitionCheck {
                 + "maxProperties, and maxLength where arrays, maps, and strings are declared)";
     }
 
+    private void reportError(String at, String expression, String compilationError) {
+        String error = compilationError.isEmpty() ? NewExpressions.problem(expression, features) : compilationError;
+        if (!error.isEmpty()) {
+            errors.add(FieldError.invalid(at, expression, error));
+        }
+    }
+
     private void report(CompiledRule compiled, String at, String uncorrelated) {
         Structural.Rule rule = compiled.rule();
-        if (!compiled.error().isEmpty()) {
-            errors.add(FieldError.invalid(at + ".rule", rule.expression(), compiled.error()));
-        }
-        if (!compiled.messageError().isEmpty()) {
-            errors.add(
-                    FieldError.invalid(at + ".messageExpression", rule.messageExpression(), compiled.messageError()));
-        }
+        reportError(at + ".rule", rule.expression(), compiled.error());
+        reportError(at + ".messageExpression", rule.messageExpression(), compiled.messageError());
         if (compiled.usesOldSelf() && !uncorrelated.isEmpty()) {
             errors.add(FieldError.invalid(at + ".rule", rule.expression(),
                     "oldSelf cannot be used on the uncorrelatable portion of the schema within " + uncorrelated));

@@ -197,7 +197,7 @@ public final class ReplicatedComponent implements AutoCloseable {
         if (settings.serving().port() != 0) {
             server = ComponentServer.start(settings.serving(), new ComponentPages(
                     Map.of("informers", this::isSynced), metricsText, new ClientAuthorizer(client),
-                    settings.component(), settings.serving().flags()).with(newWorkers.pages())
+                    settings.component(), settings.serving()).with(newWorkers.pages())
                     .withReadiness("leader", () -> electionProblem().isEmpty()).withLiveness("workers", this::isLive));
         }
         newWorkers.sync().thenRun(() -> elect(newWorkers)).exceptionally(e -> {

@@ -76,20 +76,23 @@ public final class ComponentPages {
      * @param readers authorizes its clients
      */
     public ComponentPages(Map<String, BooleanSupplier> checks, Supplier<String> metrics, ClientAuthorizer readers) {
-        this(checks, metrics, readers, null, Map::of);
+        this(checks, metrics, readers, null);
     }
 
-    /**
-     * @param component the component's name in {@code /statusz} and {@code /flagz}, or null to disable them
-     * @param flags supplies the values of its flags
-     */
+    /** @param component the component's name in {@code /statusz} and {@code /flagz} */
     public ComponentPages(Map<String, BooleanSupplier> checks, Supplier<String> metrics, ClientAuthorizer readers,
-            @Nullable String component, Supplier<Map<String, String>> flags) {
+            String component, Serving serving) {
+        this(checks, metrics, readers,
+                DebugPages.ofProcess(component, serving.features(), serving.flags(), () -> PATHS));
+    }
+
+    private ComponentPages(Map<String, BooleanSupplier> checks, Supplier<String> metrics, ClientAuthorizer readers,
+            @Nullable DebugPages debugging) {
         this.checks = Map.of("healthz", withPing(checks), "readyz", withPing(checks), "livez", withPing(Map.of()));
         this.metrics.put("/metrics", metrics);
         this.metrics.put(HealthMetrics.PATH, health);
         this.readers = readers;
-        this.debugging = component == null ? null : DebugPages.ofProcess(component, flags, () -> PATHS);
+        this.debugging = debugging;
     }
 
     /** Adds metrics endpoints by path. Must be called before serving. */
@@ -124,7 +127,7 @@ public final class ComponentPages {
         String[] parts = request.path.split("/", 3);
         String name = parts.length > 1 ? parts[1] : "";
         Map<String, BooleanSupplier> wanted = checks.get(name);
-        boolean debug = debugging != null && DebugPages.PATHS.contains(request.path);
+        boolean debug = debugging != null && debugging.enabledPaths().contains(request.path);
         if (wanted == null && !debug && !metrics.containsKey(request.path)) {
             return null;
         }

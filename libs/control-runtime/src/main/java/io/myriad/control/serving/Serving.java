@@ -6,6 +6,8 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.version.Features;
+
 /**
  * The secure serving options of a component.
  *
@@ -15,12 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param key the file of its private key
  * @param clientAuthorities the PEM file of the client CAs, or null if clients must use a token
  * @param flags supplies all flag values, for {@code /flagz}
+ * @param features the emulated version and its feature gates, which enable {@code /flagz} and {@code /statusz}
  */
 public record Serving(String address, int port, @Nullable Path certificate, @Nullable Path key,
-        @Nullable Path clientAuthorities, Supplier<Map<String, String>> flags) {
+        @Nullable Path clientAuthorities, Supplier<Map<String, String>> flags, Features features) {
     /** Creates the options of a component without command-line flags. */
     public Serving(String address, int port, @Nullable Path certificate, @Nullable Path key,
             @Nullable Path clientAuthorities) {
-        this(address, port, certificate, key, clientAuthorities, Map::of);
+        this(address, port, certificate, key, clientAuthorities, Map::of, Features.LATEST);
     }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.YamlReader;
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.files.TextFile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -31,17 +32,19 @@ public final class BootstrapObjects {
      * Writes the objects to a file, one per line, for the API server's {@code --bootstrap-objects} flag.
      *
      * @param pki the cluster's certificates
+     * @param version the version that kubeadm is told
      * @param serverUrl the URL at which nodes reach the API server
      * @param services the service CIDRs
      * @param update whether to overwrite the URL that an existing cluster publishes to nodes
      * @param simulated whether the cluster has a simulator, and therefore the kind Stage
      */
-    public static void write(Path file, Pki pki, String serverUrl, ServiceRange services, boolean update,
+    public static void write(Path file, Pki pki, KubernetesVersion version, String serverUrl, ServiceRange services,
+            boolean update,
             boolean simulated) throws IOException {
         byte[] authority = Files.readAllBytes(pki.certificate(Pki.Authority.CLUSTER));
         TextFile.replace(file, template()
                 .replace("$CERTIFICATE_AUTHORITY", Base64.getEncoder().encodeToString(authority))
-                .replace("$SERVICE_RANGE", services.text())
+                .replace("$VERSION", version.gitVersion()).replace("$SERVICE_RANGE", services.text())
                 .replace("$DNS_ADDRESS", services.dnsAddress().orElse(""))
                 .replace("$SERVER", serverUrl).replace("\"$UPDATE\"", Boolean.toString(update))
                 + (simulated ? stageDefinition() + "\n" : ""));

@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.flags.FlagValues;
 import io.myriad.local.settings.ClusterSize;
 import io.myriad.local.settings.ExtraFlags;
@@ -24,6 +26,7 @@ import io.myriad.terminal.UserError;
 /**
  * A cluster, derived from its settings and ports. An immutable value; {@link ClusterState} persists it.
  *
+ * @param version the version of Kubernetes that its services emulate
  * @param size the number of nodes and of each service's replicas
  * @param listen the address of the API servers
  * @param taint whether simulated nodes are tainted
@@ -31,10 +34,14 @@ import io.myriad.terminal.UserError;
  * @param ports the ports of its services
  * @param directory its directory
  */
-public record Cluster(String name, ClusterSize size, String listen, boolean taint, ExtraFlags extraFlags, Ports ports,
+public record Cluster(String name, KubernetesVersion version, ClusterSize size, String listen, boolean taint,
+        ExtraFlags extraFlags, Ports ports,
         ClusterDirectory directory) {
     /** The loopback address, to which all services except the API servers are restricted. */
     public static final String ADDRESS = "127.0.0.1";
+    /** The version of clusters and snapshots that record none. */
+    public static final KubernetesVersion UNRECORDED_VERSION = KubernetesVersion.parse("1.37", "version");
+    private static final String FEATURE_GATES = "feature-gates";
     private static final String IPV4_PODS = "10.128.0.0/9";
     private static final String IPV6_PODS = "fd00:10:128::/48";
     /** The name of the single process of a cluster with one replica of each service. */
@@ -70,7 +77,12 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
 
     /** Returns a copy with another size and other ports. */
     public Cluster with(ClusterSize newSize, Ports newPorts) {
-        return new Cluster(name, newSize, listen, taint, extraFlags, newPorts, directory);
+        return new Cluster(name, version, newSize, listen, taint, extraFlags, newPorts, directory);
+    }
+
+    /** Returns a copy with another version. */
+    public Cluster with(KubernetesVersion newVersion) {
+        return new Cluster(name, newVersion, size, listen, taint, extraFlags, ports, directory);
     }
 
     /** Returns a copy with at least one instance of every service. */
@@ -137,7 +149,7 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
         if (!extraFlags.has(service.key(), flag.name())) {
             flags.put(service.key(), Stream.concat(Stream.of(flag), extraFlags.of(service.key()).stream()).toList());
         }
-        return new Cluster(name, size, listen, taint, new ExtraFlags(flags), ports, directory);
+        return new Cluster(name, version, size, listen, taint, new ExtraFlags(flags), ports, directory);
     }
 
     /** Returns all instances of all services, in dependency order. */
@@ -175,11 +187,25 @@ public record Cluster(String name, ClusterSize size, String listen, boolean tain
     /** Returns an instance's flags. The user's flags replace generated ones of the same name, and an authorization configuration replaces the modes. */
     public List<String> flags(Component component) {
         String service = component.kind().key();
-        return Stream.concat(
-                component.kind().flags(this, component).stream()
-                        .filter(flag -> !flag.startsWith("--authorization-mode=") || !extraFlags.has(service, "authorization-config"))
-                        .filter(flag -> !extraFlags.has(service, flag.substring("--".length(), flag.indexOf('=')))),
-                extraFlags.of(service).stream().map(flag -> located(flag, component).toString())).toList();
+        Stream<String> generated = component.kind().flags(this, component).stream()
+                .filter(flag -> !flag.startsWith("--authorization-mode=")
+                        || !extraFlags.has(service, "authorization-config"))
+                .filter(flag -> !extraFlags.has(service, flag.substring("--".length(), flag.indexOf('='))));
+        Stream<String> given = extraFlags.of(service).stream()
+                .filter(flag -> !flag.name().equals(ExtraFlags.EMULATED_VERSION))
+                .map(flag -> located(flag, component).toString());
+        return Stream.of(generated, versionFlags(component.kind()), given).flatMap(Function.identity()).toList();
+    }
+
+    /** Returns the flags for the cluster's version, and for the API server's feature gates, which the others must agree with. */
+    private Stream<String> versionFlags(ServiceKind kind) {
+        Stream<ExtraFlags.Flag> emulated = Stream.of(version).filter(own -> !own.equals(KubernetesVersion.LATEST))
+                .map(own -> new ExtraFlags.Flag(ExtraFlags.EMULATED_VERSION, own.toString()));
+        Stream<ExtraFlags.Flag> gates = extraFlags.of(ServiceKind.APISERVER.key()).stream()
+                .filter(flag -> flag.name().equals(FEATURE_GATES) && !extraFlags.has(kind.key(), FEATURE_GATES));
+        return kind == ServiceKind.STORE
+                ? Stream.empty()
+                : Stream.concat(emulated, gates).map(ExtraFlags.Flag::toString);
     }
 
     /**

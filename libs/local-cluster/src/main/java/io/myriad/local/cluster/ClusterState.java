@@ -14,6 +14,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.files.TextFile;
 import io.myriad.local.settings.ClusterSize;
 import io.myriad.local.settings.ExtraFlags;
@@ -70,6 +71,7 @@ public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map
         StringBuilder text = new StringBuilder(
                 "# Kept by the myriad command. Only pools and extraFlags may be edited.\nformat: " + FORMAT + "\nname: "
                         + cluster.name() + "\n");
+        text.append(Setting.KUBERNETES_VERSION.key()).append(": '").append(cluster.version()).append("'\n");
         cluster.size().values()
                 .forEach((setting, value) -> text.append(setting.key()).append(": ").append(value).append('\n'));
         text.append(Setting.LISTEN.key()).append(": ").append(cluster.listen()).append('\n');
@@ -129,7 +131,10 @@ public record ClusterState(Cluster cluster, Path kubeconfig, int generation, Map
                     settings.put(setting, setting.check(value, file + ": " + setting.key()));
                 }
             }
-            Cluster cluster = new Cluster(directory.name(), size(settings, pools, file),
+            Cluster cluster = new Cluster(directory.name(),
+                    KubernetesVersion.find(settings.getOrDefault(Setting.KUBERNETES_VERSION, ""))
+                            .orElse(Cluster.UNRECORDED_VERSION),
+                    size(settings, pools, file),
                     settings.getOrDefault(Setting.LISTEN, Setting.LISTEN.defaultValue()),
                     Boolean.parseBoolean(settings.getOrDefault(Setting.TAINT, "")), extraFlags, new Ports(ports),
                     directory);

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.files.TextFile;
 import io.myriad.local.kubeconfig.UserKubeconfig;
 import io.myriad.local.settings.ClusterSettings;
@@ -231,7 +232,8 @@ public final class Clusters {
         Ports ports = Ports.none().withPortsFor(Cluster.components(settings.size()), settings.listen(),
                 takenPorts(), random);
         ClusterState state = new ClusterState(
-                new Cluster(settings.name(), settings.size(), settings.listen(), settings.taint(),
+                new Cluster(settings.name(), settings.version().orElse(KubernetesVersion.LATEST), settings.size(),
+                        settings.listen(), settings.taint(),
                         FlagFiles.copy(settings.extraFlags(), cluster), ports, cluster),
                 kubeconfig, 1, Map.of());
         if (!settings.behavior().isEmpty()) {

@@ -170,7 +170,7 @@ public final class Lifecycle {
     }
 
     private void writeBootstrapObjects(boolean moved) throws IOException {
-        BootstrapObjects.write(cluster.directory().bootstrapObjects(), cluster.directory().pki(),
+        BootstrapObjects.write(cluster.directory().bootstrapObjects(), cluster.directory().pki(), cluster.version(),
                 cluster.apiServerUrls().getFirst(), cluster.serviceRange(), moved, cluster.size().simulators() > 0);
     }
 

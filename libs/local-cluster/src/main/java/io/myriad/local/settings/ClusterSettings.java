@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.model.pool.NodePools;
 
 /**
  * The settings of a new cluster. The precedence is flags, environment variables, the configuration file, defaults.
  *
  * @param name the cluster's name
+ * @param givenVersion the value of {@link Setting#KUBERNETES_VERSION}, if it is set
  * @param size the number of nodes and of each service's replicas
  * @param listen the address of the API servers
  * @param taint whether simulated nodes are tainted
@@ -21,7 +23,8 @@ import io.myriad.model.pool.NodePools;
  * @param extraFlags the user's flags for the services, with absolute paths
  * @param waitLimit how long to wait for the nodes to be ready; zero to not wait
  */
-public record ClusterSettings(String name, ClusterSize size, String listen, boolean taint, String behavior,
+public record ClusterSettings(String name, Optional<KubernetesVersion> givenVersion, ClusterSize size, String listen,
+        boolean taint, String behavior,
         String scheduling, ExtraFlags extraFlags, Duration waitLimit) {
 
     /** The environment variable that names the configuration file if {@code --config} is not given. */
@@ -72,12 +75,18 @@ public record ClusterSettings(String name, ClusterSize size, String listen, bool
 
     /** Returns a copy with service flags from the command line, which replace those of the same name from the file. */
     public ClusterSettings with(ExtraFlags given) {
-        return new ClusterSettings(name, size, listen, taint, behavior, scheduling,
+        return new ClusterSettings(name, givenVersion, size, listen, taint, behavior, scheduling,
                 extraFlags.overriddenBy(UserPaths.resolve(Path.of("").toAbsolutePath(), given)), waitLimit);
     }
 
+    /** Returns the version that the settings or the API server's flags ask for. */
+    public Optional<KubernetesVersion> version() {
+        return givenVersion.or(extraFlags::emulatedVersion);
+    }
+
     private static ClusterSettings of(Map<Setting, String> values, NodePools pools, ExtraFlags extraFlags) {
-        return new ClusterSettings(text(values, Setting.NAME), ClusterSize.of(values, pools),
+        return new ClusterSettings(text(values, Setting.NAME),
+                KubernetesVersion.find(text(values, Setting.KUBERNETES_VERSION)), ClusterSize.of(values, pools),
                 text(values, Setting.LISTEN),
                 Boolean.parseBoolean(text(values, Setting.TAINT)),
                 UserPaths.resolve(Path.of(""), text(values, Setting.BEHAVIOR)),

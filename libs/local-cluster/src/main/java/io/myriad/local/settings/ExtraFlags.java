@@ -3,10 +3,14 @@ package io.myriad.local.settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
+import io.myriad.api.version.Features;
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.terminal.UserError;
 
 /**
@@ -21,6 +25,8 @@ public record ExtraFlags(Map<String, List<Flag>> byService) {
     public static final String KEY = "extraFlags";
     /** The API server's flag for its encryption keys, without which the stored data cannot be read. */
     public static final String ENCRYPTION = "encryption-provider-config";
+    /** The services' flag for their version of Kubernetes, which a cluster sets for all of them. */
+    public static final String EMULATED_VERSION = "emulated-version";
     /** The service names, as shown by {@code myriad status}. */
     public static final List<String> SERVICES = List.of("store", "apiserver", "controller", "scheduler",
             "hollow-nodes");
@@ -128,6 +134,18 @@ public record ExtraFlags(Map<String, List<Flag>> byService) {
             }
         }
         return merged;
+    }
+
+    /** Returns the version that the API server's {@code --emulated-version} names, if it has that flag. */
+    public Optional<KubernetesVersion> emulatedVersion() {
+        List<String> values = of("apiserver").stream()
+                .filter(flag -> flag.name.equals(EMULATED_VERSION) && !flag.value.isEmpty())
+                .flatMap(flag -> Stream.of(flag.value.split(","))).toList();
+        try {
+            return values.isEmpty() ? Optional.empty() : Optional.of(Features.ofFlags(values, List.of()).version());
+        } catch (IllegalArgumentException e) {
+            throw new UserError(String.valueOf(e.getMessage()), e);
+        }
     }
 
     /** Whether a service has a flag of this name. */

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 import io.myriad.api.value.IpAddresses;
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.model.pool.NodePools;
 import io.myriad.terminal.UserError;
 
@@ -21,6 +22,15 @@ public enum Setting {
             return NAME_PATTERN.matcher(value).matches()
                     ? ""
                     : "must be at most 50 lower-case letters, digits and '-', starting and ending with a letter or digit";
+        }
+    },
+    KUBERNETES_VERSION("kubernetesVersion", "VERSION", "", "version of Kubernetes, from " + KubernetesVersion.RANGE
+            + "; by default the latest, or for a copy the nearest to its source's") {
+        @Override
+        String complaint(String value) {
+            return KubernetesVersion.find(value).isPresent()
+                    ? ""
+                    : "must be a version of Kubernetes from " + KubernetesVersion.RANGE;
         }
     },
     NODES("nodes", "N", "10", "number of simulated nodes in the default pool; 0 if only other pools are defined") {
@@ -147,12 +157,16 @@ public enum Setting {
 
     /** Returns the flag, including its dashes. */
     public String flag() {
-        return "--" + key;
+        return "--" + words('-').toLowerCase(Locale.ROOT);
+    }
+
+    private String words(char separator) {
+        return key.replaceAll("(?=[A-Z])", String.valueOf(separator));
     }
 
     /** Returns the name of the environment variable. */
     public String variable() {
-        return "MYRIAD_" + key.toUpperCase(Locale.ROOT);
+        return "MYRIAD_" + words('_').toUpperCase(Locale.ROOT);
     }
 
     /** Returns the placeholder for the value in help texts. */
@@ -204,6 +218,15 @@ public enum Setting {
             // Reported below, like a number out of range.
         }
         return "must be a number from " + minimum + " to " + maximum;
+    }
+
+    /**
+     * Parses a value of {@link #KUBERNETES_VERSION}; empty for an empty text.
+     *
+     * @throws UserError naming the source and the supported versions
+     */
+    public static Optional<KubernetesVersion> version(String value, String source) {
+        return value.isEmpty() ? Optional.empty() : KubernetesVersion.find(KUBERNETES_VERSION.check(value, source));
     }
 
     /** Returns the setting with this key. */

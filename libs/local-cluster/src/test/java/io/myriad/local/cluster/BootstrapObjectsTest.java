@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
+import io.myriad.api.version.KubernetesVersion;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 final class BootstrapObjectsTest {
@@ -24,7 +26,8 @@ final class BootstrapObjectsTest {
                 InstantSource.system());
         Path file = directory.resolve(BootstrapObjects.FILE);
 
-        BootstrapObjects.write(file, pki, "https://192.0.2.7:6443", ServiceRange.DEFAULT, true, false);
+        BootstrapObjects.write(file, pki, KubernetesVersion.LATEST, "https://192.0.2.7:6443", ServiceRange.DEFAULT,
+                true, false);
 
         String info = Files.readAllLines(file).stream().filter(line -> line.contains("\"name\":\"cluster-info\""))
                 .findFirst().orElseThrow();
@@ -44,10 +47,12 @@ final class BootstrapObjectsTest {
                 InstantSource.system());
         Path file = directory.resolve(BootstrapObjects.FILE);
 
-        BootstrapObjects.write(file, pki, "https://192.0.2.7:6443", ServiceRange.DEFAULT, false, false);
+        BootstrapObjects.write(file, pki, KubernetesVersion.LATEST, "https://192.0.2.7:6443", ServiceRange.DEFAULT,
+                false, false);
         assertThat(file).content().doesNotContain("CustomResourceDefinition");
 
-        BootstrapObjects.write(file, pki, "https://192.0.2.7:6443", ServiceRange.DEFAULT, false, true);
+        BootstrapObjects.write(file, pki, KubernetesVersion.LATEST, "https://192.0.2.7:6443", ServiceRange.DEFAULT,
+                false, true);
         assertThat(Files.readAllLines(file).getLast()).contains("\"optional\":true",
                 "\"name\":\"stages.kwok.x-k8s.io\"", "last-applied-configuration");
     }

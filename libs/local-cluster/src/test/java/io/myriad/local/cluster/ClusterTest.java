@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.local.cluster.Cluster.ProcessSpec;
 import io.myriad.local.settings.ClusterSettings;
 import io.myriad.local.settings.ClusterSize;
@@ -129,7 +131,8 @@ final class ClusterTest {
     @Test
     void realNodesGetAddressesForTheirPods() throws Exception {
         Cluster local = create("local", new ClusterSize(0, 1, 1, 1, 0, false)).cluster();
-        Cluster joinable = new Cluster("real", local.size(), "192.0.2.7", false, ExtraFlags.NONE, local.ports(),
+        Cluster joinable = new Cluster("real", KubernetesVersion.LATEST, local.size(), "192.0.2.7", false,
+                ExtraFlags.NONE, local.ports(),
                 local.directory());
 
         assertThat(local.flags(local.component("controller").orElseThrow()))
@@ -141,7 +144,8 @@ final class ClusterTest {
     @Test
     void apiServersListenWhereNodesReachThem() throws Exception {
         Cluster cluster = clusters().create(
-                new ClusterSettings("real", new ClusterSize(0, 1, 2, 1, 0, false), "127.0.0.2", false, "", "",
+                new ClusterSettings("real", Optional.empty(), new ClusterSize(0, 1, 2, 1, 0, false), "127.0.0.2", false,
+                        "", "",
                         ExtraFlags.NONE,
                         java.time.Duration.ZERO),
                 home.resolve("config"), RANDOM).cluster();
@@ -222,7 +226,8 @@ final class ClusterTest {
         Path rules = Files.writeString(home.resolve("rules.yaml"), "\uFEFFkind: Behavior\r\n",
                 StandardCharsets.UTF_16LE);
         Cluster cluster = clusters()
-                .create(new ClusterSettings("one", new ClusterSize(1, 1, 1, 1, 1, false), "127.0.0.1", true,
+                .create(new ClusterSettings("one", Optional.empty(), new ClusterSize(1, 1, 1, 1, 1, false), "127.0.0.1",
+                        true,
                         rules.toString(), profiles.toString(), ExtraFlags.NONE, java.time.Duration.ZERO),
                         home.resolve("config"), RANDOM)
                 .cluster();
@@ -360,7 +365,8 @@ final class ClusterTest {
 
     private ClusterState create(String name, ClusterSize size) throws Exception {
         return clusters().create(
-                new ClusterSettings(name, size, "127.0.0.1", false, "", "", ExtraFlags.NONE, java.time.Duration.ZERO),
+                new ClusterSettings(name, Optional.empty(), size, "127.0.0.1", false, "", "", ExtraFlags.NONE,
+                        java.time.Duration.ZERO),
                 Path.of("/it's/a config"),
                 RANDOM);
     }
@@ -377,7 +383,7 @@ final class ClusterTest {
     void simulatedPodsGetRangesInAClusterWithIpv6(String service, String flag, @Nullable String ranges)
             throws Exception {
         Cluster local = create("local", new ClusterSize(1, 1, 1, 1, 1, false)).cluster();
-        Cluster cluster = new Cluster("dual", local.size(), local.listen(), false,
+        Cluster cluster = new Cluster("dual", KubernetesVersion.LATEST, local.size(), local.listen(), false,
                 new ExtraFlags(Map.of(service, List.of(ExtraFlags.Flag.parse(flag, "test")))), local.ports(),
                 local.directory());
         assertThat(cluster.flags(cluster.components(ServiceKind.HOLLOW_NODES).findFirst().orElseThrow()))

@@ -29,7 +29,8 @@ final class ClusterSettingsTest {
         ClusterSettings settings = ClusterSettings.resolve(Map.of(), Map.of(), Optional.empty());
 
         assertThat(settings).isEqualTo(
-                new ClusterSettings("myriad", new ClusterSize(10, 1, 1, 1, 1, false), "127.0.0.1", false, "", "",
+                new ClusterSettings("myriad", Optional.empty(), new ClusterSize(10, 1, 1, 1, 1, false), "127.0.0.1",
+                        false, "", "",
                         ExtraFlags.NONE,
                         Duration.ofMinutes(2)));
         assertThat(settings.size().inOneProcess()).isTrue();
@@ -43,7 +44,8 @@ final class ClusterSettingsTest {
                 Map.of("MYRIAD_NODES", "2", "MYRIAD_CONTROLLERS", "0", "MYRIAD_SCHEDULERS", ""), Optional.of(file));
 
         assertThat(settings).isEqualTo(
-                new ClusterSettings("from-file", new ClusterSize(3, 3, 1, 0, 1, false), "127.0.0.1", false, "", "",
+                new ClusterSettings("from-file", Optional.empty(), new ClusterSize(3, 3, 1, 0, 1, false), "127.0.0.1",
+                        false, "", "",
                         ExtraFlags.NONE,
                         Duration.ofMinutes(2)));
     }
@@ -75,7 +77,8 @@ final class ClusterSettingsTest {
                 """);
 
         assertThat(ClusterSettings.resolve(Map.of(), Map.of(), Optional.of(file)))
-                .isEqualTo(new ClusterSettings("big", new ClusterSize(1000, 3, 2, 2, 0, true), "192.0.2.7", true,
+                .isEqualTo(new ClusterSettings("big", Optional.empty(), new ClusterSize(1000, 3, 2, 2, 0, true),
+                        "192.0.2.7", true,
                         file.resolveSibling("rules/crash.yaml").toString(),
                         file.resolveSibling("packing.yaml").toString(), ExtraFlags.NONE, Duration.ofSeconds(90)));
     }
@@ -138,7 +141,7 @@ final class ClusterSettingsTest {
         Path file = file(HEADER + "nodes: 10\nnode: 3\n");
 
         assertComplaint(file,
-                file + ":4: unknown key 'node'; known keys: apiVersion, kind, name, nodes, pools, stores, apiservers, "
+                file + ":4: unknown key 'node'; known keys: apiVersion, kind, name, kubernetesVersion, nodes, pools, stores, apiservers, "
                         + "controllers, schedulers, simulators, listen, taint, separate, behavior, scheduling, wait, extraFlags");
     }
 

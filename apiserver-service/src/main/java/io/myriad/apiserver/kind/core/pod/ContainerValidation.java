@@ -6,6 +6,7 @@ import java.util.Set;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.ResourceValidation;
 
@@ -115,7 +116,10 @@ final class ContainerValidation {
         }
         rules.fresh().tooMany(RESTART_RULES_LIMIT);
         rules.items(rule -> {
-            rule.at("action").oneOfAlways("Restart", "RestartAllContainers");
+            rule.at("action")
+                    .oneOfAlways(rule.has(Feature.RESTART_ALL_CONTAINERS_ON_CONTAINER_EXITS)
+                            ? new String[]{"Restart", "RestartAllContainers"}
+                            : new String[]{"Restart"});
             Check codes = rule.at("exitCodes");
             if (codes.present()) {
                 codes.at("operator").oneOfAlways("In", "NotIn");

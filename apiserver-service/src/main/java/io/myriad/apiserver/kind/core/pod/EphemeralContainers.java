@@ -9,6 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.difference.Difference;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.TreeComparison;
@@ -33,12 +34,12 @@ public final class EphemeralContainers {
     }
 
     /** Validates a pod after {@link #prepare}. */
-    public static List<FieldError> validate(ObjectNode pod, ObjectNode old) {
+    public static List<FieldError> validate(ObjectNode pod, ObjectNode old, Features features) {
         if (old.path("metadata").path("annotations").has("kubernetes.io/config.mirror")) {
             return List.of(FieldError.forbidden("", "static pods do not support ephemeral containers"));
         }
         List<FieldError> errors = new ArrayList<>();
-        Check spec = Check.of(pod, errors).at("spec");
+        Check spec = Check.of(pod, errors, features).at("spec");
         PodSpecValidation.validate(spec, false);
         for (JsonNode before : old.path("spec").path(LIST)) {
             JsonNode now = spec.at(LIST).value().valueStream()

@@ -27,14 +27,39 @@ final class PodLevelResources {
                 || resources.path("limits").isEmpty() && resources.path("requests").isEmpty()) {
             return;
         }
-        JsonNode containers = containers(spec);
-        Map<String, Quantity> limited = PodResources.limits(containers);
-        limited.forEach((name, amount) -> {
+        defaultHugePageLimits(spec, resources);
+        defaultRequests(spec, resources);
+        Map<String, Quantity> limited = PodResources.limits(containers(spec));
+        resources.path("requests").forEachEntry((name, amount) -> {
+            if (PodResources.ofPods(name) && limitedEverywhere(spec, name)) {
+                Quantity request = Check.quantity(amount);
+                Quantity limit = limited.getOrDefault(name, request);
+                add(resources, "limits", name, request.compareTo(limit) > 0 ? request : limit);
+            }
+        });
+    }
+
+    /** The defaults without PodLevelResourcesFixDefaulting: only a pod with limits gets requests. */
+    static void defaultFromLimits(JsonNode spec) {
+        if (spec.path("resources") instanceof ObjectNode resources
+                && !(resources.path("limits").isEmpty() && resources.path("requests").isEmpty())) {
+            defaultHugePageLimits(spec, resources);
+            if (!resources.path("limits").isEmpty()) {
+                defaultRequests(spec, resources);
+            }
+        }
+    }
+
+    private static void defaultHugePageLimits(JsonNode spec, ObjectNode resources) {
+        PodResources.limits(containers(spec)).forEach((name, amount) -> {
             if (isHugePages(name) && !resources.path("requests").has(name)) {
                 add(resources, "limits", name, amount);
             }
         });
-        PodResources.requests(containers).forEach((name, amount) -> {
+    }
+
+    private static void defaultRequests(JsonNode spec, ObjectNode resources) {
+        PodResources.requests(containers(spec)).forEach((name, amount) -> {
             if (PodResources.ofPods(name) && !isHugePages(name)) {
                 add(resources, "requests", name, amount);
             }
@@ -42,13 +67,6 @@ final class PodLevelResources {
         resources.path("limits").forEachEntry((name, limit) -> {
             if (PodResources.ofPods(name)) {
                 add(resources, "requests", name, Check.quantity(limit));
-            }
-        });
-        resources.path("requests").forEachEntry((name, amount) -> {
-            if (PodResources.ofPods(name) && limitedEverywhere(spec, name)) {
-                Quantity request = Check.quantity(amount);
-                Quantity limit = limited.getOrDefault(name, request);
-                add(resources, "limits", name, request.compareTo(limit) > 0 ? request : limit);
             }
         });
     }

@@ -9,6 +9,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.tree.JsonNodes;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.TreeComparison;
@@ -25,13 +27,15 @@ public final class PodResize {
     private PodResize() {}
 
     /** Prepares the resized pod for storage. */
-    public static void prepare(ObjectNode pod, ObjectNode old) {
-        keepOthers(pod, old);
-        PodLevelResources.complete(pod.path("spec"));
+    public static void prepare(ObjectNode pod, ObjectNode old, Features features) {
+        keepOthers(pod, old, features);
+        if (features.isEnabled(Feature.POD_LEVEL_RESOURCES_FIX_DEFAULTING)) {
+            PodLevelResources.complete(pod.path("spec"));
+        }
     }
 
     /** Restores everything except the resizable fields from the old pod. */
-    static void keepOthers(ObjectNode pod, ObjectNode old) {
+    static void keepOthers(ObjectNode pod, ObjectNode old, Features features) {
         JsonNode sent = pod.path("spec");
         ObjectNode spec = (ObjectNode) old.path("spec").deepCopy();
         for (String list : CONTAINER_LISTS) {
@@ -40,8 +44,9 @@ public final class PodResize {
             }
         }
         // Older clients drop pod-level resources, which they do not know.
-        if (sent.hasNonNull("resources")) {
-            spec.set("resources", sent.path("resources"));
+        if (features.isEnabled(Feature.IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING)
+                && (sent.hasNonNull("resources") || !features.isEnabled(Feature.POD_LEVEL_RESOURCES_FIX_DEFAULTING))) {
+            Defaults.keep(spec, sent, "resources");
         }
         pod.set("spec", spec);
         Defaults.keep(pod, old, "status");
@@ -69,19 +74,23 @@ public final class PodResize {
     }
 
     /** Validates a pod after {@link #prepare}. */
-    public static List<FieldError> validate(ObjectNode pod, ObjectNode old) {
+    public static List<FieldError> validate(ObjectNode pod, ObjectNode old, Features features) {
         if (old.path("metadata").path("annotations").has("kubernetes.io/config.mirror")) {
             return List.of(FieldError.forbidden("", "static pods cannot be resized"));
         }
         if (old.path("spec").path("os").path("name").stringValue("").equals("windows")) {
             return List.of(FieldError.forbidden("", "windows pods cannot be resized"));
         }
+        if (!features.isEnabled(Feature.IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING)
+                && old.path("spec").hasNonNull("resources")) {
+            return List.of(FieldError.forbidden("", "pods with pod-level resources cannot be resized"));
+        }
         List<FieldError> errors = new ArrayList<>();
-        Check spec = Check.of(pod, errors).at("spec");
+        Check spec = Check.of(pod, errors, features).at("spec");
         JsonNode before = old.path("spec");
         PodSpecValidation.validate(spec, false);
-        String quality = old.path("status").path("qosClass").stringValue(QualityOfService.of(before));
-        if (!quality.equals(QualityOfService.of(spec.value()))) {
+        String quality = old.path("status").path("qosClass").stringValue(QualityOfService.of(before, features));
+        if (!quality.equals(QualityOfService.of(spec.value(), features))) {
             errors.add(FieldError.invalid("spec", quality, "Pod QOS Class may not change as a result of resizing"));
         }
         if (runsWithoutResizing(old.path("status"))) {
@@ -136,8 +145,15 @@ public final class PodResize {
     }
 
     private static void container(Check spec, Check container, JsonNode before, String list) {
-        nothingRemoved(container.at("resources"), before.path("resources"), "resource");
         boolean regular = list.equals("containers");
+        boolean runsOnce = !regular && !before.path("restartPolicy").stringValue("").equals("Always");
+        if (runsOnce && !spec.has(Feature.IN_PLACE_POD_VERTICAL_SCALING_INIT_CONTAINERS)) {
+            if (!TreeComparison.same(container.value(), before)) {
+                spec.fresh().forbidden("resources for non-sidecar init containers are immutable");
+            }
+            return;
+        }
+        nothingRemoved(container.at("resources"), before.path("resources"), "resource");
         boolean same = sameButAmounts(container.value(), before)
                 && TreeComparison.same(container.at("resizePolicy").value(), before.path("resizePolicy"));
         if (!same && regular) {
@@ -145,7 +161,6 @@ public final class PodResize {
         } else if (!same) {
             container.forbidden("only cpu and memory resources for init or sidecar containers are mutable");
         }
-        boolean runsOnce = !regular && !before.path("restartPolicy").stringValue("").equals("Always");
         if (runsOnce && !TreeComparison.same(container.value(), before)) {
             container.at("resizePolicy").items(policy -> {
                 if (policy.at("restartPolicy").is("RestartContainer")) {

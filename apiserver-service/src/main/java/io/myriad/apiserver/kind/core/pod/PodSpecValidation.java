@@ -6,6 +6,7 @@ import java.util.Set;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
 import io.myriad.apiserver.kind.validation.Addresses;
 import io.myriad.apiserver.kind.validation.Check;
@@ -71,7 +72,7 @@ public final class PodSpecValidation {
         spec.at("hostname").named(Names::dns1123Label);
         spec.at("subdomain").named(Names::dns1123Label);
         spec.at("hostAliases").items(alias -> {
-            alias.at("ip").plain().matches(Addresses::problems);
+            alias.at("ip").plain().matches(Addresses.legacy(alias, Addresses::unmappedProblems));
             alias.at("hostnames").items(name -> name.matches(Names::dns1123Subdomain));
         });
         hostname(spec);
@@ -139,7 +140,7 @@ public final class PodSpecValidation {
         if (servers.size() > NAMESERVERS_LIMIT) {
             servers.invalid("must not have more than " + NAMESERVERS_LIMIT + " nameservers");
         }
-        servers.items(server -> server.matches(Addresses::problems));
+        servers.items(server -> server.matches(Addresses.legacy(server, Addresses::unmappedProblems)));
         if (searches.size() > SEARCHES_LIMIT) {
             searches.invalid("must not have more than " + SEARCHES_LIMIT + " search paths");
         }
@@ -195,7 +196,10 @@ public final class PodSpecValidation {
             context.at(id).range(0, Integer.MAX_VALUE);
         }
         context.at("supplementalGroups").items(group -> group.range(0, Integer.MAX_VALUE));
-        context.at("seLinuxChangePolicy").oneOfWhenPresent("MountOption", "Recursive");
+        context.at("seLinuxChangePolicy")
+                .oneOfWhenPresent(context.has(Feature.SELINUX_MOUNT)
+                        ? new String[]{"MountOption", "Recursive"}
+                        : new String[]{"Recursive"});
         context.at("supplementalGroupsPolicy").oneOfWhenPresent("Merge", "Strict");
         context.at("fsGroupChangePolicy").oneOfWhenPresent("OnRootMismatch", "Always");
         SysctlValidation.validate(context.at("sysctls"), spec);

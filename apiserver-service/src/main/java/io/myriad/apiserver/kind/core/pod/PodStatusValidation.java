@@ -10,6 +10,7 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.value.IpAddresses;
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.validation.Addresses;
 import io.myriad.apiserver.kind.validation.Check;
 
@@ -27,7 +28,7 @@ final class PodStatusValidation {
         Check nominated = status.at("nominatedNodeName");
         nominated.named(Names::dns1123Subdomain);
         boolean assigned = !pod.path("spec").path("nodeName").stringValue("").isEmpty();
-        if (assigned && !nominated.empty()
+        if (assigned && !nominated.empty() && status.has(Feature.CLEARING_NOMINATED_NODE_NAME_AFTER_BINDING)
                 && !nominated.is(old.path("status").path("nominatedNodeName").stringValue(""))) {
             nominated.fresh().forbidden("may not be set once the pod is assigned to a node");
         }
@@ -105,7 +106,8 @@ final class PodStatusValidation {
     private static void addresses(Check status, String one, String all) {
         Check addresses = status.at(all);
         // Upstream reports the error at the element, not at its ip field.
-        addresses.items(ip -> ip.on(ip.at("ip").plain().value()).matches(Addresses::problems));
+        addresses.items(
+                ip -> ip.on(ip.at("ip").plain().value()).matches(Addresses.legacy(ip, Addresses::unmappedProblems)));
         if (addresses.size() > 1) {
             List<String> texts = addresses.value().valueStream().map(ip -> ip.path("ip").stringValue("")).toList();
             if (texts.stream().anyMatch(text -> IpAddresses.tryParse(text) == null)) {

@@ -15,6 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Timestamps;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
@@ -25,9 +27,11 @@ public final class PodStrategy implements Strategy {
     private static final long DEFAULT_GRACE_SECONDS = 30;
 
     private final InstantSource clock;
+    private final Features features;
     private final ValidSpecs validSpecs = new ValidSpecs();
 
-    public PodStrategy(InstantSource clock) {
+    public PodStrategy(InstantSource clock, Features features) {
+        this.features = features;
         this.clock = clock;
     }
 
@@ -36,6 +40,9 @@ public final class PodStrategy implements Strategy {
         ObjectNode spec = Defaults.object(pod, "spec");
         PodSpecDefaults.apply(spec);
         PodSpecDefaults.ofPod(spec);
+        if (!features.isEnabled(Feature.POD_LEVEL_RESOURCES_FIX_DEFAULTING)) {
+            PodLevelResources.defaultFromLimits(spec);
+        }
         if (pod.path("status") instanceof ObjectNode status) {
             addresses(status);
         }
@@ -72,10 +79,12 @@ public final class PodStrategy implements Strategy {
     public void prepareForCreate(ObjectNode pod) {
         LabelKeys.select(pod);
         AppArmorProfiles.fromAnnotations(pod);
-        PodLevelResources.complete(pod.path("spec"));
+        if (features.isEnabled(Feature.POD_LEVEL_RESOURCES_FIX_DEFAULTING)) {
+            PodLevelResources.complete(pod.path("spec"));
+        }
         ObjectNode status = pod.putObject("status");
         status.put("phase", "Pending");
-        status.put("qosClass", QualityOfService.of(pod.path("spec")));
+        status.put("qosClass", QualityOfService.of(pod.path("spec"), features));
         if (!pod.path("spec").path("schedulingGates").isEmpty()) {
             status.putArray("conditions").addObject().put("lastProbeTime", (String) null)
                     .put("lastTransitionTime", Timestamps.format(clock.instant()))
@@ -90,7 +99,8 @@ public final class PodStrategy implements Strategy {
             case MAIN -> {
                 Defaults.keep(pod, old, "status");
                 // Older clients drop pod-level resources, which they do not know.
-                if (!pod.path("spec").hasNonNull("resources")) {
+                if (!pod.path("spec").hasNonNull("resources")
+                        && features.isEnabled(Feature.POD_LEVEL_RESOURCES_FIX_DEFAULTING)) {
                     Defaults.keep(Defaults.object(pod, "spec"), old.path("spec"), "resources");
                 }
             }
@@ -104,7 +114,7 @@ public final class PodStrategy implements Strategy {
                 keepGenerations(status, old.path("status"));
                 // Preserve these fields too if an older client drops them.
                 for (String field : List.of("resourceClaimStatuses", "extendedResourceClaimStatus")) {
-                    if (!status.hasNonNull(field)) {
+                    if (!status.hasNonNull(field) && features.isEnabled(Feature.PRESERVED_CLAIM_STATUSES)) {
                         Defaults.keep(status, old.path("status"), field);
                     }
                 }
@@ -150,7 +160,7 @@ public final class PodStrategy implements Strategy {
     @Override
     public List<FieldError> validateCreate(ObjectNode pod) {
         List<FieldError> errors = new ArrayList<>();
-        Check root = Check.of(pod, errors);
+        Check root = Check.of(pod, errors, features);
         Check spec = root.at("spec");
         validSpecs.validate(pod.path("metadata").path("generateName").stringValue(""), spec);
         Check annotations = root.at("metadata").at("annotations");
@@ -174,7 +184,7 @@ public final class PodStrategy implements Strategy {
     @Override
     public List<FieldError> validateUpdate(Target target, ObjectNode pod, ObjectNode old) {
         List<FieldError> errors = new ArrayList<>();
-        Check root = Check.of(pod, errors);
+        Check root = Check.of(pod, errors, features);
         Check annotations = root.at("metadata").at("annotations");
         PodAnnotationValidation.unchanged(annotations, old.path("metadata").path("annotations"));
         PodAnnotationValidation.validate(annotations, pod.path("spec"));

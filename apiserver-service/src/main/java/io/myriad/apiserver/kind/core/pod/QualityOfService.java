@@ -6,6 +6,8 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.value.Quantity;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.validation.Check;
 
 /** Determines the quality of service class of a pod from its resource requests and limits. */
@@ -15,9 +17,10 @@ public final class QualityOfService {
     private QualityOfService() {}
 
     /** Returns the QoS class of a pod spec: {@code Guaranteed}, {@code Burstable} or {@code BestEffort}. */
-    public static String of(JsonNode spec) {
+    public static String of(JsonNode spec, Features features) {
         JsonNode ofPod = spec.path("resources");
-        if (!ofPod.path("requests").isEmpty() || !ofPod.path("limits").isEmpty()) {
+        if (!ofPod.path("requests").isEmpty() || !ofPod.path("limits").isEmpty()
+                || (ofPod.isObject() && !features.isEnabled(Feature.POD_LEVEL_RESOURCES_FIX_KUBELET_QOS_CLASS))) {
             return guaranteed(ofPod) ? "Guaranteed" : any(ofPod) ? "Burstable" : "BestEffort";
         }
         boolean anything = false;

@@ -9,6 +9,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.AddressWarnings;
@@ -23,9 +25,11 @@ public final class ServiceStrategy implements Strategy {
     private static final long AFFINITY_SECONDS = 10_800;
 
     private final ServiceFamilies families;
+    private final Features features;
 
     /** @param families the IP families of the cluster, the primary one first */
-    public ServiceStrategy(List<String> families) {
+    public ServiceStrategy(List<String> families, Features features) {
+        this.features = features;
         this.families = new ServiceFamilies(families);
     }
 
@@ -91,16 +95,16 @@ public final class ServiceStrategy implements Strategy {
 
     @Override
     public List<FieldError> validateCreate(ObjectNode service) {
-        return ServiceValidation.validate(service, null);
+        return ServiceValidation.validate(service, null, features);
     }
 
     @Override
     public List<FieldError> validateUpdate(Target target, ObjectNode service, ObjectNode old) {
         if (target == Target.MAIN) {
-            return ServiceValidation.validate(service, old);
+            return ServiceValidation.validate(service, old, features);
         }
         List<FieldError> errors = new ArrayList<>();
-        ServiceValidation.balancerStatus(Check.of(service, errors).at("status").at("loadBalancer"),
+        ServiceValidation.balancerStatus(Check.of(service, errors, features).at("status").at("loadBalancer"),
                 ServiceFields.hasType(service.path("spec"), "LoadBalancer"));
         return errors;
     }
@@ -125,7 +129,7 @@ public final class ServiceStrategy implements Strategy {
         if (headless && !spec.path("sessionAffinity").stringValue("").equals("None")) {
             texts.add("spec.SessionAffinity is ignored for headless services");
         }
-        if (outside && !headless && !named) {
+        if (outside && !headless && !named && features.isEnabled(Feature.EXTERNAL_IPS_WARNING)) {
             texts.add("spec.externalIPs is deprecated and may no longer be implemented in some clusters");
         }
         if (outside && named) {
@@ -138,7 +142,8 @@ public final class ServiceStrategy implements Strategy {
         texts.addAll(AddressWarnings.ofAddresses("spec.externalIPs", spec.path("externalIPs")));
         texts.addAll(AddressWarnings.ofAddress("spec.loadBalancerIP", spec.path("loadBalancerIP").stringValue("")));
         texts.addAll(AddressWarnings.ofRanges("spec.loadBalancerSourceRanges", spec.path("loadBalancerSourceRanges")));
-        if (spec.path("trafficDistribution").stringValue("").equals("PreferClose")) {
+        if (spec.path("trafficDistribution").stringValue("").equals("PreferClose")
+                && features.isEnabled(Feature.PREFER_CLOSE_WARNING)) {
             texts.add("spec.trafficDistribution: \"PreferClose\" is deprecated; use \"PreferSameZone\"");
         }
         return texts;
@@ -146,7 +151,7 @@ public final class ServiceStrategy implements Strategy {
 
     @Override
     public NameRule nameRule() {
-        return NameRule.LABEL;
+        return features.isEnabled(Feature.RELAXED_SERVICE_NAME_VALIDATION) ? NameRule.LABEL : NameRule.RFC_1035_LABEL;
     }
 
     @Override

@@ -13,6 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.value.IpAddresses;
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.validation.Addresses;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.LabelValidation;
@@ -31,9 +32,9 @@ public final class ServiceValidation {
     private static final String SOURCE_RANGES = "service.beta.kubernetes.io/load-balancer-source-ranges";
 
     /** @param old the old Service, or null on a create */
-    public static List<FieldError> validate(ObjectNode service, @Nullable ObjectNode old) {
+    public static List<FieldError> validate(ObjectNode service, @Nullable ObjectNode old, Features features) {
         List<FieldError> errors = new ArrayList<>();
-        Check check = Check.of(service, errors);
+        Check check = Check.of(service, errors, features);
         Check spec = check.at("spec");
         if (!spec.at("type").is("ExternalName")) {
             clusterAddresses(spec, old == null ? MissingNode.getInstance() : old.path("spec"));
@@ -247,12 +248,13 @@ public final class ServiceValidation {
                         .map(range -> range.stringValue("").strip()).toList();
         ranges.items(range -> range.matches(text -> before.contains(text.strip())
                 ? List.of()
-                : Addresses.subnetProblems(text.strip())));
+                : Addresses.legacy(range, Addresses::subnetProblems).apply(text.strip())));
         boolean changed = old == null || !annotation.value().equals(old.path("metadata").path("annotations")
                 .path(SOURCE_RANGES));
         if (ranges.empty() && changed && !annotation.text().isBlank()) {
             for (String range : annotation.text().split(",")) {
-                Addresses.subnetProblems(range.strip()).forEach(message -> annotation.fresh().invalid(message));
+                Addresses.legacy(annotation, Addresses::subnetProblems).apply(range.strip())
+                        .forEach(message -> annotation.fresh().invalid(message));
             }
         }
         Check allocate = spec.at("allocateLoadBalancerNodePorts");

@@ -17,6 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.Strategy;
 
 /**
@@ -24,7 +25,7 @@ import io.myriad.apiserver.kind.strategy.Strategy;
  * it refuses may also be left as it was: the real one does that before it looks for errors.
  */
 class PodSubresourcesTest {
-    private static final PodStrategy PODS = new PodStrategy(InstantSource.system());
+    private static final PodStrategy PODS = new PodStrategy(InstantSource.system(), Features.LATEST);
 
     private interface Prepare {
         void apply(ObjectNode pod, ObjectNode old);
@@ -74,12 +75,14 @@ class PodSubresourcesTest {
     @Test
     void resize() throws IOException {
         // These pods have no defaults, from which their own resources would be completed.
-        compare("pod-resize", PodResize::keepOthers, PodResize::validate);
+        compare("pod-resize", (pod, old) -> PodResize.keepOthers(pod, old, Features.LATEST),
+                (pod, old) -> PodResize.validate(pod, old, Features.LATEST));
     }
 
     @Test
     void ephemeralContainers() throws IOException {
-        compare("ephemeral-containers", EphemeralContainers::prepare, EphemeralContainers::validate);
+        compare("ephemeral-containers", EphemeralContainers::prepare,
+                (pod, old) -> EphemeralContainers.validate(pod, old, Features.LATEST));
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.myriad.apiserver.authentication.oidc;
+package io.myriad.apiserver.config;
 
 import java.time.Instant;
 
@@ -15,7 +15,7 @@ class ReloadMetricsTest {
     void countsAndTellsWhen() {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         long[] now = {100};
-        ReloadMetrics metrics = new ReloadMetrics(registry, () -> Instant.ofEpochSecond(now[0]), "a");
+        ReloadMetrics metrics = ReloadMetrics.ofAuthentication(registry, () -> Instant.ofEpochSecond(now[0]), "a");
         metrics.read(true);
         metrics.read(false);
         now[0] = 200;
