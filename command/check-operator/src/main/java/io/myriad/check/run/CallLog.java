@@ -97,7 +97,12 @@ final class CallLog {
         return Set.copyOf(written);
     }
 
-    /** Whether a request or a written object exceeded the limits, and was not recorded. */
+    /** Notes that something else about the requests exceeded its limit. */
+    synchronized void truncate() {
+        truncated = true;
+    }
+
+    /** Whether a request, a written object or a required permission exceeded the limits, and was not recorded. */
     synchronized boolean isTruncated() {
         return truncated;
     }

@@ -116,6 +116,8 @@ final class Recording {
             required.add(new Grant(permission.group(), permission.resource()
                     + (permission.subresource().isEmpty() ? "" : "/" + permission.subresource()), permission.verb(),
                     permission.namespace()));
+        } else {
+            log.truncate();
         }
     }
 
