@@ -29,6 +29,7 @@ import io.myriad.apiserver.proxy.KubeletClientConfig;
 import io.myriad.flags.FlagValues;
 import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
+import io.myriad.metrics.BuildInfo;
 import io.myriad.starter.flags.PropertyConversion;
 
 import static io.myriad.flags.FlagValues.require;
@@ -47,6 +48,11 @@ final class ApiserverOptionsConfiguration {
         this.api = api;
         this.admission = admission;
         this.proxy = proxy;
+    }
+
+    @Bean
+    BuildInfo buildInfo(ApiserverOptions options) {
+        return BuildInfo.read(options.features().version().gitVersion());
     }
 
     @Bean

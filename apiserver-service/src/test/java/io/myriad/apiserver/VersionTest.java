@@ -11,7 +11,6 @@ class VersionTest {
     /** The schema is that of a release, and services without it tell their version too. */
     @Test
     void metricsNameTheReleaseThatIsServed() {
-        assertThat(BuildInfo.VERSION).isEqualTo(KubernetesVersion.LATEST.gitVersion())
-                .startsWith("v" + BuildInfo.MAJOR + "." + BuildInfo.MINOR + ".");
+        assertThat(BuildInfo.VERSION).isEqualTo(KubernetesVersion.LATEST.gitVersion());
     }
 }

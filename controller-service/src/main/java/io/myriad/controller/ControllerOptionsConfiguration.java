@@ -31,6 +31,7 @@ import io.myriad.controller.properties.NodeLifecycleProperties;
 import io.myriad.controller.properties.SigningProperties;
 import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
+import io.myriad.metrics.BuildInfo;
 import io.myriad.starter.flags.PropertyConversion;
 
 /** Converts the configuration properties into the options of the controllers, which do not depend on Spring. */
@@ -62,6 +63,11 @@ final class ControllerOptionsConfiguration {
     @Bean
     Features features(ControllerProperties properties) {
         return Features.ofFlags(properties.emulatedVersion(), properties.featureGates());
+    }
+
+    @Bean
+    BuildInfo buildInfo(Features features) {
+        return BuildInfo.read(features.version().gitVersion());
     }
 
     @Bean

@@ -23,6 +23,7 @@ import io.myriad.hollow.model.NodeProfile;
 import io.myriad.hollow.model.Shard;
 import io.myriad.hollow.properties.ConnectionProperties;
 import io.myriad.hollow.properties.NodeProperties;
+import io.myriad.metrics.BuildInfo;
 import io.myriad.model.pool.NodePool;
 import io.myriad.model.pool.NodePools;
 import io.myriad.starter.flags.PropertyConversion;
@@ -33,8 +34,18 @@ import io.myriad.starter.flags.PropertyConversion;
 @EnableConfigurationProperties({ConnectionProperties.class, NodeProperties.class})
 final class HollowNodeOptionsConfiguration {
     @Bean
-    HollowNodeOptions hollowNodeOptions(NodeProperties nodes, ConnectionProperties connection, Flags flags) {
-        Features features = Features.ofFlags(nodes.emulatedVersion(), nodes.featureGates());
+    Features features(NodeProperties nodes) {
+        return Features.ofFlags(nodes.emulatedVersion(), nodes.featureGates());
+    }
+
+    @Bean
+    BuildInfo buildInfo(Features features) {
+        return BuildInfo.read(features.version().gitVersion());
+    }
+
+    @Bean
+    HollowNodeOptions hollowNodeOptions(NodeProperties nodes, ConnectionProperties connection, Features features,
+            Flags flags) {
         Serving serving = new Serving(connection.getBindAddress(), connection.getSecurePort(),
                 connection.getTlsCertFile(),
                 connection.getTlsPrivateKeyFile(), connection.getClientCaFile(), flags::shown, features);

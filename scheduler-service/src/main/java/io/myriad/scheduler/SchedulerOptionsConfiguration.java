@@ -13,6 +13,7 @@ import io.myriad.control.kubeconfig.ClientConnection;
 import io.myriad.control.serving.Serving;
 import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
+import io.myriad.metrics.BuildInfo;
 import io.myriad.scheduler.config.ConfigurationFile;
 import io.myriad.scheduler.config.Scheduling;
 import io.myriad.scheduler.properties.ConnectionProperties;
@@ -26,9 +27,18 @@ import io.myriad.starter.flags.PropertyConversion;
 @EnableConfigurationProperties({ConnectionProperties.class, LeaderElectionProperties.class, SchedulerProperties.class})
 final class SchedulerOptionsConfiguration {
     @Bean
+    Features features(SchedulerProperties properties) {
+        return Features.ofFlags(properties.emulatedVersion(), properties.featureGates());
+    }
+
+    @Bean
+    BuildInfo buildInfo(Features features) {
+        return BuildInfo.read(features.version().gitVersion());
+    }
+
+    @Bean
     SchedulerOptions schedulerOptions(SchedulerProperties properties, ConnectionProperties connection,
-            LeaderElectionProperties election, Flags flags) {
-        Features features = Features.ofFlags(properties.emulatedVersion(), properties.featureGates());
+            LeaderElectionProperties election, Features features, Flags flags) {
         Serving serving = new Serving(connection.getBindAddress(), connection.getSecurePort(),
                 connection.getTlsCertFile(),
                 connection.getTlsPrivateKeyFile(), connection.getClientCaFile(), flags::shown, features);

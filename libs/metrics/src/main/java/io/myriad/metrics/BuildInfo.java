@@ -13,17 +13,16 @@ import io.micrometer.core.instrument.MeterRegistry;
 /**
  * The build information in {@code kubernetes_build_info} and in the API server's {@code /version}.
  *
+ * @param version the version of Kubernetes that is served, such as {@code v1.35.12}
  * @param commit the Git commit, or empty if it is unknown
  * @param dirty whether the work tree had uncommitted changes
  * @param date the time of the build
  * @param compiler the Java version
  * @param platform the operating system and architecture, by Go's names
  */
-public record BuildInfo(String commit, boolean dirty, String date, String compiler, String platform) {
+public record BuildInfo(String version, String commit, boolean dirty, String date, String compiler, String platform) {
     /** The latest Kubernetes version that this build serves. */
     public static final String VERSION = "v1.37.2";
-    public static final String MAJOR = "1";
-    public static final String MINOR = "37";
 
     private static final String DIRTY = "-dirty";
 
@@ -32,11 +31,16 @@ public record BuildInfo(String commit, boolean dirty, String date, String compil
         return Objects.requireNonNullElse(BuildInfo.class.getPackage().getImplementationVersion(), "unknown");
     }
 
-    /** Returns the build of this process. {@code ./myriad} passes the commit as a system property; jars contain it. */
+    /** Returns the build of a service that does not emulate a version of Kubernetes. */
     public static BuildInfo read() {
+        return read(VERSION);
+    }
+
+    /** Returns the build of this process. {@code ./myriad} passes the commit as a system property; jars contain it. */
+    public static BuildInfo read(String version) {
         String commit = Objects.requireNonNullElseGet(System.getProperty("myriad.commit"), BuildInfo::packagedCommit);
         boolean dirty = commit.endsWith(DIRTY);
-        return new BuildInfo(dirty ? commit.substring(0, commit.length() - DIRTY.length()) : commit, dirty,
+        return new BuildInfo(version, dirty ? commit.substring(0, commit.length() - DIRTY.length()) : commit, dirty,
                 System.getProperty("myriad.built", "1970-01-01T00:00:00Z"), "java " + Runtime.version().feature(),
                 platform(System.getProperty("os.name"), System.getProperty("os.arch")));
     }
@@ -69,9 +73,11 @@ public record BuildInfo(String commit, boolean dirty, String date, String compil
 
     /** Registers {@code kubernetes_build_info}. The dots in the meter's name make Micrometer keep the suffix. */
     public void register(MeterRegistry registry) {
+        String[] numbers = version.substring(1).split("\\.", -1);
         Gauge.builder("kubernetes_build_info".replace('_', '.'), () -> 1)
                 .tags("build_date", date, "compiler", compiler, "git_commit", commit, "git_tree_state", treeState(),
-                        "git_version", VERSION, "go_version", "", "major", MAJOR, "minor", MINOR, "platform", platform)
+                        "git_version", version, "go_version", "", "major", numbers[0], "minor", numbers[1], "platform",
+                        platform)
                 .register(registry);
     }
 }

@@ -42,10 +42,10 @@ public final class ServiceConfiguration {
 
     /** A bean of its own, because Spring Boot has to add its filters to the registry before the first meter. */
     @Bean
-    InitializingBean processMetrics(PrometheusMeterRegistry registry) {
+    InitializingBean processMetrics(PrometheusMeterRegistry registry, ObjectProvider<BuildInfo> build) {
         return () -> {
             ProcessMetrics.register(registry);
-            BuildInfo.read().register(registry);
+            build.getIfAvailable(BuildInfo::read).register(registry);
         };
     }
 

@@ -9,9 +9,11 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.micrometer.metrics.autoconfigure.export.prometheus.PrometheusOutputFormat;
 import org.springframework.boot.micrometer.metrics.autoconfigure.export.prometheus.PrometheusScrapeEndpoint;
 
+import io.myriad.metrics.BuildInfo;
 import io.myriad.metrics.MetricsText;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,7 +23,9 @@ final class UpstreamNamesTest {
     private final PrometheusMeterRegistry meters = new ServiceConfiguration().prometheusMeterRegistry(page);
 
     UpstreamNamesTest() throws Exception {
-        new ServiceConfiguration().processMetrics(meters).afterPropertiesSet();
+        new ServiceConfiguration()
+                .processMetrics(meters, new StaticListableBeanFactory().getBeanProvider(BuildInfo.class))
+                .afterPropertiesSet();
         Gauge.builder("etcd_debugging_mvcc_keys_total", () -> 7).register(meters);
         Gauge.builder("aggregator_unavailable_apiservice", () -> 1).tag("name", "a").register(meters);
         meters.counter("aggregator_unavailable_apiservice" + MetricsText.COUNTED, "name", "a").increment(2);

@@ -2,6 +2,7 @@ package io.myriad.starter.actuator;
 
 import java.util.Set;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -31,11 +32,11 @@ public final class ServiceActuatorAutoConfiguration {
     }
 
     @Bean
-    InfoContributor versionInfoContributor(Environment environment) {
-        BuildInfo build = BuildInfo.read();
+    InfoContributor versionInfoContributor(Environment environment, ObjectProvider<BuildInfo> declared) {
+        BuildInfo build = declared.getIfAvailable(BuildInfo::read);
         return info -> info.withDetail("service", environment.getProperty("spring.application.name"))
                 .withDetail("version", BuildInfo.myriadVersion()).withDetail("commit", build.commit())
-                .withDetail("kubernetesVersion", BuildInfo.VERSION);
+                .withDetail("kubernetesVersion", build.version());
     }
 
     @Bean

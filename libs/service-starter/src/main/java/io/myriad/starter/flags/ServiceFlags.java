@@ -49,7 +49,7 @@ public abstract class ServiceFlags {
                 .mapToInt(flag -> Integer.parseInt(flag.byDefault())).findFirst().orElse(0);
     }
 
-    /** Returns the output of {@code --version}. */
+    /** Returns the output of {@code --version}, which as upstream ignores {@code --emulated-version}. */
     public String version() {
         return "Kubernetes " + BuildInfo.VERSION;
     }
