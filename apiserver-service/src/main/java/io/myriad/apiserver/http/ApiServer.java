@@ -233,7 +233,7 @@ public final class ApiServer implements AutoCloseable {
                 version(content.schema().version()),
                 content.metricsText(), others, settings.flags());
         ReverseProxy backends = new ReverseProxy(content.backends());
-        Kubelets kubelets = new Kubelets(content.lookup(), content.kubelets());
+        Kubelets kubelets = new Kubelets(content.lookup(), content.kubelets(), content.catalog().features());
         Subresources subresources = new Subresources(content.schema(), content.catalog(), content.registry(),
                 content.tokens(), access.authorizer(), results,
                 new PodStreams(content.lookup(), backends, kubelets),
@@ -284,11 +284,11 @@ public final class ApiServer implements AutoCloseable {
 
     private static ObjectNode version(KubernetesVersion version) {
         String minor = Integer.toString(version.minor());
-        BuildInfo built = BuildInfo.read();
+        BuildInfo built = BuildInfo.read(version.gitVersion());
         return JsonNodes.FACTORY.objectNode().put("major", "1").put("minor", minor).put("emulationMajor", "1")
                 .put("emulationMinor", minor)
                 .put("minCompatibilityMajor", "1").put("minCompatibilityMinor", Integer.toString(version.minor() - 1))
-                .put("gitVersion", version.gitVersion()).put("gitCommit", built.commit())
+                .put("gitVersion", built.version()).put("gitCommit", built.commit())
                 .put("gitTreeState", built.treeState()).put("buildDate", built.date()).put("goVersion", "")
                 .put("compiler", built.compiler()).put("platform", built.platform());
     }

@@ -162,10 +162,10 @@ public final class Strategies {
         String admission = "admissionregistration.k8s.io";
         put(admission, "ValidatingWebhookConfiguration", WebhookStrategies.webhooks(false, features));
         put(admission, "MutatingWebhookConfiguration", WebhookStrategies.webhooks(true, features));
-        put(admission, "ValidatingAdmissionPolicy", AdmissionPolicyStrategies.policy(false));
-        put(admission, "MutatingAdmissionPolicy", AdmissionPolicyStrategies.policy(true));
-        put(admission, "ValidatingAdmissionPolicyBinding", AdmissionPolicyStrategies.binding(false));
-        put(admission, "MutatingAdmissionPolicyBinding", AdmissionPolicyStrategies.binding(true));
+        put(admission, "ValidatingAdmissionPolicy", AdmissionPolicyStrategies.policy(false, features));
+        put(admission, "MutatingAdmissionPolicy", AdmissionPolicyStrategies.policy(true, features));
+        put(admission, "ValidatingAdmissionPolicyBinding", AdmissionPolicyStrategies.binding(false, features));
+        put(admission, "MutatingAdmissionPolicyBinding", AdmissionPolicyStrategies.binding(true, features));
         put("apiregistration.k8s.io", "APIService", ApiServiceStrategy.create(clock));
         put("certificates.k8s.io", "CertificateSigningRequest", new SigningRequestStrategy(clock));
         put("certificates.k8s.io", "ClusterTrustBundle", CertificateStrategies.trustBundle());

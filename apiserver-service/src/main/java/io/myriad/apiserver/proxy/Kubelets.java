@@ -21,6 +21,8 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.ObjectView;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.client.HttpsClients;
 import io.myriad.apiserver.client.SimulatedPods;
 import io.myriad.apiserver.storage.ObjectLookup;
@@ -41,8 +43,8 @@ public final class Kubelets {
     /** Where simulators that do not annotate Leases name their host. */
     private static final List<String> SIMULATED_ADDRESS_TYPES = List.of("InternalDNS");
     private static final Pattern HOST_AND_PORT = Pattern.compile("\\[?([-\\w.:]+)]?:(\\d{1,5})");
-    /** The declared feature of nodes whose kubelet supports all streaming protocols over WebSockets. */
-    private static final String WEB_SOCKETS = "ExtendWebSocketsToKubelet";
+    /** Is also declared by the nodes whose kubelet supports all streaming protocols over WebSockets. */
+    private static final Feature WEB_SOCKETS = Feature.EXTEND_WEB_SOCKETS_TO_KUBELET;
 
     /**
      * The kubelet of a node.
@@ -59,6 +61,7 @@ public final class Kubelets {
     private record Endpoint(String host, int port) {}
 
     private final ObjectLookup lookup;
+    private final Features features;
     private final SimulatedPods simulation;
     private final KubeletClientConfig config;
     /**
@@ -66,8 +69,9 @@ public final class Kubelets {
      */
     private final Map<Boolean, SSLContext> contexts = new HashMap<>();
 
-    public Kubelets(ObjectLookup lookup, KubeletClientConfig config) {
+    public Kubelets(ObjectLookup lookup, KubeletClientConfig config, Features features) {
         this.lookup = lookup;
+        this.features = features;
         this.simulation = new SimulatedPods(lookup);
         this.config = config;
     }
@@ -115,8 +119,9 @@ public final class Kubelets {
         }
         String host = endpoint.host;
         int port = endpoint.port;
-        boolean webSockets = simulated || status.path("declaredFeatures").valueStream()
-                .anyMatch(feature -> feature.asString("").equals(WEB_SOCKETS));
+        boolean webSockets = simulated
+                || (features.isEnabled(WEB_SOCKETS) && status.path("declaredFeatures").valueStream()
+                        .anyMatch(feature -> feature.asString("").equals(WEB_SOCKETS.gate())));
         try {
             // Resolve the name only once, so that the address that was checked is the one connected to.
             InetAddress[] addresses = InetAddress.getAllByName(host);

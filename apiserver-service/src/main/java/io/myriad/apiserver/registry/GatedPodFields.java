@@ -10,6 +10,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.version.Feature;
 
+import static io.myriad.apiserver.kind.strategy.DisabledFields.CONTAINER_LISTS;
+
 /** The gates that disable more of a pod spec than its marked fields. */
 enum GatedPodFields {
     /** An image volume is dropped as a whole, with its mounts. */
@@ -42,8 +44,6 @@ enum GatedPodFields {
             return !containers.isEmpty();
         }
     };
-
-    private static final List<String> CONTAINER_LISTS = List.of("initContainers", "containers", "ephemeralContainers");
 
     private final Feature feature;
 

@@ -9,6 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.Strategy;
@@ -30,7 +31,7 @@ public final class AdmissionPolicyStrategies {
 
     private AdmissionPolicyStrategies() {}
 
-    public static Strategy policy(boolean mutating) {
+    public static Strategy policy(boolean mutating, Features features) {
         DeclaredStrategy strategy = mutating
                 ? DeclaredStrategy.plain()
                 : DeclaredStrategy.withStatus().statusKeepsMetadata();
@@ -65,7 +66,7 @@ public final class AdmissionPolicyStrategies {
                 warning.at("fieldRef").required();
             });
             ConditionValidation.validate(check.at("status").at("conditions"));
-        }).createRules(MatchValidation::name);
+        }).createRules(MatchValidation::name).warns(object -> MatchValidation.nameWarnings(object, features));
     }
 
     /** Validates the policy's variables and returns the CEL scope that includes them. */
@@ -211,7 +212,7 @@ public final class AdmissionPolicyStrategies {
         }
     }
 
-    public static Strategy binding(boolean mutating) {
+    public static Strategy binding(boolean mutating, Features features) {
         return DeclaredStrategy.plain().generation().conditionalUpdates()
                 .defaults(binding -> matchDefaults(binding.path("spec").path("matchResources"))).rules(check -> {
                     Check spec = check.at("spec");
@@ -221,7 +222,7 @@ public final class AdmissionPolicyStrategies {
                     if (!mutating) {
                         actions(spec.at("validationActions"));
                     }
-                }).createRules(MatchValidation::name);
+                }).createRules(MatchValidation::name).warns(object -> MatchValidation.nameWarnings(object, features));
     }
 
     private static void actions(Check actions) {

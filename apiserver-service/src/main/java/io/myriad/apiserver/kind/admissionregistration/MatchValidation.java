@@ -10,6 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Names;
 import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.Expressions;
@@ -20,6 +21,8 @@ import io.myriad.cel.admission.ExpressionScope;
 final class MatchValidation {
     private static final int CONDITIONS_LIMIT = 64;
     private static final String RESERVED_SUFFIX = ".static.k8s.io";
+    private static final String RESERVED = "names ending with \"" + RESERVED_SUFFIX
+            + "\" are reserved for static manifest-based configurations and cannot be managed via the API";
     /**
      * Review resources are excluded from admission: rejecting them would block authentication and authorization, even
      * for the webhook itself.
@@ -35,9 +38,16 @@ final class MatchValidation {
     static void name(Check configuration) {
         Check name = configuration.at("metadata").at("name");
         if (name.text().endsWith(RESERVED_SUFFIX) && name.has(Feature.MANIFEST_BASED_ADMISSION_CONTROL_CONFIG)) {
-            name.invalid("names ending with \"" + RESERVED_SUFFIX
-                    + "\" are reserved for static manifest-based configurations and cannot be managed via the API");
+            name.invalid(RESERVED);
         }
+    }
+
+    /** Warns of a name with the reserved suffix, which is valid while static manifests are disabled and in an update. */
+    static List<String> nameWarnings(JsonNode configuration, Features features) {
+        return configuration.path("metadata").path("name").stringValue("").endsWith(RESERVED_SUFFIX)
+                && features.isEnabled(Feature.STATIC_SUFFIX_WARNING)
+                        ? List.of("metadata.name: " + RESERVED)
+                        : List.of();
     }
 
     /** Returns the review resources that a rule matches, which are excluded from admission. */

@@ -3,6 +3,7 @@ package io.myriad.apiserver.kind.admissionregistration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -34,9 +35,11 @@ public final class WebhookStrategies {
             hooks.items(hook -> webhook(hook, mutating));
             hooks.uniqueBy("name");
         }).createRules(MatchValidation::name)
-                .warns(configuration -> features.isEnabled(Feature.EXCLUDE_ADMISSION_WEBHOOK_VIRTUAL_RESOURCES)
-                        ? rulesWithoutEffect(configuration)
-                        : List.of());
+                .warns(configuration -> Stream.concat(MatchValidation.nameWarnings(configuration, features).stream(),
+                        features.isEnabled(Feature.EXCLUDE_ADMISSION_WEBHOOK_VIRTUAL_RESOURCES)
+                                ? rulesWithoutEffect(configuration).stream()
+                                : Stream.empty())
+                        .toList());
     }
 
     private static List<String> rulesWithoutEffect(ObjectNode configuration) {

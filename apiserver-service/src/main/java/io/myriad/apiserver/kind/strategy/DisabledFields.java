@@ -1,11 +1,14 @@
 package io.myriad.apiserver.kind.strategy;
 
+import java.util.List;
+
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Drops the pod fields of disabled feature gates. */
 public final class DisabledFields {
-    private static final String[] CONTAINER_LISTS = {"initContainers", "containers", "ephemeralContainers"};
+    /** The fields of a pod spec that hold containers. */
+    public static final List<String> CONTAINER_LISTS = List.of("initContainers", "containers", "ephemeralContainers");
     /** The obsolete annotations for init containers. */
     private static final String[] CONTAINER_ANNOTATIONS = {"pod.beta.kubernetes.io/init-containers",
             "pod.alpha.kubernetes.io/init-containers", "pod.beta.kubernetes.io/init-container-statuses",

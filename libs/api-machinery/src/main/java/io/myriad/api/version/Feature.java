@@ -54,6 +54,7 @@ public enum Feature {
     PRESERVED_CLAIM_STATUSES("PreservedClaimStatuses"),
     IMMUTABLE_STATEFUL_SET_FIELDS("ImmutableStatefulSetFields"),
     RETAINED_ENDPOINTS("RetainedEndpoints"),
+    STATIC_SUFFIX_WARNING("StaticSuffixWarning"),
     NAMED_AUTHORIZER_REASONS("NamedAuthorizerReasons");
 
     private final String gate;

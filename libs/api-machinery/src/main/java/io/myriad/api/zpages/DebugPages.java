@@ -77,6 +77,7 @@ public final class DebugPages {
 
     private final String component;
     private final Features features;
+    private final List<String> enabledPaths;
     private final Instant started;
     private final InstantSource clock;
     private final Supplier<Map<String, String>> flags;
@@ -93,6 +94,9 @@ public final class DebugPages {
             Supplier<? extends Collection<String>> paths) {
         this.component = component;
         this.features = features;
+        this.enabledPaths = PATHS.stream().filter(
+                path -> features.isEnabled(path.equals("/flagz") ? Feature.COMPONENT_FLAGZ : Feature.COMPONENT_STATUSZ))
+                .toList();
         this.started = started;
         this.clock = clock;
         this.flags = flags;
@@ -135,9 +139,7 @@ public final class DebugPages {
 
     /** Returns those of {@link #PATHS} whose feature gates are enabled. */
     public List<String> enabledPaths() {
-        return PATHS.stream().filter(
-                path -> features.isEnabled(path.equals("/flagz") ? Feature.COMPONENT_FLAGZ : Feature.COMPONENT_STATUSZ))
-                .toList();
+        return enabledPaths;
     }
 
     private static boolean isPlain(MediaType clause) {

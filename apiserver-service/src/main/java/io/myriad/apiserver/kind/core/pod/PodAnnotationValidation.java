@@ -10,6 +10,8 @@ import tools.jackson.databind.node.StringNode;
 import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
 import io.myriad.apiserver.kind.validation.Check;
 
+import static io.myriad.apiserver.kind.strategy.DisabledFields.CONTAINER_LISTS;
+
 /** Validates the well-known annotations of pods and pod templates. */
 final class PodAnnotationValidation {
     static final String APP_ARMOR_PREFIX = "container.apparmor.security.beta.kubernetes.io/";
@@ -19,7 +21,6 @@ final class PodAnnotationValidation {
     private static final String MIRROR = "kubernetes.io/config.mirror";
     private static final String SECCOMP = "seccomp";
     private static final String LOCALHOST = "localhost/";
-    private static final List<String> CONTAINER_LISTS = List.of("initContainers", "containers", "ephemeralContainers");
 
     private PodAnnotationValidation() {}
 
