@@ -2,11 +2,15 @@
 import os
 from collections.abc import Callable
 from dataclasses import dataclass
+from pathlib import Path
 
 import outputs
 from record import Outcome, ReleaseError
 from workspace import Finished, Workspace
 
+PEERS = Path(os.environ.get("MYRIAD_PEERS", Path.home() / ".cache/myriad-peers"))
+OLDER_RELEASES = ("1.34.4", "1.35.12", "1.36.8")
+OLDER_REQUESTS = 5000
 CONTROL_PLANE = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl")
 REAL_NODES = (*CONTROL_PLANE, "kubelet", "kubeadm")
 
@@ -59,6 +63,11 @@ def conformance_on_simulated_nodes(work: Workspace) -> Outcome:
     return conformance(work, "--simulated")
 
 
+def older_conformance(release: str) -> Part:
+    return Part(f"conformance tests of Kubernetes {release} on simulated nodes", (f"e2e.test@{release}", "kubectl"),
+                lambda work: conformance(work, "--simulated", "--release", release))
+
+
 def conformance_on_real_nodes(work: Workspace) -> Outcome:
     build_node_programs(work)
     return conformance(work, "--containers")
@@ -87,6 +96,18 @@ def comparer(work: Workspace) -> Outcome:
           work.control_plane("myriad", PORT="17443", KUBE_APISERVER=assets / "kube-apiserver") as myriad):
         return outputs.combined([read(work.run("tests/upstream/compare", *flags, upstream, myriad), outputs.comparer)
                                  for flags in ([], ["--vary", "all"])])
+
+
+def older_comparer(work: Workspace) -> Outcome:
+    outcomes = []
+    for release in OLDER_RELEASES:
+        assets = work.directory / f"assets-{release}"
+        work.prepare("./myriad", "export", "assets", "--kubernetes-version", release, assets)
+        with (work.control_plane(f"upstream-{release}", PORT="16443", KUBE_APISERVER=PEERS / f"bin/kube-apiserver@{release}") as upstream,
+              work.control_plane(f"myriad-{release}", PORT="17443", KUBE_APISERVER=assets / "kube-apiserver") as myriad):
+            outcomes.append(read(work.run("tests/upstream/compare", "--without-causes", "--count", str(OLDER_REQUESTS), upstream, myriad),
+                                 outputs.comparer))
+    return outputs.combined(outcomes)
 
 
 def what_if(work: Workspace) -> Outcome:
@@ -137,12 +158,15 @@ def store_benchmark(work: Workspace) -> Outcome:
 
 SUITES = {
     "conformance-simulated": Part("Kubernetes' conformance tests on simulated nodes", ("e2e.test", "kubectl"), conformance_on_simulated_nodes),
+    **{f"conformance-{release.rpartition('.')[0]}": older_conformance(release) for release in OLDER_RELEASES},
     "conformance-real": Part("Kubernetes' conformance tests that need containers, on two real nodes", (*REAL_NODES, "e2e.test"),
                              conformance_on_real_nodes),
     "kubectl": Part("kubectl's own tests (`test/cmd`)", ("kubectl", "kubectl-convert"), kubectl),
     "charts": Part("public Helm charts: install, test, uninstall", ("helm", "kubectl"), charts),
     "envtest": Part("envtest suites of controller-runtime and JobSet", ("kubectl",), envtest),
     "comparer": Part("generated requests, compared with kube-apiserver", ("etcd", "kube-apiserver"), comparer),
+    "comparer-older": Part("generated requests, compared with the older kube-apiservers, without the causes of a 422",
+                           ("etcd", *(f"kube-apiserver@{release}" for release in OLDER_RELEASES)), older_comparer),
     "what-if": Part("verdicts of `what-if`, compared with upstream's control plane", CONTROL_PLANE, what_if),
     "robustness": Part("etcd's robustness tests", ("etcdctl", "etcdutl"), robustness),
     "peers": Part("Myriad's tests with upstream's programs", (*REAL_NODES, "etcdctl", "etcdutl", "helm", "kwok", "kwokctl"), peers_profile),
