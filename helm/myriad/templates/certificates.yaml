@@ -107,6 +107,9 @@ template:
           - --secret={{ $name }}-pki
           - --server={{ include "myriad.apiserverUrl" . }}
           - --service-cidr={{ .Values.serviceClusterIPRange }}
+          {{- with .Values.kubernetesVersion }}
+          - --kubernetes-version={{ . }}
+          {{- end }}
           {{- range $i := until (int .Values.store.replicas) }}
           - --host={{ include "myriad.storeHost" (list $root $i) }}
           {{- end }}

@@ -35,6 +35,8 @@ class KubernetesVersionTest {
         try (TestCluster cluster = TestCluster.create(home, NAME, "--nodes=2", "--kubernetes-version=1.34");
                 KubernetesClient client = cluster.client()) {
             assertThat(client.getKubernetesVersion().getMinor()).isEqualTo("34");
+            assertThat(client.raw("/metrics"))
+                    .containsPattern("kubernetes_build_info\\{.*git_version=\"v1\\.34\\..*minor=\"34\"");
             String uid = client.resource(DEPLOYMENT).create().getMetadata().getUid();
             assertThat(scale(client, 2).getTerminatingReplicas()).isNull();
             assertThat(refusal("1.35")).contains("stop it before the upgrade");
@@ -65,6 +67,24 @@ class KubernetesVersionTest {
 
             assertThat(client.getKubernetesVersion().getMinor()).isEqualTo("37");
         }
+    }
+
+    /** Compose runs this command before it starts any service. */
+    @Test
+    void aDirectoryOfCertificatesRemembersItsVersion() throws Exception {
+        assertThat(certificates("1.35").exitCode()).isZero();
+        assertThat(home.resolve("pki/bootstrap-objects.jsonl")).content().contains("kubernetesVersion: v1.35.");
+        assertThat(certificates("1.34").output()).contains("cannot be downgraded");
+        assertThat(certificates("").output()).contains("upgrade it to 1.36 first");
+        assertThat(certificates("1.36").exitCode()).isZero();
+
+        Files.delete(home.resolve("pki/kubernetes-version"));
+        assertThat(certificates("1.36").output()).contains("has Kubernetes 1.37, and cannot be downgraded");
+    }
+
+    private MyriadCommand.Result certificates(String version) throws Exception {
+        return new MyriadCommand(home).call("certificates", home.resolve("pki").toString(),
+                "--server=https://apiserver:6443", "--kubernetes-version=" + version);
     }
 
     private String refusal(String version) throws Exception {

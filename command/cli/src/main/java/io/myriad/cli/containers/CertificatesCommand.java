@@ -18,12 +18,16 @@ import picocli.CommandLine.ParseResult;
 import io.myriad.api.version.KubernetesVersion;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
+import io.myriad.cli.command.CommandSpecs;
 import io.myriad.cli.installation.HostCluster;
 import io.myriad.cli.installation.SecretFiles;
 import io.myriad.files.ControlCharacters;
+import io.myriad.files.TextFile;
 import io.myriad.local.cluster.BootstrapObjects;
+import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceRange;
+import io.myriad.local.cluster.Upgrade;
 import io.myriad.local.lifecycle.Session;
 import io.myriad.local.settings.Setting;
 import io.myriad.terminal.UserError;
@@ -43,6 +47,7 @@ public final class CertificatesCommand implements Action {
     private static final String HOST = "--host";
     private static final String ENDPOINT = "--endpoint";
     private static final String SERVICE_CIDR = "--service-cidr";
+    private static final String VERSION_FILE = "kubernetes-version";
     private static final int PORT_MAX = 65_535;
     private static final Pattern ENDPOINT_SYNTAX = Pattern.compile("(.+):(\\d{1,5})");
     private static final Pattern DNS_NAME = Pattern.compile("[-a-z0-9.]*[a-z][a-z0-9]*");
@@ -63,7 +68,8 @@ public final class CertificatesCommand implements Action {
                 .addOption(text(ENDPOINT, "HOST:PORT",
                         "API server endpoint for nodes that join with kubeadm (taken from --server)"))
                 .addOption(text(SERVICE_CIDR, "CIDR", "the API server's --service-cluster-ip-range ("
-                        + ServiceRange.DEFAULT.text() + ")"));
+                        + ServiceRange.DEFAULT.text() + ")"))
+                .addOption(CommandSpecs.kubernetesVersion("the services' --emulated-version", "the latest"));
     }
 
     @Override
@@ -79,6 +85,7 @@ public final class CertificatesCommand implements Action {
                 ServiceRange.DEFAULT.text()));
         services.apiServerAddress().filter(ip -> !services.equals(ServiceRange.DEFAULT)).ifPresent(apiServerHosts::add);
         String secretName = arguments.matchedOptionValue(SECRET, "");
+        KubernetesVersion version = Arguments.kubernetesVersion(arguments).orElse(KubernetesVersion.LATEST);
         Path directory = Path.of(Arguments.argument(arguments)).toAbsolutePath().normalize();
         Pki.Request request = new Pki.Request(hosts, apiServerHosts,
                 server(arguments.matchedOptionValue(SERVER, "")),
@@ -91,10 +98,13 @@ public final class CertificatesCommand implements Action {
             Files.createDirectories(directory);
             if (secret.isPresent()) {
                 secret.get().download(directory);
+            } else {
+                // The chart keeps the version in its release instead, so that a rollback restores it.
+                recordVersion(directory, version);
             }
             Pki pki = new Pki(directory);
             pki.ensure(request, session.clock());
-            BootstrapObjects.write(directory.resolve(BootstrapObjects.FILE), pki, KubernetesVersion.LATEST,
+            BootstrapObjects.write(directory.resolve(BootstrapObjects.FILE), pki, version,
                     endpoint.isEmpty() ? request.serverUrl() : "https://" + endpoint, services, !endpoint.isEmpty(),
                     true);
             if (secret.isPresent()) {
@@ -103,6 +113,19 @@ public final class CertificatesCommand implements Action {
         }
         session.terminal().err().println("Certificates and kubeconfig files are in "
                 + (secretName.isEmpty() ? directory : "the Secret " + secretName));
+    }
+
+    /** Refuses a version to which the services of an existing directory cannot be upgraded, and records any other. */
+    private static void recordVersion(Path directory, KubernetesVersion version) throws IOException {
+        Path file = directory.resolve(VERSION_FILE);
+        String cluster = "the cluster of " + directory;
+        if (Files.exists(file)) {
+            Upgrade.require(cluster, Setting.version(Files.readString(file).strip(), file.toString())
+                    .orElse(Cluster.UNRECORDED_VERSION), version);
+        } else if (Files.exists(directory.resolve(BootstrapObjects.FILE))) {
+            Upgrade.require(cluster, Cluster.UNRECORDED_VERSION, version);
+        }
+        TextFile.replace(file, version + "\n");
     }
 
     /** Validates the range, which is inserted into JSON without escaping. */
