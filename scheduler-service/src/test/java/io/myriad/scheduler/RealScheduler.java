@@ -30,6 +30,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.version.Features;
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.testing.Await;
 import io.myriad.testing.Peers;
 
@@ -44,6 +46,11 @@ public final class RealScheduler implements AutoCloseable {
             .compile("\"(Plugin scored node|Calculated node's final score) for pod\" pod=\"([^\"]+)\""
                     + "(?: plugin=\"([^\"]+)\")? node=\"([^\"]+)\" score=(-?\\d+)");
     private static final String FINAL = "total";
+    /** The version is selected with {@code -Drelease=1.35.12}, after {@code build.sh kube-scheduler@1.35.12}. */
+    public static final Features FEATURES = Features.of(KubernetesVersion
+            .parse(System.getProperty("release", KubernetesVersion.LATEST.toString()), "-Drelease"));
+    private static final String PROGRAM = "kube-scheduler"
+            + (FEATURES.equals(Features.LATEST) ? "" : "@" + FEATURES.version().gitVersion().substring(1));
 
     /** What it makes of a pod. */
     public static final class Verdict {
@@ -107,7 +114,7 @@ public final class RealScheduler implements AutoCloseable {
                   bindVerb: bind
                   nodeCacheCapable: true
                 %s""".formatted(kubeconfig, address, profiles));
-        ProcessBuilder command = new ProcessBuilder(Peers.program("kube-scheduler").toString(), "--config",
+        ProcessBuilder command = new ProcessBuilder(Peers.program(PROGRAM).toString(), "--config",
                 configuration.toString(), "--secure-port=0", "--vmodule=schedule_one=10",
                 "--feature-gates=WatchListClient=false");
         command.environment().put("GOMEMLIMIT", "300MiB");

@@ -9,12 +9,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import io.myriad.api.selector.FieldSelector;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.selector.NodeTerm;
 import io.myriad.api.selector.Requirement;
+import io.myriad.api.version.Features;
 import io.myriad.model.taint.Taint;
 import io.myriad.model.taint.Toleration;
 import io.myriad.scheduler.model.AffinityTerm;
@@ -248,6 +250,21 @@ class PluginsTest {
             assertThat(new SchedulingAlgorithm(cluster, new Random(1)).decide(pod.waiting("p"), 0))
                     .isEqualTo(new Decision.Scheduled(expected, 2, 2));
         }
+    }
+
+    /** Node a is balanced with or without the pod; node b is emptier, and the pod improves its balance. */
+    @ParameterizedTest
+    @CsvSource({"1.35, a", "1.36, b"})
+    void balanceIsScoredAsInTheEmulatedVersion(String version, String expected) {
+        ClusterState cluster = new ClusterState();
+        cluster.setNode(node("a").cpu(10_000).memory(10_000).build());
+        cluster.setNode(node("b").cpu(10_000).memory(10_000).build());
+        cluster.addPod(pods().cpu(3500).memory(3500).on("a", "x"));
+        cluster.addPod(pods().cpu(6000).memory(1).on("b", "y"));
+        Profile profile = Profile.standard("default-scheduler").with(Features.ofFlags(List.of(version), List.of()));
+
+        assertThat(new SchedulingAlgorithm(cluster, profile, Extenders.NONE, new Random(1))
+                .decide(pods().cpu(1).memory(500).waiting("p"), 0)).isEqualTo(new Decision.Scheduled(expected, 2, 2));
     }
 
     @Test

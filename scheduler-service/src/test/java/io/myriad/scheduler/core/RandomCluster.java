@@ -13,6 +13,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.version.Feature;
+import io.myriad.scheduler.RealScheduler;
+
 /** A small cluster, and pods for it, that use everything scheduling depends on. The same seed makes the same. */
 final class RandomCluster {
     private static final String ZONE = "topology.kubernetes.io/zone";
@@ -157,7 +160,8 @@ final class RandomCluster {
         }
         if (chance(3)) {
             add("/apis/storage.k8s.io/v1/csidrivers", "storage.k8s.io/v1", "CSIDriver", "", "csi.example.com")
-                    .withObject("/spec").put("preventPodSchedulingIfMissing", true);
+                    .withObject("/spec").put("preventPodSchedulingIfMissing",
+                            RealScheduler.FEATURES.isEnabled(Feature.VOLUME_LIMIT_SCALING));
         }
         for (int i = random.nextInt(4); i > 0; i--) {
             ObjectNode spec = add("/apis/storage.k8s.io/v1/volumeattachments", "storage.k8s.io/v1", "VolumeAttachment",

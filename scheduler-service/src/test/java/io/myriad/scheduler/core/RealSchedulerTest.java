@@ -22,6 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.selector.LabelSelector;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.model.storage.PersistentVolume;
 import io.myriad.model.storage.PersistentVolumeClaim;
 import io.myriad.model.storage.StorageClass;
@@ -45,7 +47,9 @@ import io.myriad.scheduler.model.PodReader;
 import io.myriad.scheduler.model.StorageCapacity;
 import io.myriad.scheduler.model.Workload;
 
+import static io.myriad.scheduler.RealScheduler.FEATURES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Myriad's scheduler and the real kube-scheduler judge the same pods in the same clusters: the same nodes are feasible with
@@ -57,6 +61,7 @@ class RealSchedulerTest {
     private static final int CLUSTERS = Integer.getInteger("clusters", 40);
     private static final int PODS_PER_CLUSTER = 50;
     private static final long FIRST_SEED = Long.getLong("seed", 1);
+
     /** Every other cluster has the default profile. */
     private static final List<String> PROFILES = List.of("""
             profiles:
@@ -113,6 +118,9 @@ class RealSchedulerTest {
             RandomCluster cluster = new RandomCluster(seed);
             Path own = Files.createDirectory(directory.resolve("seed-" + seed));
             String profiles = seed % 2 == 0 ? PROFILES.get((int) (seed / 2 % PROFILES.size())) : "";
+            if (!FEATURES.isEnabled(Feature.STORAGE_CAPACITY_SCORING)) {
+                profiles = profiles.replaceAll(".*name: VolumeBinding, args.*\n", "");
+            }
             Myriad myriad = new Myriad(cluster.objects(), profile(own, profiles));
             try (RealScheduler real = new RealScheduler(own, cluster.objects(), profiles)) {
                 for (int i = 0; i < PODS_PER_CLUSTER; i++) {
@@ -129,6 +137,7 @@ class RealSchedulerTest {
 
     @Test
     void theyAllocateTheSameDevices(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        assumeTrue(FEATURES.equals(Features.LATEST), "the claims have fields that older API servers drop");
         List<String> differences = new ArrayList<>();
         for (long seed = FIRST_SEED; seed < FIRST_SEED + CLUSTERS; seed++) {
             RandomDevices cluster = new RandomDevices(seed);
@@ -185,7 +194,7 @@ class RealSchedulerTest {
         Path file = directory.resolve("profiles.yaml");
         Files.writeString(file,
                 "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n" + profiles);
-        return ConfigurationFile.read("--config", file).scheduling().profiles().getFirst();
+        return ConfigurationFile.read("--config", file).scheduling().with(FEATURES).profiles().getFirst();
     }
 
     private static String difference(Myriad myriad, RealScheduler.Verdict real, JsonNode json) {
@@ -231,9 +240,11 @@ class RealSchedulerTest {
         if (!nominated.equals(real.nominated)) {
             message = message.replace("on node " + nominated + ",", "on node " + real.nominated + ",");
         }
-        return message.equals(real.message)
-                ? ""
-                : pod.name() + ": says\n    " + real.message + "\n    not\n    " + message;
+        // Older versions word the results of the PostFilter plugins differently.
+        boolean same = FEATURES.equals(Features.LATEST)
+                ? message.equals(real.message)
+                : real.message.startsWith(diagnosis.message(""));
+        return same ? "" : pod.name() + ": says\n    " + real.message + "\n    not\n    " + message;
     }
 
     /** Whether both nodes are as good for preemption: one is taken at random then. */
