@@ -10,6 +10,7 @@ from workspace import Finished, Workspace
 
 PEERS = Path(os.environ.get("MYRIAD_PEERS", Path.home() / ".cache/myriad-peers"))
 OLDER_RELEASES = ("1.34.4", "1.35.12", "1.36.8")
+OLDER_API_SERVERS = tuple(f"kube-apiserver@{release}" for release in OLDER_RELEASES)
 OLDER_REQUESTS = 5000
 CONTROL_PLANE = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl")
 REAL_NODES = (*CONTROL_PLANE, "kubelet", "kubeadm")
@@ -166,10 +167,11 @@ SUITES = {
     "envtest": Part("envtest suites of controller-runtime and JobSet", ("kubectl",), envtest),
     "comparer": Part("generated requests, compared with kube-apiserver", ("etcd", "kube-apiserver"), comparer),
     "comparer-older": Part("generated requests, compared with the older kube-apiservers, without the causes of a 422",
-                           ("etcd", *(f"kube-apiserver@{release}" for release in OLDER_RELEASES)), older_comparer),
+                           ("etcd", *OLDER_API_SERVERS), older_comparer),
     "what-if": Part("verdicts of `what-if`, compared with upstream's control plane", CONTROL_PLANE, what_if),
     "robustness": Part("etcd's robustness tests", ("etcdctl", "etcdutl"), robustness),
-    "peers": Part("Myriad's tests with upstream's programs", (*REAL_NODES, "etcdctl", "etcdutl", "helm", "kwok", "kwokctl"), peers_profile),
+    "peers": Part("Myriad's tests with upstream's programs",
+                  (*REAL_NODES, *OLDER_API_SERVERS, "etcdctl", "etcdutl", "helm", "kwok", "kwokctl"), peers_profile),
     "long": Part("Myriad's long fault tests", (), long_profile),
     "chart-life": Part("upgrade, rollback and restore of Myriad's chart on a real node", (*REAL_NODES, "helm"), chart_life),
 }
