@@ -17,7 +17,7 @@ TYPES = {"io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1beta1.Conversi
 FLAGS = {"x-kubernetes-patch-strategy": "patchStrategy", "x-kubernetes-patch-merge-key": "patchMergeKey",
          "x-kubernetes-list-type": "listType", "x-kubernetes-list-map-keys": "listMapKeys", "x-kubernetes-map-type": "mapType"}
 # The fields that upstream keeps although their gate is disabled.
-NEVER_DROPPED = {"AllocationResult.allocationTimestamp"}
+NEVER_DROPPED = {"AllocationResult.allocationTimestamp", "DeviceRequestAllocationResult.tolerations"}
 # The feature gates of fields whose marker +featureGate is missing, or names no gate.
 UNMARKED = {"VolumeProjection.podCertificate": "PodCertificateRequest",
             "DeploymentStatus.terminatingReplicas": "DeploymentReplicaSetTerminatingReplicas",

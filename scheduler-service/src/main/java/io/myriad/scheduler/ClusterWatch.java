@@ -85,7 +85,8 @@ final class ClusterWatch {
                 (key, before, now) -> new Input.CapacitySeen(key.namespace(), key.name(), before, now));
         follow(InformerSpec.of(Resources.VOLUME_ATTACHMENTS, object -> Attachment.read(object.tree())),
                 (key, before, now) -> new Input.AttachmentSeen(key.name(), now));
-        follow(InformerSpec.of(device("resourceclaims"), object -> DeviceClaim.read(object.tree())),
+        boolean distinct = features.isEnabled(Feature.DRA_CONSUMABLE_CAPACITY);
+        follow(InformerSpec.of(device("resourceclaims"), object -> DeviceClaim.read(object.tree(), distinct)),
                 (key, before, now) -> new Input.DeviceClaimSeen(key.namespace(), key.name(), before, now));
         follow(InformerSpec.of(device("resourceslices"), object -> DeviceSlice.read(object.tree())),
                 (key, before, now) -> new Input.SliceSeen(key.name(), before, now));

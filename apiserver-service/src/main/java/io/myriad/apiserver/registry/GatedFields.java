@@ -15,6 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
+import io.myriad.api.version.Feature;
 import io.myriad.api.version.Features;
 
 /**
@@ -23,17 +24,20 @@ import io.myriad.api.version.Features;
  */
 final class GatedFields {
     private static final String POD_SPEC = "io.k8s.api.core.v1.PodSpec";
+    private static final Set<String> CLAIM_FIELDS = Set.of("distinctAttribute", "tolerations");
 
     /** The places in a type at which a gate has fields: its own fields, and those below other fields. */
     private record Places(List<String> own, Map<Field, Places> nested, List<GatedPodFields> ofPodSpec) {
         boolean isEmpty() { return own.isEmpty() && nested.isEmpty() && ofPodSpec.isEmpty(); }
     }
 
+    private final Features features;
     private final List<String> gates;
     /** For each built-in kind, the places of each disabled gate that it has. */
     private final Map<ObjectType, List<Places>> byKind = new ConcurrentHashMap<>();
 
     GatedFields(Features features) {
+        this.features = features;
         this.gates = features.states().stream().map(Features.State::name).filter(features::lacks).toList();
     }
 
@@ -55,13 +59,13 @@ final class GatedFields {
     }
 
     /** @param enclosing the types on the path to this one, since the schema of a CustomResourceDefinition is recursive */
-    private static Places places(ObjectType type, String gate, Set<ObjectType> enclosing) {
+    private Places places(ObjectType type, String gate, Set<ObjectType> enclosing) {
         List<String> own = new ArrayList<>();
         Map<Field, Places> nested = new LinkedHashMap<>();
         enclosing.add(type);
         for (Field field : type.fields()) {
             ObjectType below = structure(field.shape());
-            if (field.gate().equals(gate)) {
+            if (gate(field).equals(gate)) {
                 own.add(field.name());
             } else if (below != null && !enclosing.contains(below)) {
                 Places places = places(below, gate, enclosing);
@@ -72,6 +76,17 @@ final class GatedFields {
         }
         enclosing.remove(type);
         return new Places(own, nested, type.name().equals(POD_SPEC) ? GatedPodFields.of(gate) : List.of());
+    }
+
+    /** Returns the gate without which a field is dropped, or empty. The tables have the latest version's. */
+    private String gate(Field field) {
+        if (CLAIM_FIELDS.contains(field.name()) && !features.isEnabled(Feature.DROPPED_CLAIM_FIELDS)) {
+            return "";
+        }
+        if (field.name().equals("allocationTimestamp") && !features.isEnabled(Feature.RETAINED_ALLOCATION_TIMESTAMP)) {
+            return Feature.DRA_DEVICE_BINDING_CONDITIONS.gate();
+        }
+        return field.gate();
     }
 
     private static @Nullable ObjectType structure(Shape shape) {

@@ -82,12 +82,12 @@ public record DeviceClaim(String namespace, String name, String uid, String owne
      * A {@code matchAttribute} or {@code distinctAttribute} constraint.
      *
      * @param requests the requests that it applies to; empty for all
-     * @param attribute the attribute to compare
+     * @param attribute the attribute to compare; empty if the type of the constraint is not supported
      * @param distinct whether the values must differ rather than match
      */
     record Constraint(List<String> requests, String attribute, boolean distinct) {
-        static Constraint of(JsonNode constraint) {
-            boolean distinct = constraint.has("distinctAttribute");
+        static Constraint of(JsonNode constraint, boolean supportsDistinct) {
+            boolean distinct = supportsDistinct && constraint.has("distinctAttribute");
             return new Constraint(Device.strings(constraint.path("requests")),
                     constraint.path(distinct ? "distinctAttribute" : "matchAttribute").asString(""), distinct);
         }
@@ -99,6 +99,11 @@ public record DeviceClaim(String namespace, String name, String uid, String owne
     }
 
     public static DeviceClaim read(JsonNode claim) {
+        return read(claim, true);
+    }
+
+    /** @param supportsDistinct whether a claim with a {@code distinctAttribute} constraint can be allocated */
+    public static DeviceClaim read(JsonNode claim, boolean supportsDistinct) {
         JsonNode metadata = claim.path("metadata");
         JsonNode devices = claim.path("spec").path("devices");
         JsonNode status = claim.path("status");
@@ -113,7 +118,9 @@ public record DeviceClaim(String namespace, String name, String uid, String owne
                 metadata.has("deletionTimestamp"),
                 Device.strings(metadata.path("finalizers")).contains(FINALIZER),
                 devices.path("requests").valueStream().map(Request::of).toList(),
-                devices.path("constraints").valueStream().map(Constraint::of).toList(), devices.path("config"),
+                devices.path("constraints").valueStream().map(constraint -> Constraint.of(constraint, supportsDistinct))
+                        .toList(),
+                devices.path("config"),
                 status.has("allocation") ? Allocation.read(status.path("allocation")) : null,
                 status.path("reservedFor").valueStream().map(user -> user.path("uid").asString("")).toList(),
                 Allocation.conditions(status.path("devices")));

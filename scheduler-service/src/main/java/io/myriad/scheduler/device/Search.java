@@ -111,6 +111,12 @@ final class Search {
             least += fewest;
             ofClaim.add(alternatives);
         }
+        for (int i = 0; i < claim.constraints().size(); i++) {
+            if (claim.constraints().get(i).attribute().isEmpty()) {
+                throw new AllocationException("claim " + claim.key() + ", constraint #" + i
+                        + ": empty constraint (unsupported constraint type?)");
+            }
+        }
         tasks.add(ofClaim);
         constraints.add(claim.constraints().stream().map(ConstraintState::new).toList());
         granted.add(new ArrayList<>());

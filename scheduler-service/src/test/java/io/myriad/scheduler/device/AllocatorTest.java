@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
@@ -26,6 +27,7 @@ import io.myriad.scheduler.model.PodReader;
 import io.myriad.scheduler.model.Resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Compares with what upstream's allocator answers to the same claims, slices and classes. {@code
@@ -68,6 +70,19 @@ class AllocatorTest {
         assertThat(error).isEqualTo(given.path("error").asString(""));
         assertThat(found == null ? List.of() : found.stream().map(AllocationTexts::of).toList())
                 .isEqualTo(given.path("results").valueStream().map(AllocationTexts::of).toList());
+    }
+
+    @Test
+    void aDistinctAttributeCannotBeAllocatedWithoutItsFeature() {
+        DeviceClaim claim = DeviceClaim.read(JsonMapper.shared().readTree("""
+                {"metadata": {"namespace": "default", "name": "a"},
+                 "spec": {"devices": {"constraints": [{"distinctAttribute": "example.com/a"}]}}}"""), false);
+        Allocator allocator = new Allocator(List.of(claim), new Slices(), Map.of(), new Usage(), List.of(),
+                new Selectors(), System::nanoTime, new Random(1));
+        Node node = new Node("n", Map.of(), List.of(), false, new Resources(0, 0, 0, Map.of()), 0, List.of(), Set.of());
+
+        assertThatThrownBy(() -> allocator.allocate(node, MINUTE_NANOS))
+                .hasMessage("claim default/a, constraint #0: empty constraint (unsupported constraint type?)");
     }
 
     private static Allocation usedBy(String id, boolean shared, Map<String, Quantity> consumed) {

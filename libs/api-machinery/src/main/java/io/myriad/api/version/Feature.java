@@ -12,6 +12,8 @@ public enum Feature {
     CONTAINER_RESTART_RULES("ContainerRestartRules"),
     CSI_SERVICE_ACCOUNT_TOKEN_SECRETS("CSIServiceAccountTokenSecrets"),
     DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS("DeploymentReplicaSetTerminatingReplicas"),
+    DRA_CONSUMABLE_CAPACITY("DRAConsumableCapacity"),
+    DRA_DEVICE_BINDING_CONDITIONS("DRADeviceBindingConditions"),
     DRA_DEVICE_TAINT_RULES("DRADeviceTaintRules"),
     DRA_DEVICE_TAINTS("DRADeviceTaints"),
     DRA_RESOURCE_CLAIM_GRANULAR_STATUS_AUTHORIZATION("DRAResourceClaimGranularStatusAuthorization"),
@@ -55,6 +57,8 @@ public enum Feature {
     IMMUTABLE_STATEFUL_SET_FIELDS("ImmutableStatefulSetFields"),
     RETAINED_ENDPOINTS("RetainedEndpoints"),
     STATIC_SUFFIX_WARNING("StaticSuffixWarning"),
+    DROPPED_CLAIM_FIELDS("DroppedClaimFields"),
+    RETAINED_ALLOCATION_TIMESTAMP("RetainedAllocationTimestamp"),
     NAMED_AUTHORIZER_REASONS("NamedAuthorizerReasons");
 
     private final String gate;
