@@ -1,9 +1,10 @@
 package io.myriad.check.checks;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import io.myriad.check.model.ApiCall;
 import io.myriad.check.model.Fault;
@@ -15,7 +16,8 @@ final class FaultChoice {
 
     /** Returns a crash after each write that has changed something. */
     static List<Fault> crashes(Run clean) {
-        return each(Fault.Kind.CRASH, clean.calls().stream().filter(ApiCall::isEffective).count()).toList();
+        return IntStream.rangeClosed(1, (int) clean.calls().stream().filter(ApiCall::isEffective).count())
+                .mapToObj(write -> Fault.at(Fault.Kind.CRASH, write)).toList();
     }
 
     /**
@@ -26,7 +28,7 @@ final class FaultChoice {
         List<Fault> faults = new ArrayList<>();
         clean.changingWatches().stream().filter(resource -> !resource.matches("(leases|events)(\\..*)?")).sorted()
                 .forEach(resource -> faults.addAll(
-                        List.of(new Fault(Fault.Kind.DELAY, resource), new Fault(Fault.Kind.EXPIRE, resource))));
+                        List.of(Fault.of(Fault.Kind.DELAY, resource), Fault.of(Fault.Kind.EXPIRE, resource))));
         List<ApiCall> writes = clean.calls().stream().filter(ApiCall::isEffective).toList();
         for (int i = 0; i < writes.size(); i++) {
             int step = writes.get(i).step();
@@ -35,13 +37,12 @@ final class FaultChoice {
                 faults.add(Fault.at(Fault.Kind.OUTAGE, i + 1));
             }
         }
-        each(Fault.Kind.CONFLICT, clean.calls().stream().filter(call -> call.has(ApiCall.Trait.CONDITIONAL)).count())
-                .forEach(faults::add);
+        // Counted for each resource, because the number of status updates and their retries differs between runs.
+        Map<String, Integer> updates = new HashMap<>();
+        clean.calls().stream().filter(call -> call.has(ApiCall.Trait.CONDITIONAL)).map(ApiCall::resource).forEach(
+                resource -> faults
+                        .add(new Fault(Fault.Kind.CONFLICT, resource, updates.merge(resource, 1, Integer::sum))));
         return faults;
-    }
-
-    private static Stream<Fault> each(Fault.Kind kind, long count) {
-        return IntStream.rangeClosed(1, (int) count).mapToObj(write -> Fault.at(kind, write));
     }
 
     /** Returns at most this many faults, evenly spread. */

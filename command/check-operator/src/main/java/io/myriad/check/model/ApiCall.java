@@ -64,7 +64,12 @@ public record ApiCall(long millis, int step, String verb, ObjectKey object, Stri
 
     /** Returns verb and resource, such as {@code update deployments.apps/status}. */
     public String action() {
-        return verb + " " + object.groupResource() + (subresource.isEmpty() ? "" : "/" + subresource);
+        return verb + " " + resource();
+    }
+
+    /** Returns the resource with its group and subresource, such as {@code deployments.apps/status}. */
+    public String resource() {
+        return object.groupResource(subresource);
     }
 
     /** Returns what was asked, without time and outcome. */

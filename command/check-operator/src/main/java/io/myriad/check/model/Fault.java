@@ -1,16 +1,24 @@
 package io.myriad.check.model;
 
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 import io.myriad.terminal.UserError;
 
 /**
  * A disturbance of one run.
  *
- * @param target the number of a write, counted from 1, or a resource with its group
+ * @param resource a resource with its group, and for a conflict with its subresource; empty for all resources
+ * @param write the number of a write to that resource, counted from 1; 0 if the fault concerns watches
  */
-public record Fault(Kind kind, String target) {
-    public static final Fault NONE = new Fault(Kind.NONE, "");
+public record Fault(Kind kind, String resource, int write) {
+    public static final Fault NONE = new Fault(Kind.NONE, "", 0);
+
+    private static final String RESOURCE = "[a-z0-9][-.a-z0-9]*";
+    private static final String WRITE = "[1-9]\\d{0,5}";
+    private static final Pattern SYNTAX = Pattern
+            .compile("(crash|outage|conflict):%2$s|conflict:%1$s(/%1$s)?:%2$s|(delay|expire):%1$s"
+                    .formatted(RESOURCE, WRITE));
 
     public enum Kind {
         NONE("without a fault"),
@@ -32,27 +40,38 @@ public record Fault(Kind kind, String target) {
         }
     }
 
+    /** Returns a fault at a write, which is counted over all resources. */
     public static Fault at(Kind kind, int write) {
-        return new Fault(kind, Integer.toString(write));
+        return new Fault(kind, "", write);
+    }
+
+    /** Returns a fault of a resource's watches. */
+    public static Fault of(Kind kind, String resource) {
+        return new Fault(kind, resource, 0);
     }
 
     /** Parses the form of {@link #toString}. */
     public static Fault parse(String text) {
-        if (!text.matches("(crash|outage|conflict):[1-9]\\d{0,5}|(delay|expire):[a-z0-9][-.a-z0-9]*")) {
+        if (!SYNTAX.matcher(text).matches()) {
             throw new UserError(
                     "'" + text + "' is not a fault; use one from a report, such as crash:3 or delay:deployments.apps");
         }
-        String[] parts = text.split(":", 2);
-        return new Fault(Kind.valueOf(parts[0].toUpperCase(Locale.ROOT)), parts[1]);
+        String[] parts = text.split(":", -1);
+        Kind kind = Kind.valueOf(parts[0].toUpperCase(Locale.ROOT));
+        return kind == Kind.DELAY || kind == Kind.EXPIRE
+                ? of(kind, parts[1])
+                : new Fault(kind, parts.length == 2 ? "" : parts[1], Integer.parseInt(parts[parts.length - 1]));
     }
 
     /** Returns a clause such as "when the operator is killed after its write 3". */
     public String description() {
-        return kind.description.formatted(target);
+        return kind.description
+                .formatted(write == 0 ? resource : write + (resource.isEmpty() ? "" : " of " + resource));
     }
 
     @Override
     public String toString() {
-        return kind.name().toLowerCase(Locale.ROOT) + ":" + target;
+        return kind.name().toLowerCase(Locale.ROOT) + (resource.isEmpty() ? "" : ":" + resource)
+                + (write == 0 ? "" : ":" + write);
     }
 }

@@ -17,6 +17,11 @@ public record ObjectKey(String group, String resource, String namespace, String 
         return group.isEmpty() ? resource : resource + "." + group;
     }
 
+    /** Returns the resource with its group and a subresource, which may be empty. */
+    public String groupResource(String subresource) {
+        return subresource.isEmpty() ? groupResource() : groupResource() + "/" + subresource;
+    }
+
     public ObjectKey named(String newName) {
         return new ObjectKey(group, resource, namespace, newName);
     }

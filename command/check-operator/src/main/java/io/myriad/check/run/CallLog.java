@@ -97,7 +97,7 @@ final class CallLog {
         return Set.copyOf(written);
     }
 
-    /** Notes that something else about the requests exceeded its limit. */
+    /** Marks the recording as incomplete, so that no check passes on it. */
     synchronized void truncate() {
         truncated = true;
     }

@@ -50,7 +50,7 @@ final class Injector implements Recording.Listener {
     }
 
     private boolean concerns(RequestInfo watch) {
-        return Recording.keyOf(watch).groupResource().equals(fault.target());
+        return Recording.keyOf(watch).groupResource().equals(fault.resource());
     }
 
     synchronized void beforeRun() {
@@ -83,8 +83,9 @@ final class Injector implements Recording.Listener {
     }
 
     @Override
-    public void beforeConditionalWrite(ApiPath object) {
-        if (fault.equals(Fault.at(Fault.Kind.CONFLICT, conditionalWrites.incrementAndGet()))) {
+    public void beforeConditionalWrite(String resource, ApiPath object) {
+        if (fault.kind() == Fault.Kind.CONFLICT && (fault.resource().isEmpty() || fault.resource().equals(resource))
+                && conditionalWrites.incrementAndGet() == fault.write()) {
             touch(object);
         }
     }

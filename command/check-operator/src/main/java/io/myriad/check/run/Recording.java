@@ -47,7 +47,8 @@ final class Recording {
 
     /** Is called on the thread of a write, and may block it. */
     interface Listener {
-        void beforeConditionalWrite(ApiPath object);
+        /** A write that names a resource version is about to be stored. The resource has its group and subresource. */
+        void beforeConditionalWrite(String resource, ApiPath object);
 
         /** The write is stored, and its response has not been sent. */
         void afterEffectiveWrite();
@@ -177,7 +178,7 @@ final class Recording {
             if (updates && !isIncidental()) {
                 if (!metadata.path("resourceVersion").stringValue("").isEmpty()) {
                     traits.add(Trait.CONDITIONAL);
-                    listener.beforeConditionalWrite(path);
+                    listener.beforeConditionalWrite(keyOf(info).groupResource(info.subresource()), path);
                 }
                 before = read();
             }

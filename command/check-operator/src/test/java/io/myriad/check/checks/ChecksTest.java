@@ -122,6 +122,17 @@ class ChecksTest {
     }
 
     @Test
+    void conflictsAreNumberedForEachResource() throws Exception {
+        Set<ApiCall.Trait> conditional = Set.of(ApiCall.Trait.CONDITIONAL);
+        ApiCall status = new ApiCall(1, 1, "update", BOOKS, "status", "", 200, conditional, null);
+        check(Check.SURVIVES_STALE_CACHE, 9,
+                plan -> run(plan, 1, status, status, write(200, ApiCall.Trait.CONDITIONAL)));
+
+        assertThat(plans).map(plan -> plan.fault().toString()).endsWith("conflict:shops/status:1",
+                "conflict:shops/status:2", "conflict:shops:1");
+    }
+
+    @Test
     void aDenialInOneOfTwoRunsIsUnknown() throws Exception {
         assertThat(check(Check.PERMISSIONS, 1,
                 plan -> run(plan, 1, plans.size() == 1 ? write(403, ApiCall.Trait.DENIED) : write(200)))
