@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.myriad.api.version.Features;
 import io.myriad.hollow.BehaviorFile;
 import io.myriad.scheduler.config.ConfigurationFile;
 import io.myriad.testing.DocExample;
@@ -30,7 +31,7 @@ final class DocumentedFilesTest {
             DocExample.File file = example.file().orElseThrow();
             Path saved = Files.writeString(directory.resolve(file.name()), example.text());
             if (file.command().endsWith("--scheduling " + file.name())) {
-                assertThat(ConfigurationFile.read("--scheduling", saved).scheduling()).isNotNull();
+                assertThat(ConfigurationFile.read("--scheduling", saved).scheduling(Features.LATEST)).isNotNull();
             } else {
                 assertThat(file.command()).endsWith("--behavior " + file.name());
                 assertThat(BehaviorFile.read("--behavior", saved).rules().warnings()).isEmpty();

@@ -54,7 +54,7 @@ final class SchedulerOptionsConfiguration {
         ConfigurationFile file = ConfigurationFile.read("--config", config);
         Path kubeconfig = connection.getKubeconfig() == null ? file.kubeconfig() : connection.getKubeconfig();
         return new SchedulerOptions(features, new ClientConnection(kubeconfig, connection.getServers()),
-                file.scheduling(),
+                file.scheduling(features),
                 file.election(election, flags::isGiven), serving);
     }
 

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.analysis.NodeInfo;
+import io.myriad.api.version.Features;
 import io.myriad.api.version.KubernetesVersion;
 import io.myriad.files.ControlCharacters;
 import io.myriad.importer.Importer;
@@ -76,7 +77,7 @@ final class Question implements AutoCloseable {
         this.manifests = Manifests.read(request.apply().stream().map(Path::of).toList());
         Path scheduling = cluster.directory().scheduling();
         this.profiles = (Files.exists(scheduling)
-                ? ConfigurationFile.read("--scheduling", scheduling).scheduling()
+                ? ConfigurationFile.read("--scheduling", scheduling).scheduling(Features.LATEST)
                 : Scheduling.standard("default-scheduler")).profiles();
         this.schedulers = profiles.stream().map(Profile::schedulerName).toList();
         this.assessment = new Assessment(

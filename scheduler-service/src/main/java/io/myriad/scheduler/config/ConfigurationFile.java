@@ -19,6 +19,7 @@ import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.YamlReader;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.tree.JsonNodes;
+import io.myriad.api.version.Features;
 import io.myriad.control.election.LeaderElection;
 import io.myriad.files.TextFile;
 import io.myriad.flags.FlagValues;
@@ -108,19 +109,19 @@ public final class ConfigurationFile {
     }
 
     /**
-     * Returns the validated scheduling configuration.
+     * Returns the scheduling configuration, validated for the given feature gates.
      *
      * @throws InvalidFlagException if a field is invalid or unsupported; the message names it
      */
-    public Scheduling scheduling() {
+    public Scheduling scheduling(Features features) {
         try {
-            return readScheduling();
+            return readScheduling(features);
         } catch (IllegalArgumentException e) {
             throw new InvalidFlagException(source + ": " + e.getMessage());
         }
     }
 
-    private Scheduling readScheduling() {
+    private Scheduling readScheduling(Features features) {
         ValidationErrors findings = new ValidationErrors();
         int parallelism = document.path("parallelism").asInt(16);
         findings.require(parallelism > 0, FieldError.invalid("parallelism", parallelism,
@@ -140,7 +141,8 @@ public final class ConfigurationFile {
             String name = profile.path("schedulerName").asString(given.size() == 1 ? "default-scheduler" : "");
             findings.require(!name.isEmpty(), FieldError.required(path + ".schedulerName", ""));
             findings.require(names.add(name), FieldError.duplicate(path + ".schedulerName", name));
-            profiles.add(new ProfileReader(profile, path, findings).read(name, percent, extendersReader.ignored));
+            profiles.add(
+                    new ProfileReader(profile, path, features, findings).read(name, percent, extendersReader.ignored));
         }
         long first = document.path("podInitialBackoffSeconds").asLong(1);
         long longest = document.path("podMaxBackoffSeconds").asLong(10);

@@ -16,6 +16,8 @@ import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.selector.NodeRequirement;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.flags.FlagValues;
 import io.myriad.scheduler.core.Plugin;
 import io.myriad.scheduler.core.Profile;
@@ -31,13 +33,15 @@ final class ProfileReader {
 
     private final JsonNode given;
     private final String path;
+    private final Features features;
     private final ValidationErrors findings;
     private final Map<String, JsonNode> arguments = new HashMap<>();
     private final Map<String, String> paths = new HashMap<>();
 
     /** @param path the profile's field path, for error messages */
-    ProfileReader(JsonNode given, String path, ValidationErrors findings) {
+    ProfileReader(JsonNode given, String path, Features features, ValidationErrors findings) {
         this.given = given;
+        this.features = features;
         this.path = path;
         this.findings = findings;
         int index = 0;
@@ -280,6 +284,9 @@ final class ProfileReader {
         long seconds = args.path("bindTimeoutSeconds").asLong(600);
         findings.require(seconds >= 0, FieldError.invalid(at(plugin, "bindTimeoutSeconds"), seconds,
                 "invalid BindTimeoutSeconds, should not be a negative value"));
+        findings.require(args.path("shape").isEmpty() || features.isEnabled(Feature.STORAGE_CAPACITY_SCORING),
+                FieldError.invalid(at(plugin, "shape"), args.path("shape"),
+                        "unexpected field `shape`, remove it or turn on the feature gate StorageCapacityScoring"));
         return new Profile.Volumes(Math.min(seconds, Integer.MAX_VALUE) * 1000,
                 args.path("shape").isEmpty() ? Shape.LEAST_USED : shape(args.path("shape"), at(plugin, "shape")));
     }

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import io.myriad.api.version.Features;
 import io.myriad.scheduler.core.Plugin;
 import io.myriad.scheduler.core.Profile;
 import io.myriad.scheduler.core.Shape;
@@ -17,12 +18,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class ConfigurationFileTest {
     private static Scheduling read(String text) {
         return ConfigurationFile.of(("apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
-                + text).getBytes(StandardCharsets.UTF_8)).scheduling();
+                + text).getBytes(StandardCharsets.UTF_8)).scheduling(Features.LATEST);
     }
 
     @Test
     void withoutContentMeansTheDefaults() {
         assertThat(read("")).isEqualTo(Scheduling.standard("default-scheduler"));
+    }
+
+    @Test
+    void theShapeOfVolumeBindingRequiresItsFeatureGate() {
+        ConfigurationFile file = ConfigurationFile.of("""
+                apiVersion: kubescheduler.config.k8s.io/v1
+                kind: KubeSchedulerConfiguration
+                profiles:
+                - pluginConfig: [{name: VolumeBinding, args: {shape: [{utilization: 0, score: 10}]}}]
+                """.getBytes(StandardCharsets.UTF_8));
+
+        assertThatThrownBy(() -> file.scheduling(Features.ofFlags(List.of("1.36"), List.of())))
+                .hasMessageContainingAll("profiles[0].pluginConfig[0].args.shape: Invalid value",
+                        "unexpected field `shape`, remove it or turn on the feature gate StorageCapacityScoring");
+        assertThat(file.scheduling(Features.ofFlags(List.of("1.36"), List.of("StorageCapacityScoring=true")))
+                .profiles()).hasSize(1);
     }
 
     @Test

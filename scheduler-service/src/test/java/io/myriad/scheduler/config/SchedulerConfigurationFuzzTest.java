@@ -2,6 +2,7 @@ package io.myriad.scheduler.config;
 
 import java.util.List;
 
+import io.myriad.api.version.Features;
 import io.myriad.testing.FuzzTarget;
 
 class SchedulerConfigurationFuzzTest extends FuzzTarget {
@@ -10,7 +11,7 @@ class SchedulerConfigurationFuzzTest extends FuzzTarget {
     @Override
     protected void accept(byte[] input) {
         try {
-            ConfigurationFile.of(input).scheduling();
+            ConfigurationFile.of(input).scheduling(Features.LATEST);
         } catch (IllegalArgumentException invalid) {
             // The documented error.
         }

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.api.selector.LabelSelector;
+import io.myriad.api.version.Features;
 import io.myriad.model.taint.Taint;
 import io.myriad.scheduler.config.ConfigurationFile;
 import io.myriad.scheduler.model.Pod;
@@ -31,7 +32,7 @@ class ProfileTest {
                 "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\nprofiles:\n- "
                         + profile);
         ProfileScheduler algorithm = ProfileScheduler.of(
-                ConfigurationFile.read("--config", file).scheduling().profiles().getFirst(),
+                ConfigurationFile.read("--config", file).scheduling(Features.LATEST).profiles().getFirst(),
                 cluster,
                 Extenders.NONE, new Random(1));
         return switch (algorithm.algorithm().decide(pod, 0)) {

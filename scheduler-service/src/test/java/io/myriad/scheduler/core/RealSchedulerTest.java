@@ -194,7 +194,7 @@ class RealSchedulerTest {
         Path file = directory.resolve("profiles.yaml");
         Files.writeString(file,
                 "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n" + profiles);
-        return ConfigurationFile.read("--config", file).scheduling().with(FEATURES).profiles().getFirst();
+        return ConfigurationFile.read("--config", file).scheduling(FEATURES).with(FEATURES).profiles().getFirst();
     }
 
     private static String difference(Myriad myriad, RealScheduler.Verdict real, JsonNode json) {
