@@ -43,6 +43,7 @@ import io.myriad.apiserver.http.ApiServer;
 import io.myriad.controller.WorkQueuesEndpoint;
 import io.myriad.hollow.HollowNodeService;
 import io.myriad.hollow.NodesEndpoint;
+import io.myriad.metrics.BuildInfo;
 import io.myriad.scheduler.SchedulerService;
 import io.myriad.scheduler.SchedulingQueueEndpoint;
 import io.myriad.starter.Service;
@@ -107,6 +108,13 @@ final class ActuatorConfiguration {
     @Bean
     ServiceEndpoints.Information infoEndpoint(List<InfoContributor> contributors) {
         return new ServiceEndpoints.Information(contributors, host);
+    }
+
+    /** Reports the version of Kubernetes that the services of this process emulate. */
+    @Bean
+    InfoContributor emulatedVersionInfoContributor() {
+        return info -> host.beans(BuildInfo.class).stream().findAny()
+                .ifPresent(build -> info.withDetail("kubernetesVersion", build.version()));
     }
 
     @Bean

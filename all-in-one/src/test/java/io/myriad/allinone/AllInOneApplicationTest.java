@@ -2,6 +2,7 @@ package io.myriad.allinone;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 import org.junit.jupiter.api.AfterAll;
@@ -62,6 +63,7 @@ final class AllInOneApplicationTest {
                 --management-port=%d
                 [scheduler]
                 --kubeconfig=kubeconfig
+                --emulated-version=1.36
                 --management-port=%d
                 %s
                 """.formatted(generation, STORE.port(), schedulerPort, schedulerFlag));
@@ -81,6 +83,12 @@ final class AllInOneApplicationTest {
         assertThat(STORE.body("prometheus")).contains("etcd_server_is_leader", "jvm_memory_used_bytes")
                 .doesNotContain("scheduler_pending_pods");
         assertThat(SCHEDULER.body("prometheus")).contains("scheduler_pending_pods", "jvm_memory_used_bytes");
+    }
+
+    @Test
+    void infoReportsTheEmulatedVersion() {
+        assertThat(List.of(PROCESS, STORE, SCHEDULER))
+                .allSatisfy(port -> assertThat(port.body("info")).contains("\"kubernetesVersion\":\"v1.36."));
     }
 
     @Test

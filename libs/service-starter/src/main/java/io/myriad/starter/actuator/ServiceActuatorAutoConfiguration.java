@@ -14,6 +14,8 @@ import org.springframework.boot.health.autoconfigure.actuate.endpoint.Availabili
 import org.springframework.boot.health.autoconfigure.application.AvailabilityHealthContributorAutoConfiguration;
 import org.springframework.boot.health.contributor.ReactiveHealthIndicator;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
 import io.myriad.metrics.BuildInfo;
@@ -31,7 +33,9 @@ public final class ServiceActuatorAutoConfiguration {
         return new Liveness(availability, service);
     }
 
+    /** Comes first, so that other contributors can replace its details. */
     @Bean
+    @Order(Ordered.HIGHEST_PRECEDENCE)
     InfoContributor versionInfoContributor(Environment environment, ObjectProvider<BuildInfo> declared) {
         BuildInfo build = declared.getIfAvailable(BuildInfo::read);
         return info -> info.withDetail("service", environment.getProperty("spring.application.name"))
