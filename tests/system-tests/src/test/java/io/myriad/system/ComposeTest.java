@@ -8,9 +8,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.Config;
@@ -27,6 +30,7 @@ import org.testcontainers.containers.wait.strategy.Wait;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.testing.Await;
+import io.myriad.testing.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -42,6 +46,11 @@ class ComposeTest {
     private static final int SOCKET_SECONDS = 5;
     private static final Duration PATIENCE = Duration.ofMinutes(20);
     private static final String PROJECT = "com.docker.compose.project";
+
+    /** The host ports by variable. Docker restarts the containers of an interrupted run, which then hold their ports. */
+    private static final Map<String, String> PORTS = Stream
+            .of("APISERVER_PORT", "APISERVER_2_PORT", "DASHBOARD_PORT", "PROMETHEUS_PORT", "GRAFANA_PORT")
+            .collect(Collectors.toMap(name -> name, _ -> Integer.toString(FreePorts.one())));
 
     private static Path file;
 
@@ -77,10 +86,11 @@ class ComposeTest {
                         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
                 assertThat(new Program(Path.of("git"), directory, Map.of()).run("-C", file.getParent().toString(),
                         "status", "--porcelain")).isEmpty();
-                assertThat(container(compose, "ready").getLogs()).contains("http://localhost:3000");
+                assertThat(container(compose, "ready").getLogs())
+                        .contains("http://localhost:" + PORTS.get("GRAFANA_PORT"));
                 Await.until("Prometheus scrapes every Actuator", PATIENCE, () -> scrapedTargets() == 10);
                 assertThat(container(compose, "dashboard").execInContainer("cat", "/tmp/link").getStdout())
-                        .startsWith("http://127.0.0.1:8480/#token=");
+                        .startsWith("http://127.0.0.1:" + PORTS.get("DASHBOARD_PORT") + "/#token=");
                 restoreSnapshot(apiServer, client);
                 HandOver.run(client, "stopped", (_, holder) -> stopReplica(compose, holder));
                 apiServer.getDockerClient().killContainerCmd(apiServer.getContainerId()).exec();
@@ -136,7 +146,8 @@ class ComposeTest {
     }
 
     private static long scrapedTargets() throws IOException {
-        try (InputStream targets = URI.create("http://127.0.0.1:9090/api/v1/targets").toURL().openStream()) {
+        try (InputStream targets = URI.create("http://127.0.0.1:" + PORTS.get("PROMETHEUS_PORT") + "/api/v1/targets")
+                .toURL().openStream()) {
             return JsonMapper.shared().readTree(targets).at("/data/activeTargets").valueStream()
                     .filter(target -> target.path("health").asString().equals("up")
                             && target.path("scrapeUrl").asString().matches("https://.*/actuator/prometheus"))
@@ -167,7 +178,9 @@ class ComposeTest {
     }
 
     private static Map<String, String> environment() {
-        return Map.of("NODES", Integer.toString(NODES), "IMAGE_TAG", "test");
+        Map<String, String> variables = new HashMap<>(PORTS);
+        variables.putAll(Map.of("NODES", Integer.toString(NODES), "IMAGE_TAG", "test"));
+        return variables;
     }
 
     private static ComposeContainer compose() {
