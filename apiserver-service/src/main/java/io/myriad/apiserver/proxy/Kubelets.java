@@ -43,7 +43,7 @@ public final class Kubelets {
     /** Where simulators that do not annotate Leases name their host. */
     private static final List<String> SIMULATED_ADDRESS_TYPES = List.of("InternalDNS");
     private static final Pattern HOST_AND_PORT = Pattern.compile("\\[?([-\\w.:]+)]?:(\\d{1,5})");
-    /** Is also declared by the nodes whose kubelet supports all streaming protocols over WebSockets. */
+    /** A node lists this gate in {@code status.declaredFeatures} if its kubelet serves all streams over WebSockets. */
     private static final Feature WEB_SOCKETS = Feature.EXTEND_WEB_SOCKETS_TO_KUBELET;
 
     /**

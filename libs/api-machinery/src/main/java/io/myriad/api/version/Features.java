@@ -58,7 +58,7 @@ public final class Features {
                 .map(text -> KubernetesVersion.parse(withoutPrefix(text, COMPONENT + "="), "--emulated-version"))
                 .distinct().toList();
         if (versions.size() > 1) {
-            throw new IllegalArgumentException("--emulated-version: give one version instead of " + versions);
+            throw new IllegalArgumentException("--emulated-version: must specify exactly one version, got " + versions);
         }
         KubernetesVersion version = versions.isEmpty() ? KubernetesVersion.LATEST : versions.getFirst();
         Map<String, Boolean> switched = new TreeMap<>();
