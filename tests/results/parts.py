@@ -1,5 +1,6 @@
 """The parts of the release tests, in the order in which they run."""
 import os
+import shutil
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -119,28 +120,36 @@ def robustness(work: Workspace) -> Outcome:
     return read(work.run("tests/upstream/robustness/run", RESULTS_DIR=work.directory / "failures"), outputs.go_test)
 
 
-def maven(work: Workspace, *arguments: str, images: bool = False) -> Outcome:
+def maven(work: Workspace, classes: str, *arguments: str, images: bool = False) -> Outcome:
+    """Runs the test classes of a Surefire pattern, apart from those that an interrupted run has finished."""
+    kept = work.directory / "reports"
+    kept.mkdir(exist_ok=True)
+    selection = ",".join([classes, *sorted(f"!{report.stem.removeprefix('TEST-')}" for report in kept.iterdir())])
     for report in outputs.surefire_reports(work.root):
         report.unlink()
     if images:
         work.prepare(".ci/with-docker", "docker", "compose", "build")
-    finished = work.run(".ci/with-docker", "./mvnw", "--batch-mode", "--no-transfer-progress", "-P-error-prone-warnings",
-                        "-Dmaven.test.failure.ignore", "-Dsurefire.failIfNoSpecifiedTests=false", *arguments, "verify")
-    return outputs.confirmed(outputs.surefire(outputs.surefire_reports(work.root)), finished.exit_code)
+    try:
+        finished = work.run(".ci/with-docker", "./mvnw", "--batch-mode", "--no-transfer-progress", "-P-error-prone-warnings",
+                            "-Dmaven.test.failure.ignore", "-Dsurefire.failIfNoSpecifiedTests=false", f"-Dtest={selection}", *arguments, "verify")
+    finally:
+        for report in outputs.surefire_reports(work.root):
+            shutil.copy(report, kept)
+    return outputs.confirmed(outputs.surefire(sorted(kept.iterdir())), finished.exit_code)
 
 
 def peers_profile(work: Workspace) -> Outcome:
     build_node_programs(work)
-    return maven(work, "-Ppeers", "-Dgroups=peers", "-Dtest=*Test,!ChartLifeTest", images=True)
+    return maven(work, "*Test,!ChartLifeTest", "-Ppeers", "-Dgroups=peers", images=True)
 
 
 def long_profile(work: Workspace) -> Outcome:
-    return maven(work, "-Plong", "-Dgroups=long")
+    return maven(work, "*Test", "-Plong", "-Dgroups=long")
 
 
 def chart_life(work: Workspace) -> Outcome:
     build_node_programs(work)
-    return maven(work, "-Ppeers", "-Dtest=ChartLifeTest")
+    return maven(work, "ChartLifeTest", "-Ppeers")
 
 
 def bench(*arguments: str) -> Callable[[Workspace], Outcome]:

@@ -6,6 +6,7 @@ import subprocess
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 import figures
 import pages
@@ -13,6 +14,7 @@ import record
 import runner
 from parts import PARTS, Part
 from record import Outcome, ReleaseError
+from workspace import Finished, Workspace
 
 ROOT = Path(__file__).resolve().parents[2]
 MAVEN = "#!/bin/sh\nmkdir -p dist/target/packages && echo package > dist/target/packages/myriad.tar.gz\n"
@@ -103,6 +105,26 @@ class RunnerTest(RepositoryTest):
         self.run_parts({"b": reader})
         self.run_parts({"b": reader})
         self.assertEqual(seen, ["half\n", ""])
+
+    def test_an_interrupted_maven_run_keeps_the_results_of_its_finished_classes(self):
+        selections = []
+
+        def maven(name, verdict, interrupt):
+            def run(*command):
+                selections.extend(word for word in command if word.startswith("-Dtest="))
+                self.write({f"store/target/surefire-reports/TEST-io.{name}.xml":
+                            f'<testsuite><testcase classname="io.{name}" name="runs">{verdict}</testcase></testsuite>'})
+                if interrupt:
+                    raise KeyboardInterrupt
+                return Finished(0, "")
+            return mock.patch.object(Workspace, "run", side_effect=run)
+
+        with maven("FirstTest", "<failure/>", interrupt=True):
+            self.assertRaises(KeyboardInterrupt, self.run_parts, {"long": PARTS["long"]})
+        with maven("SecondTest", "", interrupt=False):
+            self.run_parts({"long": PARTS["long"]})
+        self.assertEqual(selections, ["-Dtest=*Test", "-Dtest=*Test,!io.FirstTest"])
+        self.assertEqual(record.read(self.root)["long"].outcome, Outcome(1, ["FirstTest.runs"]))
 
     def test_a_part_that_cannot_start_has_no_result_and_stops_no_other(self):
         self.assertFalse(self.run_parts({"a": part(lambda work: work.prepare("false")), "b": PASSING}))
