@@ -95,6 +95,11 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> {
         return stream;
     }
 
+    /** Whether the server sends a single response, rather than a stream. */
+    boolean answersOnce() {
+        return answersOnce;
+    }
+
     // ---- inbound, on the event loop ----
 
     /** Starts the call by invoking the service method's handler. */

@@ -16,6 +16,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
@@ -63,6 +64,10 @@ final class GrpcConnection extends Http2ConnectionHandler {
     private final Runnable flush = this::flushNow;
     private boolean reading;
     private boolean flushDue;
+    /** The number of open streams whose calls have a single response. */
+    private int unanswered;
+    /** Whether the connection is shutting down, and the grace period of streaming calls has ended. */
+    private boolean graceOver;
 
     private GrpcConnection(Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings,
             GrpcServer server, Channel channel) {
@@ -82,6 +87,9 @@ final class GrpcConnection extends Http2ConnectionHandler {
                 GrpcCall<?, ?> call = stream.getProperty(callKey);
                 if (call != null) {
                     call.streamClosed();
+                    if (call.answersOnce() && --unanswered == 0 && graceOver) {
+                        execute(GrpcConnection.this::closeIfDrained);
+                    }
                 }
             }
         });
@@ -128,7 +136,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
                     .maxConcurrentStreams(settings.maxCalls()).maxHeaderListSize(settings.maxHeaderBytes()));
             decoderEnforceMaxRstFramesPerWindow(settings.maxResets(), settings.resetSeconds());
             encoderEnforceMaxRstFramesPerWindow(settings.maxResets(), settings.resetSeconds());
-            gracefulShutdownTimeoutMillis(settings.graceMillis());
+            gracefulShutdownTimeoutMillis(settings.drainMillis());
             return super.build();
         }
 
@@ -172,6 +180,27 @@ final class GrpcConnection extends Http2ConnectionHandler {
         super.handlerAdded(context);
         decoder().flowController().incrementWindowSize(connection().connectionStream(),
                 server.settings().windowBytes() - Http2CodecUtil.DEFAULT_WINDOW_SIZE);
+    }
+
+    /**
+     * Sends GOAWAY, and closes the connection after the in-flight requests. A client cannot tell whether an interrupted
+     * write was applied, whereas it resumes a watch on another member.
+     */
+    @Override
+    public void close(ChannelHandlerContext context, ChannelPromise promise) throws Exception {
+        // Netty completes its promise only if it closes the channel itself.
+        super.close(context, context.newPromise());
+        context.channel().closeFuture().addListener(_ -> promise.trySuccess());
+        loop.schedule(() -> {
+            graceOver = true;
+            closeIfDrained();
+        }, server.settings().graceMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void closeIfDrained() {
+        if (unanswered == 0 && context().channel().isOpen()) {
+            context().close();
+        }
     }
 
     // ---- outbound ----
@@ -347,6 +376,7 @@ final class GrpcConnection extends Http2ConnectionHandler {
                 server.tracers().newServerStreamTracer(method.getMethodDescriptor().getFullMethodName(), metadata),
                 context, new RequestReader(server.settings().maxMessageBytes(), gzip));
         stream.setProperty(callKey, call);
+        unanswered += call.answersOnce() ? 1 : 0;
         call.start(metadata);
         if (last) {
             call.halfClosed();

@@ -12,8 +12,8 @@ import io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves gRPC services on connections accepted elsewhere. Closing the channel of a connection sends GOAWAY and waits a
- * while for running calls.
+ * Serves gRPC services on connections accepted elsewhere. Closing the channel of a connection sends GOAWAY and waits for
+ * in-flight calls, within the limits of {@link GrpcSettings}.
  */
 public final class GrpcServer {
 

@@ -11,7 +11,8 @@ package io.myriad.store.grpc;
  * @param resetSeconds the period for {@code maxResets}
  * @param pingMillis minimum interval between a client's keepalive pings; 0 for gRPC's default of five minutes, and only
  *         while there are calls
- * @param graceMillis time that calls get to finish when their connection is shut down
+ * @param graceMillis time that streaming calls get to finish when their connection is shut down
+ * @param drainMillis time that calls with a single response get to finish then
  */
 public record GrpcSettings(int maxMessageBytes, int maxHeaderBytes, int windowBytes, int maxCalls, int maxResets,
-        int resetSeconds, long pingMillis, long graceMillis) {}
+        int resetSeconds, long pingMillis, long graceMillis, long drainMillis) {}

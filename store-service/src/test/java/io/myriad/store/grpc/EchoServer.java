@@ -83,6 +83,10 @@ final class EchoServer implements AutoCloseable {
     private final Channel channel;
 
     EchoServer() {
+        this(20_000);
+    }
+
+    EchoServer(long graceMillis) {
         ServerServiceDefinition service = ServerServiceDefinition.builder("test.Echo")
                 .addMethod(ONE, ServerCalls.asyncUnaryCall(EchoServer::answer))
                 .addMethod(AWAY, ServerCalls.asyncUnaryCall(
@@ -98,7 +102,7 @@ final class EchoServer implements AutoCloseable {
                 .addMethod(CHAT, ServerCalls.asyncBidiStreamingCall(EchoServer::chat))
                 .addMethod(BLOCKWISE, ServerCalls.asyncServerStreamingCall(this::blockwise)).build();
         GrpcServer server = new GrpcServer(List.of(ServerInterceptors.intercept(service, new Added())),
-                new GrpcSettings(MAX_MESSAGE_BYTES, 8192, WINDOW_BYTES, 100, 100, 30, 5000, 20_000),
+                new GrpcSettings(MAX_MESSAGE_BYTES, 8192, WINDOW_BYTES, 100, 100, 30, 5000, graceMillis, 60_000),
                 new ServerStreamTracer.Factory() {
                     @Override
                     public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {

@@ -32,7 +32,7 @@ class GrpcFramingFuzzTest extends FuzzTarget {
             List.of(ServerServiceDefinition.builder("test.Echo")
                     .addMethod(EchoServer.ONE, ServerCalls.asyncUnaryCall(EchoServer::answer))
                     .addMethod(EchoServer.CHAT, ServerCalls.asyncBidiStreamingCall(EchoServer::chat)).build()),
-            new GrpcSettings(EchoServer.MAX_MESSAGE_BYTES, 8192, EchoServer.WINDOW_BYTES, 100, 100, 30, 5000, 0),
+            new GrpcSettings(EchoServer.MAX_MESSAGE_BYTES, 8192, EchoServer.WINDOW_BYTES, 100, 100, 30, 5000, 0, 0),
             new ServerStreamTracer.Factory() {
                 @Override
                 public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {

@@ -226,6 +226,45 @@ class GrpcServerTest {
     }
 
     @Test
+    void aShutdownWaitsForRequestsButNotForStreams() throws Exception {
+        try (EchoServer stopping = new EchoServer(0)) {
+            ManagedChannel writer = NettyChannelBuilder.forAddress("127.0.0.1", stopping.port()).usePlaintext().build();
+            ManagedChannel watcher = NettyChannelBuilder.forAddress("127.0.0.1", stopping.port()).usePlaintext()
+                    .build();
+            try {
+                Answers response = new Answers();
+                StreamObserver<byte[]> request = ClientCalls
+                        .asyncClientStreamingCall(writer.newCall(EchoServer.JOIN, CallOptions.DEFAULT), response);
+                Answers besideRequest = openStream(writer);
+                Answers alone = openStream(watcher);
+
+                Future<?> closed = stopping.leave();
+                assertThat(alone.end).failsWithin(20, TimeUnit.SECONDS);
+                request.onNext(bytes("a"));
+                request.onCompleted();
+
+                response.end.get(20, TimeUnit.SECONDS);
+                assertThat(response.messages).containsExactly("a;");
+                assertThat(closed.await(20, TimeUnit.SECONDS)).isTrue();
+                assertThat(List.of(alone, besideRequest)).allSatisfy(stream -> assertThat(stream.end)
+                        .failsWithin(20, TimeUnit.SECONDS).withThrowableThat().withMessageContaining("UNAVAILABLE"));
+            } finally {
+                writer.shutdownNow();
+                watcher.shutdownNow();
+            }
+        }
+    }
+
+    /** Returns when the server has seen the stream, and so all earlier calls of the channel. */
+    private static Answers openStream(ManagedChannel channel) throws InterruptedException {
+        Answers answers = new Answers();
+        ClientCalls.asyncBidiStreamingCall(channel.newCall(EchoServer.CHAT, CallOptions.DEFAULT), answers)
+                .onNext(bytes("open"));
+        assertThat(answers.messages.poll(20, TimeUnit.SECONDS)).isEqualTo("open");
+        return answers;
+    }
+
+    @Test
     void manyCallsAtATime() throws Exception {
         List<java.util.concurrent.Future<byte[]>> answers = new ArrayList<>();
         for (int i = 0; i < 1000; i++) {

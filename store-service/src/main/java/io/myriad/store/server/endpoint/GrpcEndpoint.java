@@ -63,6 +63,8 @@ public final class GrpcEndpoint implements AutoCloseable {
     private static final int FLOW_CONTROL_WINDOW_BYTES = 4 << 20;
     private static final int MAX_HEADER_BYTES = 64 * 1024;
     private static final long SHUTDOWN_GRACE_MILLIS = 500;
+    /** How long a shutdown waits for in-flight requests: etcd's default request timeout. */
+    private static final long DRAIN_MILLIS = 7_000;
 
     private final EventLoopGroup loops;
     private final List<Channel> servers = new ArrayList<>();
@@ -153,7 +155,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         return new GrpcSettings(member.options().requests().bytes() + RequestLimits.MESSAGE_OVERHEAD_BYTES,
                 MAX_HEADER_BYTES,
                 FLOW_CONTROL_WINDOW_BYTES, limits.maxCalls(), limits.maxResets(), ClientLimits.RESET_WINDOW_SECONDS,
-                limits.pingMillis(), SHUTDOWN_GRACE_MILLIS);
+                limits.pingMillis(), SHUTDOWN_GRACE_MILLIS, DRAIN_MILLIS);
     }
 
     private static Server inProcess(String name, List<ServerServiceDefinition> services, StoreMember member,
@@ -208,7 +210,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         servers.forEach(Channel::close);
         gateway.shutdownNow();
         inProcess.forEach(Server::shutdownNow);
-        connections.close().awaitUninterruptibly(SHUTDOWN_GRACE_MILLIS, TimeUnit.MILLISECONDS);
+        connections.close().awaitUninterruptibly(DRAIN_MILLIS, TimeUnit.MILLISECONDS);
         // Wait for the event loops: a closed channel holds its port until then, and a restarted server may bind it
         // immediately.
         loops.shutdownGracefully(0, SHUTDOWN_GRACE_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
