@@ -164,12 +164,17 @@ class ComposeTest {
         Web.awaitAvailable(client, 4);
     }
 
-    /** As docker/rolling-update does it. */
+    /** As docker/rolling-update does it. A failure includes the service's log, which is removed with the container. */
     private static void up(Program compose, String service, String... flags) {
         List<String> command = new ArrayList<>(List.of("up", "--detach", "--no-deps", "--wait"));
         command.addAll(List.of(flags));
         command.add(service);
-        compose.run(command.toArray(String[]::new));
+        try {
+            compose.run(command.toArray(String[]::new));
+        } catch (AssertionError failure) {
+            String log = compose.call("logs", "--timestamps", "--tail=100", service).out();
+            throw new AssertionError(failure.getMessage() + "The log of " + service + ":\n" + log, failure);
+        }
     }
 
     private static boolean ready(Node node) {
