@@ -45,6 +45,8 @@ class ComposeTest {
     private static final int API_PORT = 6443;
     private static final int SOCKET_SECONDS = 5;
     private static final Duration PATIENCE = Duration.ofMinutes(20);
+    /** How long the health checks of docker-compose.yml allow a service to start. */
+    private static final Duration START_PERIOD = Duration.ofMinutes(5);
     private static final String PROJECT = "com.docker.compose.project";
 
     /** The host ports by variable. Docker restarts the containers of an interrupted run, which then hold their ports. */
@@ -114,7 +116,7 @@ class ComposeTest {
             String project = first.getContainerInfo().getConfig().getLabels().get(PROJECT);
             Program docker = new Program(Path.of("docker"), directory, environment());
             Program replace = new Program(Path.of("docker"), directory, environment(), "compose", "--project-name",
-                    project, "--file", file.toString());
+                    project, "--file", file.toString()).within(START_PERIOD);
             List<Replacement> replacements = new ArrayList<>();
             for (String store : List.of("store-1", "store-2", "store-3")) {
                 replacements.add(Replacement.seamless("docker compose up --force-recreate " + store,
