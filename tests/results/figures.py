@@ -1,4 +1,5 @@
 """Formats the recorded figures of the benchmarks as tables and headlines."""
+import math
 from collections.abc import Callable, Iterable
 
 from parts import BENCHMARKS, STORE_LOADS
@@ -27,10 +28,10 @@ STORE_METRICS = {"RATE": "per second", "MEGABYTES_PER_SECOND": "MB/s", "SERVER_M
 
 
 def number(figure: Figure, key: str) -> str:
-    """Formats one of a figure's numbers as `myriad bench` does; empty if the figure lacks it."""
-    if key not in figure:
+    """Formats one of a figure's numbers as `myriad bench` does; empty if it is missing, or a ratio to zero."""
+    value = float(figure.get(key, math.nan))
+    if not math.isfinite(value):
         return ""
-    value = float(figure[key])
     digits = 0 if value >= 10 or value.is_integer() else 1 if value >= 1 else 2
     return f"{value:,.{digits}f} {'' if key == 'ratio' else figure.get('unit', '')}".strip()
 

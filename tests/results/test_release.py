@@ -56,6 +56,12 @@ class ManualTest(unittest.TestCase):
         self.assertIn("1 member | per second | 14,217 | 34,556 | 2.4 |", text)
         self.assertIn("**This run failed:** exit code 1.", text)
 
+    def test_a_ratio_to_zero_is_left_empty(self):
+        for ours, ratio in ((0, "NaN"), (52, "Infinity")):
+            measured = {"list: EXTRA_MEMORY": {"etcd": 0, "myriad": ours, "ratio": ratio}}
+            text = "\n".join(figures.store(record.Result("1.2.3", "abc", "", "", "2 cores", 1, Outcome(1, [], measured))))
+            self.assertIn(f"| 0 | {ours} |  |", text)
+
 
 class RepositoryTest(unittest.TestCase):
     def setUp(self):
