@@ -16,6 +16,10 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
+      <artifactId>files</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
       <artifactId>fixtures</artifactId>
       <scope>test</scope>
     </dependency>

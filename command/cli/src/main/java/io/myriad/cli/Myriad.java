@@ -22,6 +22,7 @@ import io.myriad.cli.command.Version;
 import io.myriad.control.client.TransportException;
 import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;
+import io.myriad.files.UrlPasswords;
 import io.myriad.local.lifecycle.Session;
 import io.myriad.terminal.UserError;
 
@@ -118,7 +119,7 @@ public final class Myriad {
         if (isInterruption(cause)) {
             return INTERRUPTED; // The user interrupted the command, so no message is needed.
         }
-        session.terminal().err().println("myriad: " + ControlCharacters.escapeWithinLines(message));
+        session.terminal().err().println("myriad: " + ControlCharacters.escapeWithinLines(UrlPasswords.mask(message)));
         if (session.environment().containsKey("MYRIAD_DEBUG")) {
             cause.printStackTrace(session.terminal().err());
         }

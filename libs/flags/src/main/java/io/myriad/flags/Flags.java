@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.myriad.files.UrlPasswords;
+
 /** The flags that were set for a service, with the table's defaults for the others. */
 public final class Flags {
     private final Map<String, Flag> table;
@@ -46,7 +48,8 @@ public final class Flags {
         Map<String, String> shown = new TreeMap<>();
         for (Flag flag : table.values()) {
             if (flag.target().equals(flag.name()) && !flag.isFormer()) {
-                shown.put(flag.name(), flag.shown(given.getOrDefault(flag.name(), List.of(flag.byDefault()))));
+                shown.put(flag.name(),
+                        UrlPasswords.mask(flag.shown(given.getOrDefault(flag.name(), List.of(flag.byDefault())))));
             }
         }
         return shown;

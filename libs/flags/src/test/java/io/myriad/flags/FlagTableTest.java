@@ -26,6 +26,11 @@ class FlagTableTest {
         assertThat(flags.isGiven("--port")).isFalse();
     }
 
+    @Test
+    void showsNoPasswordOfAUrl() {
+        assertThat(TABLE.parse("--name=https://me:pw@host").shown()).containsEntry("name", "https://me:***@host");
+    }
+
     @ParameterizedTest
     @CsvSource({"--port=1 --name=n", "--port 1 --name n", "-port=1 -name n", "--port=5 --port=1 --former-name=n",
             "--port=1 --name=n --storage-backend=etcd3 --profiling=false --lookup --storage_backend etcd3"})

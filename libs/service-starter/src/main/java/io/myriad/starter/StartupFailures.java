@@ -12,6 +12,8 @@ import org.springframework.core.Ordered;
 import org.springframework.core.convert.ConversionException;
 import org.yaml.snakeyaml.error.YAMLException;
 
+import io.myriad.files.UrlPasswords;
+
 /**
  * Describes why a service failed to start. As Spring Boot's first exception reporter, it suppresses the stack trace of
  * failures that the user's input explains.
@@ -25,8 +27,12 @@ public final class StartupFailures implements SpringBootExceptionReporter, Order
     @Override
     public int getOrder() { return HIGHEST_PRECEDENCE; }
 
-    /** Returns one line for the user. */
+    /** Returns one line for the user, without the passwords of URLs. */
     public static String describe(Throwable failure) {
+        return UrlPasswords.mask(message(failure));
+    }
+
+    private static String message(Throwable failure) {
         Throwable cause = cause(failure);
         String message = cause.getMessage() == null ? cause.toString() : cause.getMessage();
         if (cause instanceof PortInUseException inUse) {

@@ -47,7 +47,7 @@ final class ServiceApplicationTest {
                         "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}Z ERROR example      ExampleApplication: two");
         assertThat(lines.subList(1, lines.size()))
                 .startsWith("\tlines \\x1b[2J", "\tjava.lang.IllegalStateException: why")
-                .allMatch(line -> line.startsWith("\t"));
+                .allMatch(line -> line.startsWith("\t")).anyMatch(line -> line.endsWith("https://me:***@host"));
         process.destroy();
         assertThat(process.waitFor()).isEqualTo(143);
     }
@@ -61,6 +61,7 @@ final class ServiceApplicationTest {
         assertThat(entries.getFirst().path("v").asInt()).isEqualTo(4);
         assertThat(entries.getFirst().path("ts").asDouble()).isBetween(1e12, 1e13);
         assertThat(entries.getLast().path("err").asString()).contains("IllegalStateException: why");
+        assertThat(entries).allSatisfy(entry -> assertThat(entry.toString()).contains("https://me:***@host"));
     }
 
     @Test
@@ -70,6 +71,7 @@ final class ServiceApplicationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"--prot=1|example: unknown flag: --prot",
+            "--port=http://me:pw@a|example: invalid value \"http://me:***@a\" for --port: a whole number is expected",
             "--port=-1|example: invalid value \"-1\" for --port: a number from 0 to 65535 is expected"})
     void reportsInvalidInputInOneLine(String argument, String line) throws Exception {
         assertThat(output(argument)).containsExactly(line);

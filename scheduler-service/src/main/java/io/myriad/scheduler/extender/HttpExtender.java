@@ -14,6 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.control.client.Credentials;
+import io.myriad.files.UrlPasswords;
 import io.myriad.scheduler.config.ExtenderSettings;
 import io.myriad.scheduler.core.ExtenderException;
 import io.myriad.scheduler.model.Pod;
@@ -52,8 +53,10 @@ final class HttpExtender {
      * @throws ExtenderException on a timeout or an invalid response
      */
     JsonNode send(String verb, JsonNode question) {
-        URI url = URI.create(settings.url() + "/" + verb);
-        HttpRequest request = HttpRequest.newBuilder(url).timeout(settings.timeout())
+        // Messages reach the events and conditions of pods.
+        String url = UrlPasswords.mask(settings.url() + "/" + verb);
+        HttpRequest request = HttpRequest.newBuilder(URI.create(settings.url() + "/" + verb))
+                .timeout(settings.timeout())
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(question.toString().getBytes(StandardCharsets.UTF_8)))
                 .build();
@@ -77,6 +80,6 @@ final class HttpExtender {
 
     @Override
     public String toString() {
-        return settings.url().toString();
+        return UrlPasswords.mask(settings.url().toString());
     }
 }

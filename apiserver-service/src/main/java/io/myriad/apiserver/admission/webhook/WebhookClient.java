@@ -20,6 +20,7 @@ import io.myriad.apiserver.client.Endpoint;
 import io.myriad.apiserver.client.HttpsClients;
 import io.myriad.apiserver.client.ServiceAddresses;
 import io.myriad.apiserver.client.X509Metrics;
+import io.myriad.files.UrlPasswords;
 
 /**
  * Calls webhooks over HTTPS and follows redirects. Thread-safe; calls block.
@@ -101,7 +102,7 @@ public final class WebhookClient {
         } catch (IllegalArgumentException e) {
             // Reported by the exception below.
         }
-        throw new IOException("redirected to \"" + location + "\", which is not an HTTPS URL");
+        throw new IOException("redirected to \"" + UrlPasswords.mask(location) + "\", which is not an HTTPS URL");
     }
 
     private HttpResponse<byte[]> ask(Endpoint endpoint, URI url, byte @Nullable [] body, long deadline)

@@ -10,6 +10,8 @@ import org.springframework.boot.json.JsonWriter;
 import org.springframework.boot.logging.structured.JsonWriterStructuredLogFormatter;
 import org.springframework.boot.logging.structured.StructuredLoggingJsonMembersCustomizer;
 
+import io.myriad.files.UrlPasswords;
+
 /** The structured log format of {@code --logging-format=json}, with the field names of Kubernetes' components. */
 public final class KubernetesLogFormatter extends JsonWriterStructuredLogFormatter<ILoggingEvent> {
     private static final int DEBUG_VERBOSITY = 4;
@@ -23,6 +25,7 @@ public final class KubernetesLogFormatter extends JsonWriterStructuredLogFormatt
         // Milliseconds since the epoch, with microseconds as the fraction.
         members.add("ts",
                 event -> BigDecimal.valueOf(event.getTimeStamp() * 1000 + event.getNanoseconds() / 1000 % 1000, 3));
+        members.applyingValueProcessor(JsonWriter.ValueProcessor.of(String.class, UrlPasswords::mask));
         members.add("caller", ILoggingEvent::getLoggerName);
         members.add("msg", ILoggingEvent::getFormattedMessage);
         members.add("err", event -> event).when(KubernetesLogFormatter::isError).as(

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.pattern.CompositeConverter;
 
 import io.myriad.files.ControlCharacters;
+import io.myriad.files.UrlPasswords;
 
 /** The conversion words that the default of {@code logging.pattern.console} uses. */
 public final class ServiceLogConverters {
@@ -27,12 +28,12 @@ public final class ServiceLogConverters {
 
     /**
      * {@code %escape(...)}: escapes control characters and indents continuation lines, so that text from a client can
-     * neither forge a log entry nor control the terminal.
+     * neither forge a log entry nor control the terminal. It also hides the passwords of URLs.
      */
     private static final class EscapeConverter extends CompositeConverter<ILoggingEvent> {
         @Override
         protected String transform(ILoggingEvent event, String text) {
-            return ControlCharacters.escapeWithinLines(text.stripTrailing().replace("\n", "\n\t"));
+            return ControlCharacters.escapeWithinLines(UrlPasswords.mask(text).stripTrailing().replace("\n", "\n\t"));
         }
     }
 }

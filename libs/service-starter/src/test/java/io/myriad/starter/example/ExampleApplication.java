@@ -71,8 +71,9 @@ public final class ExampleApplication {
                 throw new IOException("no such file");
             }
             Logger log = LoggerFactory.getLogger(ExampleApplication.class);
-            log.debug("debugging");
-            log.error("two\nlines \u001b[2J", new IllegalStateException("why"));
+            log.debug("debugging https://me:s3cr3t@host");
+            log.error("two\nlines \u001b[2J",
+                    new IllegalStateException("why", new IOException("https://me:s3cr3t@host")));
             log.info("started");
         }
 
