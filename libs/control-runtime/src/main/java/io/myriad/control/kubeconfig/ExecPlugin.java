@@ -3,6 +3,7 @@ package io.myriad.control.kubeconfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -44,9 +45,15 @@ final class ExecPlugin implements RenewedCredentials.Issuer {
             throw exec.invalid("exec: apiVersion " + version + " is not supported; update the plugin's entry to v1");
         }
         String program = exec.required("command");
-        List<String> command = new ArrayList<>(
-                List.of(program.contains("/") ? exec.resolve(program).toString() : program));
-        PluginPolicy.check(command.getFirst(), host);
+        String named = program.contains("/") ? exec.resolve(program).toString() : program;
+        PluginPolicy.check(named, host);
+        // Resolved here, because the JDK's own search would run a program from the working directory.
+        Path found = ProgramPath.find(named, host).orElseThrow(this::notRunnable);
+        if (!found.isAbsolute() && !program.contains("/")) {
+            throw failure("was found relative to the working directory, and is not run. Name it by its path, or remove"
+                    + " relative and empty entries from PATH");
+        }
+        List<String> command = new ArrayList<>(List.of(found.toAbsolutePath().toString()));
         command.addAll(exec.texts("args"));
         boolean interactive = isInteractive(exec);
         this.builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -118,10 +125,7 @@ final class ExecPlugin implements RenewedCredentials.Issuer {
         try {
             process = builder.start();
         } catch (IOException e) {
-            throw failure("cannot be run. "
-                    + (exec.isSet("installHint")
-                            ? ControlCharacters.escape(exec.text("installHint").strip().replaceAll("\\s+", " "))
-                            : "Is it installed?"));
+            throw notRunnable();
         }
         CompletableFuture.delayedExecutor(RUN_LIMIT.toSeconds(), TimeUnit.SECONDS).execute(process::destroyForcibly);
         try (InputStream output = process.getInputStream()) {
@@ -140,6 +144,12 @@ final class ExecPlugin implements RenewedCredentials.Issuer {
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    private IOException notRunnable() {
+        return failure("cannot be run. " + (exec.isSet("installHint")
+                ? ControlCharacters.escape(exec.text("installHint").strip().replaceAll("\\s+", " "))
+                : "Is it installed?"));
     }
 
     private IOException failure(String problem) {

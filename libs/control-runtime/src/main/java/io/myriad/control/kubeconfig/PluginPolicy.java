@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
 
@@ -49,9 +48,6 @@ final class PluginPolicy {
     }
 
     private static String locate(String program, Host host) {
-        return program.contains("/")
-                ? program
-                : Stream.of(host.variable("PATH").split(":", -1)).map(directory -> Path.of(directory, program))
-                        .filter(Files::isExecutable).findFirst().map(Path::toString).orElse(program);
+        return ProgramPath.find(program, host).map(Path::toString).orElse(program);
     }
 }
