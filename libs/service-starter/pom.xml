@@ -60,7 +60,6 @@
     <dependency>
       <groupId>io.myriad</groupId>
       <artifactId>certificates</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>

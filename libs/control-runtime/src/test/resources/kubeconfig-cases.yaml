@@ -24,10 +24,11 @@ server without a scheme: {cluster: {server: "127.0.0.1:@PLAIN@"}, sees: {authori
 server at the unspecified address: {cluster: &any {server: "https://0.0.0.0:@PORT@"}}
 server with an invalid port: {cluster: {server: "https://127.0.0.1:port"}, error: server is not a URL}
 certificate-authority-data: {cluster: {certificate-authority: null, certificate-authority-data: "@CA64@"}}
+certificate-authority after an invalid certificate: {cluster: {certificate-authority: null, certificate-authority-data: "LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0tCkFBQUEKLS0tLS1FTkQgQ0VSVElGSUNBVEUtLS0tLQoK@CA64@"}}
 certificate-authority in both forms: {cluster: {certificate-authority: other.crt, certificate-authority-data: "@CA64@"}, kubectl: fails}
-certificate-authority of others: {cluster: {certificate-authority: other.crt}, error: certification path}
+certificate-authority of others: {cluster: {certificate-authority: other.crt}, error: certificate signed by unknown authority}
 certificate-authority missing: {cluster: {certificate-authority: gone.crt}, error: gone.crt}
-system authorities: {cluster: {certificate-authority: null}, error: certification path}
+system authorities: {cluster: {certificate-authority: null}, error: certificate signed by unknown authority}
 SSL_CERT_FILE: {cluster: {certificate-authority: null}, env: {SSL_CERT_FILE: "@DIR@/ca.crt"}}
 SSL_CERT_DIR: {cluster: {certificate-authority: null}, env: {SSL_CERT_DIR: "@DIR@"}}
 insecure-skip-tls-verify: {cluster: {certificate-authority: null, insecure-skip-tls-verify: true, tls-server-name: wrong.invalid}, sees: {sni: wrong.invalid}}
@@ -136,6 +137,11 @@ exec with provideClusterInfo:
 exec that needs a terminal: {user: {exec: {<<: *plugin, interactiveMode: Always}}, error: needs a terminal}
 exec with an unknown interactiveMode: {user: {exec: {<<: *plugin, interactiveMode: Often}}, error: interactiveMode must be}
 exec without interactiveMode: {user: {exec: {<<: *plugin, interactiveMode: null}}, kubectl: fails}
+exec on the PATH: {user: {exec: {<<: *plugin, command: plugin}}, env: {PATH: "@DIR@:/usr/bin:/bin"}}
+exec on a relative PATH:
+  user: {exec: {<<: *plugin, command: plugin}}
+  env: {PATH: "../../../../../../../../../../../..@DIR@:/usr/bin:/bin"}
+  error: relative to the working directory
 exec with installHint: {user: {exec: {<<: *plugin, command: no-such-plugin, installHint: "Ask\nfor it"}}, error: Ask for it}
 exec and auth-provider: {user: {<<: *exec, auth-provider: {name: oidc, config: *oidc}}, error: cannot have both}
 token precedes exec: {user: {<<: *exec, token: static}, sees: {authorization: Bearer static}}

@@ -8,13 +8,11 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
-import java.util.Collection;
-import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.certificates.AlternativeNames;
 import io.myriad.certificates.CertificateSubject;
 
 /**
@@ -27,9 +25,6 @@ import io.myriad.certificates.CertificateSubject;
  */
 public record CertificateRules(@Nullable Path revocations, Set<String> commonNames, Set<String> hostnames) {
 
-    private static final int DNS_NAME = 2;
-    private static final int IP_ADDRESS = 7;
-
     boolean isEmpty() { return revocations == null && commonNames.isEmpty() && hostnames.isEmpty(); }
 
     /** Throws if the certificate is not accepted. */
@@ -39,7 +34,8 @@ public record CertificateRules(@Nullable Path revocations, Set<String> commonNam
                     "certificate serial " + certificate.getSerialNumber().toString(16) + " revoked");
         }
         if (!commonNames.isEmpty() && !commonNames.contains(commonName(certificate))
-                || !hostnames.isEmpty() && hostnames.stream().noneMatch(host -> isFor(certificate, host))) {
+                || !hostnames.isEmpty()
+                        && hostnames.stream().noneMatch(host -> AlternativeNames.cover(certificate, host))) {
             throw new CertificateException("client certificate authentication failed");
         }
     }
@@ -60,22 +56,6 @@ public record CertificateRules(@Nullable Path revocations, Set<String> commonNam
             return CertificateSubject.of(certificate).commonName();
         } catch (IllegalArgumentException unreadable) {
             return null;
-        }
-    }
-
-    /** Whether a certificate is valid for a host. As in RFC 6125, a wildcard matches one label. */
-    private static boolean isFor(X509Certificate certificate, String host) {
-        try {
-            Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-            String wanted = host.toLowerCase(Locale.ROOT);
-            String wildcard = "*" + wanted.substring(Math.max(0, wanted.indexOf('.')));
-            return names != null && names.stream().anyMatch(name -> {
-                String value = String.valueOf(name.get(1)).toLowerCase(Locale.ROOT);
-                return name.get(0).equals(IP_ADDRESS) && value.equals(wanted)
-                        || name.get(0).equals(DNS_NAME) && (value.equals(wanted) || value.equals(wildcard));
-            });
-        } catch (CertificateException e) {
-            return false;
         }
     }
 }

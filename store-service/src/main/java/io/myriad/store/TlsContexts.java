@@ -3,12 +3,10 @@ package io.myriad.store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import javax.net.ssl.X509ExtendedTrustManager;
 
 import io.netty.handler.codec.http2.Http2SecurityUtil;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
@@ -23,7 +21,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.certificates.CredentialChain;
-import io.myriad.certificates.PemKeys;
 import io.myriad.certificates.Reloaded;
 import io.myriad.certificates.TrustedAuthorities;
 
@@ -68,7 +65,7 @@ final class TlsContexts {
         return files.selfSigned()
                 ? build(files, rules, false, builder -> builder.trustManager(InsecureTrustManagerFactory.INSTANCE)
                         .endpointIdentificationAlgorithm(null))
-                : build(files, rules, false, builder -> builder.endpointIdentificationAlgorithm("HTTPS"));
+                : build(files, rules, false, builder -> builder);
     }
 
     private static Reloaded<SslContext> build(TlsFiles files, TlsRules rules, boolean server,
@@ -95,13 +92,12 @@ final class TlsContexts {
                     ? SslContextBuilder.forServer(own.privateKey(), own.chain())
                     : SslContextBuilder.forClient().keyManager(own.privateKey(), own.chain()))
                     .keyStoreType(KEY_STORE_TYPE);
-            if (authorities != null) {
-                builder.trustManager(new RestrictedTrust(trust(authorities), allowed));
-                if (server) {
-                    // As in etcd, also without --client-cert-auth, which only decides whether the common name is a user
-                    // name.
-                    builder.clientAuth(ClientAuth.REQUIRE);
-                }
+            if (authorities != null || !server) {
+                builder.trustManager(new RestrictedTrust(TrustedAuthorities.read(authorities), allowed));
+            }
+            if (authorities != null && server) {
+                // As in etcd, also without --client-cert-auth, which only decides whether the common name is a user name.
+                builder.clientAuth(ClientAuth.REQUIRE);
             }
             SslContextBuilder complete = more.apply(builder).protocols(rules.protocols());
             if (!rules.ciphers().isEmpty()) {
@@ -110,14 +106,6 @@ final class TlsContexts {
             return complete.build();
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException("failed to load certificate " + certificate + " and key " + key + ": " + reasonOf(e));
-        }
-    }
-
-    private static X509ExtendedTrustManager trust(Path authorities) throws IOException {
-        try {
-            return TrustedAuthorities.of(PemKeys.readCertificates(authorities));
-        } catch (GeneralSecurityException e) {
-            throw new IOException("failed to load trusted CA certificates from " + authorities + ": " + e.getMessage());
         }
     }
 

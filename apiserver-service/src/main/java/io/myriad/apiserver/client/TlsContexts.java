@@ -1,18 +1,20 @@
 package io.myriad.apiserver.client;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.util.Base64;
 import java.util.function.Consumer;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.cache.Caches;
+import io.myriad.certificates.TrustedAuthorities;
 
 /** Keeps one TLS context per server name and certificate authorities, so that sessions are reused. Thread-safe. */
 public final class TlsContexts {
@@ -41,13 +43,22 @@ public final class TlsContexts {
     static SSLContext create(HttpsClients.Server server, @Nullable KeyManager credential,
             Consumer<X509Certificate[]> seen) throws IOException {
         try {
+            if (server.verified()) {
+                return authorities(server.authorities()).withServerName(server.host()).withObserver(seen)
+                        .context(credential);
+            }
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(credential == null ? null : new KeyManager[]{credential}, server.verified()
-                    ? new TrustManager[]{ServerNameTrustManager.of(server.authorities(), server.host(), seen)}
-                    : InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+            context.init(credential == null ? null : new KeyManager[]{credential},
+                    InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException("invalid certificates: " + e.getMessage(), e);
         }
+    }
+
+    private static TrustedAuthorities authorities(String base64) throws GeneralSecurityException {
+        return base64.isEmpty()
+                ? TrustedAuthorities.ofSystem()
+                : TrustedAuthorities.parse(new String(Base64.getDecoder().decode(base64), StandardCharsets.ISO_8859_1));
     }
 }

@@ -9,7 +9,6 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /** A blocking connection to a backend. {@link #close} may be called from any thread, and never blocks. */
@@ -63,10 +62,6 @@ final class BackendConnection implements AutoCloseable {
         if (tls != null) {
             SSLSocket secure = (SSLSocket) tls.getSocketFactory().createSocket(tcp, backend.host(),
                     backend.address().getPort(), true);
-            SSLParameters parameters = secure.getSSLParameters();
-            // Only the JDK's trust managers use this setting; ours verify a configured name or nothing.
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            secure.setSSLParameters(parameters);
             secure.setSoTimeout(millis(HANDSHAKE_TIMEOUT));
             secure.startHandshake();
             socket = secure;

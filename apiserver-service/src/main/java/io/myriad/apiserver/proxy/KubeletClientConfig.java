@@ -12,9 +12,9 @@ import javax.net.ssl.TrustManager;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.certificates.PemKeys;
 import io.myriad.certificates.ReloadingKeyManager;
 import io.myriad.certificates.TrustedAuthorities;
+import io.myriad.files.TextFile;
 
 /**
  * How to connect to kubelets.
@@ -46,7 +46,7 @@ public record KubeletClientConfig(@Nullable Path authorities, @Nullable Path cer
                     trust(verified), null);
             return tls;
         } catch (GeneralSecurityException e) {
-            throw new IOException("invalid certificates: " + e.getMessage(), e);
+            throw new IOException(authorities + " " + e.getMessage(), e);
         }
     }
 
@@ -54,6 +54,6 @@ public record KubeletClientConfig(@Nullable Path authorities, @Nullable Path cer
         if (authorities == null || !verified) {
             return InsecureTrustManagerFactory.INSTANCE.getTrustManagers();
         }
-        return new TrustManager[]{TrustedAuthorities.of(PemKeys.readCertificates(authorities))};
+        return new TrustManager[]{TrustedAuthorities.parse(TextFile.readAscii(authorities))};
     }
 }

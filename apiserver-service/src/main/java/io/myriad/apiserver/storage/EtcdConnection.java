@@ -1,6 +1,5 @@
 package io.myriad.apiserver.storage;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.certificates.ReloadingKeyManager;
+import io.myriad.certificates.TrustedAuthorities;
 
 /**
  * The connection settings of the store: {@code --etcd-servers}, {@code --etcd-cafile}, {@code --etcd-certfile},
@@ -24,7 +24,7 @@ import io.myriad.certificates.ReloadingKeyManager;
  *
  * @param endpoints at least one client URL, all {@code http} or all {@code https}; or a single
  *         {@code in-process://HOST:PORT} for a store in this JVM that listens on that address
- * @param caFile the CA bundle in PEM; null for the JVM's default
+ * @param caFile the CA bundle in PEM; null for the system's CAs
  * @param certificateFile the client certificate chain in PEM, or null
  * @param keyFile the client's private key in PEM, or null
  * @param requestTimeoutMillis the request timeout, including the wait for a connection
@@ -108,21 +108,10 @@ public record EtcdConnection(List<URI> endpoints, @Nullable Path caFile, @Nullab
         if (!isSecure(endpoints.getFirst())) {
             return builder.usePlaintext().build();
         }
-        SslContextBuilder tls = GrpcSslContexts.forClient();
-        if (caFile != null) {
-            tls.trustManager(readable(caFile));
-        }
+        SslContextBuilder tls = GrpcSslContexts.forClient().trustManager(TrustedAuthorities.read(caFile));
         if (certificateFile != null && keyFile != null) {
             tls.keyManager(ReloadingKeyManager.read(certificateFile, keyFile));
         }
         return builder.sslContext(tls.build()).build();
-    }
-
-    private static File readable(Path path) throws IOException {
-        File file = path.toFile();
-        if (!file.canRead()) {
-            throw new IOException("failed to read " + path);
-        }
-        return file;
     }
 }

@@ -49,11 +49,10 @@ public final class ActuatorProbe implements Probe {
     public ActuatorProbe(List<String> actuators, String serverName, Credentials credentials) {
         this.targets = actuators.stream().map(ActuatorProbe::target).toList();
         this.byAddress = !serverName.isEmpty();
-        // The JDK verifies certificates against this name in URLs with an IP address.
         SSLParameters tls = new SSLParameters();
         tls.setServerNames(byAddress ? List.of(new SNIHostName(serverName)) : List.of());
         this.http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY)
-                .sslContext(credentials.tls()).sslParameters(tls).connectTimeout(TIMEOUT).build();
+                .sslContext(credentials.tls(serverName)).sslParameters(tls).connectTimeout(TIMEOUT).build();
     }
 
     private static Target target(String text) {

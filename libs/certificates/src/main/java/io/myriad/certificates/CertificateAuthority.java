@@ -10,17 +10,13 @@ import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.Date;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
@@ -232,16 +228,7 @@ public final class CertificateAuthority {
 
     /** Whether a certificate's subject alternative names include all these DNS names and IP address literals. */
     public static boolean names(X509Certificate certificate, List<String> hosts) {
-        try {
-            Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-            Set<Object> known = new HashSet<>();
-            if (names != null) {
-                names.forEach(name -> known.add(name.get(1)));
-            }
-            return hosts.stream().allMatch(host -> known.contains(literal(host).orElse(host)));
-        } catch (CertificateParsingException e) {
-            return false;
-        }
+        return hosts.stream().allMatch(host -> AlternativeNames.cover(certificate, host));
     }
 
     private static GeneralName alternativeName(String host) {

@@ -142,15 +142,30 @@ public final class PemKeys {
      * @throws GeneralSecurityException if there is none
      */
     public static List<X509Certificate> parseCertificates(String text) throws GeneralSecurityException {
+        return certificates(text, false);
+    }
+
+    /** Like {@link #parseCertificates}, but skips invalid certificates unless there are no others. */
+    static List<X509Certificate> parseValidCertificates(String text) throws GeneralSecurityException {
+        return certificates(text, true);
+    }
+
+    private static List<X509Certificate> certificates(String text, boolean skipsInvalid)
+            throws GeneralSecurityException {
         List<X509Certificate> certificates = new ArrayList<>();
-        try {
-            for (Matcher block = BLOCK.matcher(text); block.find();) {
-                if (block.group(1).endsWith("CERTIFICATE")) {
+        Exception invalid = null;
+        for (Matcher block = BLOCK.matcher(text); block.find();) {
+            try {
+                // As in Go, OpenSSL's TRUSTED CERTIFICATE does not count: its restrictions would be lost.
+                if (block.group(1).equals("CERTIFICATE")) {
                     certificates.add(Pem.parseCertificate(decoded(block)));
                 }
+            } catch (CertificateException | IllegalArgumentException e) {
+                invalid = e;
             }
-        } catch (CertificateException | IllegalArgumentException e) {
-            throw new GeneralSecurityException("contains an invalid certificate", e);
+        }
+        if (invalid != null && (!skipsInvalid || certificates.isEmpty())) {
+            throw new GeneralSecurityException("contains an invalid certificate", invalid);
         }
         if (certificates.isEmpty()) {
             throw new GeneralSecurityException("contains no certificate");

@@ -5,7 +5,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.Credential;
 import io.myriad.certificates.CredentialChain;
+import io.myriad.certificates.Pem;
 import io.myriad.certificates.SingleKeyManager;
 import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.testing.ActuatorClient;
@@ -43,6 +46,9 @@ final class ManagementTlsTest {
         authority.credential().write(pki.resolve("ca.crt"), pki.resolve("ca.key"));
         authority.issueServer("component", List.of(ADDRESS)).write(pki.resolve("component.crt"),
                 pki.resolve("component.key"));
+        Credential premature = CertificateAuthority
+                .create("premature", InstantSource.offset(InstantSource.system(), Duration.ofDays(9))).credential();
+        Files.writeString(pki.resolve("ca.crt"), Pem.encode(premature.certificate()), StandardOpenOption.APPEND);
         Credential stranger = CertificateAuthority.create("other", InstantSource.system()).issueClient("prometheus",
                 List.of("system:monitoring"));
 
@@ -53,6 +59,9 @@ final class ManagementTlsTest {
             assertThat(get("https", authority.issueClient("system:monitoring", List.of("system:nodes"))))
                     .isEqualTo(403);
             assertThatThrownBy(() -> get("https", stranger)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> get("https", CertificateAuthority.of(premature, InstantSource.system())
+                    .issueClient("prometheus", List.of("system:monitoring")))).as("the CA is not yet valid")
+                    .isInstanceOf(IOException.class);
             assertThatThrownBy(() -> get("https")).isInstanceOf(IOException.class);
             assertThatThrownBy(() -> get("http")).isInstanceOf(IOException.class);
             assertThat(new ActuatorClient(port).status("health/readiness")).as("on the loopback address")

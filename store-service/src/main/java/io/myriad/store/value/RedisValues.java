@@ -1,6 +1,7 @@
 package io.myriad.store.value;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,8 @@ import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.resource.ClientResources;
 import io.netty.resolver.DefaultAddressResolverGroup;
 import org.jspecify.annotations.Nullable;
+
+import io.myriad.certificates.TrustedAuthorities;
 
 /**
  * Stores values in a server that speaks the Redis protocol (RESP2), such as Redis, Valkey, Tair or a proxy.
@@ -170,11 +173,14 @@ public final class RedisValues implements ExternalValues {
     }
 
     private static ClientOptions clientOptions(ValueStoreOptions options, RedisTimeouts timeouts) {
-        SslOptions.Builder tls = SslOptions.builder().jdkSslProvider();
-        Path authorities = options.authorities();
-        if (authorities != null) {
-            tls.trustManager(authorities.toFile());
-        }
+        // Lettuce builds the TLS context for each connection, so a replaced file takes effect.
+        SslOptions.Builder tls = SslOptions.builder().jdkSslProvider().sslContext(context -> {
+            try {
+                context.trustManager(TrustedAuthorities.read(options.authorities()));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
         Path certificate = options.certificate();
         Path key = options.key();
         if (certificate != null && key != null) {

@@ -23,12 +23,12 @@ final class IssuerClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final long MAX_DOCUMENT_BYTES = 1 << 20;
 
-    private final @Nullable SSLContext tls;
+    private final SSLContext tls;
     /** The HTTP client, created lazily because it starts a thread. */
     private @Nullable HttpClient client;
 
-    /** @param tls the TLS context that trusts the issuer, or null for the JVM's certificate authorities */
-    IssuerClient(@Nullable SSLContext tls) {
+    /** @param tls the TLS context that trusts the issuer */
+    IssuerClient(SSLContext tls) {
         this.tls = tls;
     }
 
@@ -70,9 +70,8 @@ final class IssuerClient {
 
     private synchronized HttpClient client() {
         if (client == null) {
-            HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(TIMEOUT)
-                    .followRedirects(HttpClient.Redirect.NORMAL);
-            client = (tls == null ? builder : builder.sslContext(tls)).build();
+            client = HttpClient.newBuilder().connectTimeout(TIMEOUT).followRedirects(HttpClient.Redirect.NORMAL)
+                    .sslContext(tls).build();
         }
         return client;
     }

@@ -6,7 +6,6 @@ import java.util.Set;
 import javax.net.ssl.SSLContext;
 
 import com.nimbusds.jose.JWSAlgorithm;
-import org.jspecify.annotations.Nullable;
 
 import io.myriad.cel.admission.AdmissionExpression;
 
@@ -24,10 +23,10 @@ record JwtSettings(Issuer issuer, Map<String, String> requiredClaims, List<Rule>
      * A token issuer and the accepted audiences.
      *
      * @param discovery the URL of its discovery document
-     * @param tls the TLS context that trusts it, or null for the JVM's certificate authorities
+     * @param tls the TLS context that trusts it
      * @param audiences a token must have one of these audiences
      */
-    record Issuer(String url, String discovery, @Nullable SSLContext tls, Set<String> audiences,
+    record Issuer(String url, String discovery, SSLContext tls, Set<String> audiences,
             Set<JWSAlgorithm> algorithms) {}
 
     /** A CEL validation rule, and the message that is logged if it fails. */

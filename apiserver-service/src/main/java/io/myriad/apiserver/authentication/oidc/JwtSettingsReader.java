@@ -3,7 +3,6 @@ package io.myriad.apiserver.authentication.oidc;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,10 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 
 import com.nimbusds.jose.JWSAlgorithm;
-import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.config.ConfigNode;
@@ -116,16 +113,13 @@ final class JwtSettingsReader {
         return given.uniqueText(seen);
     }
 
-    private static @Nullable SSLContext tls(ConfigNode authorities) {
+    private static SSLContext tls(ConfigNode authorities) {
         String pem = authorities.text();
         if (pem.isEmpty()) {
-            return null;
+            return TrustedAuthorities.ofSystem().context(null);
         }
         try {
-            List<X509Certificate> certificates = PemKeys.parseCertificates(pem);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[]{TrustedAuthorities.of(certificates)}, null);
-            return context;
+            return TrustedAuthorities.of(PemKeys.parseCertificates(pem)).context(null);
         } catch (GeneralSecurityException e) {
             throw authorities.invalid("must be certificates in PEM: " + e.getMessage());
         }

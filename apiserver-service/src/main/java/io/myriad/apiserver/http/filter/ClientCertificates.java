@@ -1,35 +1,25 @@
 package io.myriad.apiserver.http.filter;
 
-import java.security.GeneralSecurityException;
-import java.security.cert.CertPathBuilder;
-import java.security.cert.CertStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateParsingException;
-import java.security.cert.CollectionCertStoreParameters;
-import java.security.cert.PKIXBuilderParameters;
-import java.security.cert.PKIXCertPathBuilderResult;
-import java.security.cert.TrustAnchor;
-import java.security.cert.X509CertSelector;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Date;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 import com.github.benmanes.caffeine.cache.Cache;
 
 import io.myriad.api.cache.Caches;
+import io.myriad.certificates.CertificateVerifier;
 
 /**
- * Verifies client certificates against the certificate authorities, including their extended key usage. A valid result is
- * cached until a certificate expires or the CAs change, since nothing is revoked; an invalid one for a minute.
+ * Verifies the certificate chains of clients. A valid result is cached until a certificate expires or the CAs change,
+ * since nothing is revoked; an invalid one for a minute.
  */
 public final class ClientCertificates {
-    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
-    private static final String ANY_PURPOSE = "2.5.29.37.0";
-    private static final int MAX_CACHED = 20_000;
+    /** The encoded size of the cached chains: enough for 20,000 nodes. Clients choose the size of their chains. */
+    private static final int MAX_CACHED_BYTES = 16 << 20;
     private static final long INVALID_MILLIS = 60_000;
 
     /** A result, and the period for which it holds. It holds for no earlier time, in case the clock is set back. */
@@ -44,11 +34,19 @@ public final class ClientCertificates {
     }
 
     /** A set of CAs with its cached verification results, which are discarded when the CAs change. */
-    private record Trust(List<X509Certificate> authorities, Set<TrustAnchor> anchors,
-            Cache<X509Certificate, Result> cache) {
+    private record Trust(List<X509Certificate> authorities, CertificateVerifier verifier,
+            Cache<List<X509Certificate>, Result> cache) {
         static Trust in(List<X509Certificate> authorities) {
-            return new Trust(authorities, authorities.stream().map(authority -> new TrustAnchor(authority, null))
-                    .collect(Collectors.toUnmodifiableSet()), Caches.withMaximumSize(MAX_CACHED));
+            return new Trust(authorities, new CertificateVerifier(authorities), Caches.withMaximumWeight(
+                    MAX_CACHED_BYTES, (chain, _) -> chain.stream().mapToInt(Trust::encodedSize).sum()));
+        }
+
+        private static int encodedSize(X509Certificate certificate) {
+            try {
+                return certificate.getEncoded().length;
+            } catch (CertificateEncodingException e) {
+                throw new IllegalArgumentException(e);
+            }
         }
     }
 
@@ -77,48 +75,25 @@ public final class ClientCertificates {
     /** Whether the chain, leaf first, is currently valid and issued by one of the CAs. */
     boolean verify(List<X509Certificate> chain) {
         Trust current = trust();
-        if (chain.isEmpty() || current.anchors.isEmpty()) {
+        if (chain.isEmpty() || current.authorities.isEmpty()) {
             return false;
         }
         long now = clock.millis();
-        Cache<X509Certificate, Result> remembered = current.cache;
-        Result known = remembered.getIfPresent(chain.getFirst());
+        Result known = current.cache.getIfPresent(chain);
         if (known != null && known.isFresh(now)) {
             return known.valid();
         }
-        Result result = build(chain, current.anchors, now);
-        remembered.put(chain.getFirst(), result);
+        Result result = verify(chain, current.verifier, now);
+        current.cache.put(List.copyOf(chain), result);
         return result.valid();
     }
 
-    /** Whether the extended key usage allows client authentication. This also applies to CA certificates. */
-    private static boolean isForClients(X509Certificate certificate) throws CertificateParsingException {
-        List<String> purposes = certificate.getExtendedKeyUsage();
-        return purposes == null || purposes.contains(CLIENT_AUTH) || purposes.contains(ANY_PURPOSE);
-    }
-
-    private static Result build(List<X509Certificate> chain, Set<TrustAnchor> anchors, long nowMillis) {
+    private static Result verify(List<X509Certificate> chain, CertificateVerifier verifier, long nowMillis) {
         try {
-            X509CertSelector leaf = new X509CertSelector();
-            leaf.setCertificate(chain.getFirst());
-            PKIXBuilderParameters parameters = new PKIXBuilderParameters(anchors, leaf);
-            parameters.addCertStore(
-                    CertStore.getInstance("Collection", new CollectionCertStoreParameters(chain)));
-            parameters.setRevocationEnabled(false);
-            parameters.setDate(new Date(nowMillis));
-            PKIXCertPathBuilderResult result = (PKIXCertPathBuilderResult) CertPathBuilder.getInstance("PKIX")
-                    .build(parameters);
-            long untilMillis = chain.getFirst().getNotAfter().getTime();
-            for (Certificate certificate : result.getCertPath().getCertificates()) {
-                if (!isForClients((X509Certificate) certificate)) {
-                    return Result.invalid(nowMillis);
-                }
-                untilMillis = Math.min(untilMillis, ((X509Certificate) certificate).getNotAfter().getTime());
-            }
-            return isForClients(result.getTrustAnchor().getTrustedCert())
-                    ? new Result(true, nowMillis, untilMillis)
-                    : Result.invalid(nowMillis);
-        } catch (GeneralSecurityException e) {
+            return new Result(true, nowMillis,
+                    verifier.verify(chain, CertificateVerifier.Usage.CLIENT, Instant.ofEpochMilli(nowMillis)).stream()
+                            .mapToLong(certificate -> certificate.getNotAfter().getTime()).min().orElseThrow());
+        } catch (CertificateException e) {
             return Result.invalid(nowMillis);
         }
     }

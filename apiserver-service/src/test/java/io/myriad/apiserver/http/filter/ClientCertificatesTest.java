@@ -67,6 +67,17 @@ class ClientCertificatesTest {
     }
 
     @Test
+    void aResultHoldsOnlyForTheSameIntermediates() throws Exception {
+        List<X509Certificate> roots = List.of(certificate("CN=root", "CN=root", true, "-"));
+        ClientCertificates certificates = new ClientCertificates(() -> roots, InstantSource.fixed(NOW));
+        X509Certificate leaf = certificate("CN=x", "CN=between", false, "client");
+
+        assertThat(certificates.verify(List.of(leaf))).isFalse();
+        assertThat(certificates.verify(List.of(leaf, certificate("CN=between", "CN=root", true, "-")))).isTrue();
+        assertThat(certificates.verify(List.of(leaf))).isFalse();
+    }
+
+    @Test
     void aWrongClockIsForgottenWithItsResults() throws Exception {
         List<X509Certificate> chain = List.of(certificate("CN=x", "CN=root", false, "client"));
         List<X509Certificate> roots = List.of(certificate("CN=root", "CN=root", true, "-"));

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,9 +14,10 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import org.jspecify.annotations.Nullable;
 
+import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.control.client.ClientOptions;
+import io.myriad.control.client.Credentials;
 import io.myriad.control.http.Relay;
 import io.myriad.local.kubeconfig.UserKubeconfig;
 import io.myriad.terminal.UserError;
@@ -30,14 +30,17 @@ public final class HostCluster implements AutoCloseable {
 
     private final KubernetesClient client;
     private final String server;
-    private final @Nullable Relay relay;
+    private final Relay relay;
 
-    private HostCluster(Config config, String server, @Nullable Relay relay) {
-        this.server = server;
-        this.relay = relay;
-        config.setUserAgent("myriad");
-        config.setRequestRetryBackoffLimit(RETRIES_MAX);
-        client = new KubernetesClientBuilder().withConfig(config).build();
+    /** fabric8 connects through a {@link Relay}, since it lacks several settings of kubeconfigs, and Go's rules for certificates. */
+    private HostCluster(ClientOptions options, String namespace) {
+        URI url = options.servers().getFirst();
+        server = url.toString();
+        relay = new Relay(url, options.credentials().trust(), options.route(), options.credentials()::authenticate);
+        client = new KubernetesClientBuilder().withConfig(new ConfigBuilder(Config.empty()).withMasterUrl(relay.url())
+                .withOauthToken(relay.token()).withHttp2Disable(true).withUserAgent("myriad")
+                .withRequestTimeout((int) options.requestTimeoutMillis()).withRequestRetryBackoffLimit(RETRIES_MAX)
+                .withNamespace(namespace).build()).build();
     }
 
     /**
@@ -59,15 +62,15 @@ public final class HostCluster implements AutoCloseable {
 
     /** Returns the namespace of the directory with a pod's {@code token}, {@code ca.crt} and {@code namespace}. */
     static HostCluster ofServiceAccount(String server, Path directory) throws IOException {
-        return new HostCluster(new ConfigBuilder(Config.empty()).withMasterUrl(server)
-                .withCaCertData(Base64.getEncoder().encodeToString(Files.readAllBytes(directory.resolve("ca.crt"))))
-                .withOauthToken(Files.readString(directory.resolve("token")).strip())
-                .withNamespace(Files.readString(directory.resolve("namespace")).strip()).build(), server, null);
+        String token = Files.readString(directory.resolve("token")).strip();
+        Credentials credentials = new Credentials(() -> null, TrustedAuthorities.read(directory.resolve("ca.crt")),
+                () -> token);
+        return new HostCluster(ClientOptions.of(List.of(URI.create(server)), credentials, "myriad"),
+                Files.readString(directory.resolve("namespace")).strip());
     }
 
     /**
-     * Returns a namespace of a context in the user's kubeconfig files. fabric8 connects through a {@link Relay}, since
-     * it lacks several of their settings.
+     * Returns a namespace of a context in the user's kubeconfig files.
      *
      * @param context empty for the current context
      * @param namespace empty for the context's namespace
@@ -76,14 +79,7 @@ public final class HostCluster implements AutoCloseable {
     public static HostCluster ofKubeconfig(List<Path> files, String context, String namespace) throws IOException {
         ClientOptions options = UserKubeconfig.read(files, context, "myriad");
         String chosen = namespace.isEmpty() ? UserKubeconfig.context(files, context).namespace() : namespace;
-        URI server = options.servers().getFirst();
-        Relay relay = new Relay(server, options.credentials().trust(), options.route(),
-                options.credentials()::authenticate);
-        return new HostCluster(
-                new ConfigBuilder(Config.empty()).withMasterUrl(relay.url()).withOauthToken(relay.token())
-                        .withHttp2Disable(true).withRequestTimeout((int) options.requestTimeoutMillis())
-                        .withNamespace(chosen).build(),
-                server.toString(), relay);
+        return new HostCluster(options, chosen);
     }
 
     public String server() {
@@ -122,8 +118,6 @@ public final class HostCluster implements AutoCloseable {
     @Override
     public void close() {
         client.close();
-        if (relay != null) {
-            relay.close();
-        }
+        relay.close();
     }
 }

@@ -18,6 +18,7 @@ import io.netty.channel.ChannelOption;
 
 import io.myriad.certificates.CredentialChain;
 import io.myriad.certificates.SingleKeyManager;
+import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.cli.installation.Installation;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceKind;
@@ -77,7 +78,7 @@ final class StoreClient implements AutoCloseable {
                 address.getPort(), TlsChannelCredentials.newBuilder()
                         .keyManager(SingleKeyManager.of(CredentialChain.read(pki.certificate(Pki.Identity.STORE_CLIENT),
                                 pki.key(Pki.Identity.STORE_CLIENT))))
-                        .trustManager(pki.certificate(Pki.Authority.STORE).toFile()).build())
+                        .trustManager(TrustedAuthorities.read(pki.certificate(Pki.Authority.STORE))).build())
                 // The command's default allocator is unpooled, and would allocate a direct buffer for each TLS record.
                 .withOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                 .proxyDetector(target -> null).build());

@@ -25,7 +25,7 @@ import io.myriad.control.http.Relay;
  *
  * @param identity supplies the client certificate and key, or null if there is none; a new instance signals rotation,
  *         which replaces the connections
- * @param trust verifies server certificates; null for the JDK's default CAs
+ * @param trust verifies server certificates; null for the system's CAs
  * @param bearerToken supplies the token for each request, or null if there is none; never logged
  * @param headers alternating names and values of the headers for basic authentication and impersonation
  */
@@ -87,7 +87,7 @@ public record Credentials(Supplier<@Nullable CredentialChain> identity, @Nullabl
     /**
      * Builds a TLS context from PEM data, for servers other than the API server.
      *
-     * @param authorities the trusted CAs, or null for the JDK's defaults
+     * @param authorities the trusted CAs, or null for the system's
      * @param anyServer whether to skip server certificate verification
      * @param certificate the client certificate, or null
      */
@@ -100,11 +100,19 @@ public record Credentials(Supplier<@Nullable CredentialChain> identity, @Nullabl
 
     /** Builds a TLS context for HTTP clients other than {@link ApiClient}. */
     public SSLContext tls() {
+        return tls("");
+    }
+
+    /** Like {@link #tls()}, and verifies servers against this name instead of their host, unless it is empty. */
+    public SSLContext tls(String serverName) {
+        TrustManager servers = trust == null ? TrustedAuthorities.ofSystem() : trust;
         CredentialChain own = identity.get();
         try {
             SSLContext tls = SSLContext.getInstance("TLS");
             tls.init(own == null ? null : new KeyManager[]{SingleKeyManager.of(own)},
-                    trust == null ? null : new TrustManager[]{trust}, new SecureRandom());
+                    new TrustManager[]{
+                            servers instanceof TrustedAuthorities named ? named.withServerName(serverName) : servers},
+                    new SecureRandom());
             return tls;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("TLS is not available", e);
@@ -119,9 +127,9 @@ public record Credentials(Supplier<@Nullable CredentialChain> identity, @Nullabl
                 : new CredentialChain(PemKeys.parsePrivateKey(text(key)), PemKeys.parseCertificates(text(certificate)));
     }
 
-    /** Returns a trust manager for PEM CA certificates, or null, meaning the JDK's defaults, if there are none. */
+    /** Returns a trust manager for PEM CA certificates, or null, meaning the system's CAs, if there are none. */
     public static @Nullable TrustManager trust(byte @Nullable [] authorities) throws GeneralSecurityException {
-        return authorities == null ? null : TrustedAuthorities.of(PemKeys.parseCertificates(text(authorities)));
+        return authorities == null ? null : TrustedAuthorities.parse(text(authorities));
     }
 
     private static String text(byte[] pem) {

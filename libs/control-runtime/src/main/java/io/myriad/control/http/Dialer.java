@@ -20,7 +20,6 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +31,8 @@ final class Dialer {
     private final URI server;
     private final Authority target;
     private final Route route;
-    private final @Nullable SslContext tls;
-    private final @Nullable SslContext proxyTls;
+    private final @Nullable ClientTls tls;
+    private final @Nullable ClientTls proxyTls;
     private final Set<InetSocketAddress> unreachable;
 
     /**
@@ -41,7 +40,7 @@ final class Dialer {
      * @param proxyTls the TLS context of an HTTPS proxy, or null
      * @param unreachable the addresses to which connecting has failed; shared by the dialers of a client
      */
-    Dialer(URI server, Route route, @Nullable SslContext tls, @Nullable SslContext proxyTls,
+    Dialer(URI server, Route route, @Nullable ClientTls tls, @Nullable ClientTls proxyTls,
             Set<InetSocketAddress> unreachable) {
         this.server = server;
         this.target = Authority.of(server);
@@ -120,9 +119,10 @@ final class Dialer {
         return tlsHandler(Objects.requireNonNull(tls), channel, target);
     }
 
-    private SslHandler tlsHandler(SslContext context, Channel channel, Authority peer) {
+    private SslHandler tlsHandler(ClientTls settings, Channel channel, Authority peer) {
         String name = route.serverName().isEmpty() ? peer.host() : route.serverName();
-        SslHandler handler = context.newHandler(channel.alloc(), name, peer.port());
+        SslHandler handler = settings.context().newHandler(channel.alloc(), name, peer.port());
+        handler.handshakeFuture().addListener(ended -> settings.handshakeEnded(handler));
         if (SINGLE_LABEL.matcher(route.serverName()).matches()) {
             SSLParameters parameters = handler.engine().getSSLParameters();
             parameters.setServerNames(List.of(new SNIHostName(name)));

@@ -2,10 +2,10 @@ package io.myriad.control.http;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.security.interfaces.EdECKey;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 
@@ -13,16 +13,11 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.handler.ssl.ApplicationProtocolConfig;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.certificates.CredentialChain;
-import io.myriad.certificates.HttpTls;
-import io.myriad.certificates.SingleKeyManager;
+import io.myriad.certificates.TrustedAuthorities;
 
 /** Opens connections to servers. */
 public final class Network {
@@ -33,21 +28,22 @@ public final class Network {
                 new DefaultThreadFactory("api-client-io", true), NioIoHandler.newFactory());
     }
 
-    private record Tls(@Nullable CredentialChain identity, SslContext context) {}
+    private record Tls(@Nullable CredentialChain identity, ClientTls context) {}
 
-    private final @Nullable TrustManager trust;
+    private final TrustManager trust;
     private final Route route;
     private final Executor threads;
     private final Set<InetSocketAddress> unreachable = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean needsJdkTls = new AtomicBoolean();
     private @Nullable Tls tls;
 
     /**
-     * @param trust verifies server certificates; null for the JDK's default CAs
+     * @param trust verifies server certificates; null for the system's CAs
      * @param threads runs receivers, which may block
      */
     public Network(@Nullable TrustManager trust, Route route, Executor threads) {
         this.route = route;
-        this.trust = trust;
+        this.trust = trust == null ? TrustedAuthorities.ofSystem() : trust;
         this.threads = threads;
     }
 
@@ -71,7 +67,7 @@ public final class Network {
     /** As in client-go, an HTTPS proxy is verified with the server's TLS settings. */
     Dialer dialer(URI server, @Nullable CredentialChain identity, boolean http2) throws SSLException {
         Proxy proxy = route.proxy();
-        SslContext serverTls = null;
+        ClientTls serverTls = null;
         if (server.getScheme().equals("https")) {
             serverTls = http2 ? tls(identity) : http1Tls(identity);
         }
@@ -79,31 +75,17 @@ public final class Network {
                 proxy != null && proxy.protocol() == Proxy.Protocol.HTTPS ? http1Tls(identity) : null, unreachable);
     }
 
-    private SslContext http1Tls(@Nullable CredentialChain identity) throws SSLException {
-        return builder(identity).applicationProtocolConfig(ApplicationProtocolConfig.DISABLED).build();
+    private ClientTls http1Tls(@Nullable CredentialChain identity) throws SSLException {
+        return new ClientTls(trust, identity, false, needsJdkTls);
     }
 
     /** Returns the TLS context that all connections with this identity share. */
-    private synchronized SslContext tls(@Nullable CredentialChain identity) throws SSLException {
+    private synchronized ClientTls tls(@Nullable CredentialChain identity) throws SSLException {
         Tls known = tls;
         if (known == null || known.identity != identity) {
-            known = new Tls(identity, builder(identity).build());
+            known = new Tls(identity, new ClientTls(trust, identity, true, needsJdkTls));
             tls = known;
         }
         return known.context;
-    }
-
-    private SslContextBuilder builder(@Nullable CredentialChain identity) {
-        SslContextBuilder builder = HttpTls.configure(SslContextBuilder.forClient());
-        if (identity != null) {
-            builder.keyManager(SingleKeyManager.of(identity));
-            if (identity.privateKey() instanceof EdECKey) {
-                builder.sslProvider(SslProvider.JDK); // Netty offers only RSA and ECDSA keys to BoringSSL.
-            }
-        }
-        if (trust != null) {
-            builder.trustManager(trust);
-        }
-        return builder;
     }
 }

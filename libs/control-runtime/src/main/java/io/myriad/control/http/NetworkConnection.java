@@ -165,7 +165,9 @@ final class NetworkConnection implements ServerConnection {
         ChannelHandler handshakeErrors = new ChannelInboundHandlerAdapter() {
             @Override
             public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-                failToConnect(cause);
+                if (!ClientTls.isWorthRepeating(handler)) {
+                    failToConnect(cause);
+                }
                 context.close();
             }
         };
@@ -175,6 +177,10 @@ final class NetworkConnection implements ServerConnection {
             if (ended.isSuccess()) {
                 channel.pipeline().remove(handshakeErrors);
                 negotiated(channel, handler.applicationProtocol());
+            } else if (ClientTls.isWorthRepeating(handler) && address != null) {
+                connecting--;
+                channel.close();
+                connect(address);
             } else {
                 connecting--;
                 failToConnect(ended.cause() instanceof ClosedChannelException

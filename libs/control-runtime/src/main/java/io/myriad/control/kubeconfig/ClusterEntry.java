@@ -40,10 +40,19 @@ record ClusterEntry(KubeConfigEntry entry) {
 
     /** Returns the URL without credentials, query and trailing slash. */
     URI server() {
+        return URI.create(origin() + url().getRawPath().replaceFirst("/+$", ""));
+    }
+
+    /** Returns the URL without credentials. */
+    URI endpoint() {
+        URI url = url();
+        return URI.create(origin() + url.getRawPath() + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery()));
+    }
+
+    private String origin() {
         URI url = url();
         String authority = url.getRawAuthority();
-        return URI.create(url.getScheme() + "://" + authority.substring(authority.lastIndexOf('@') + 1)
-                + url.getRawPath().replaceFirst("/+$", ""));
+        return url.getScheme() + "://" + authority.substring(authority.lastIndexOf('@') + 1);
     }
 
     String serverName() {

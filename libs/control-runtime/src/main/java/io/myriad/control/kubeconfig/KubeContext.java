@@ -10,6 +10,7 @@ import javax.net.ssl.TrustManager;
 
 import org.slf4j.LoggerFactory;
 
+import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.control.client.ClientOptions;
 import io.myriad.control.http.Proxy;
 import io.myriad.control.http.Route;
@@ -66,7 +67,8 @@ public final class KubeContext {
         entry.requireComplete();
         return ClientOptions
                 .of(List.of(server),
-                        entry.credentials(cluster, trust == null ? SystemAuthorities.trust(host) : trust, host),
+                        entry.credentials(cluster,
+                                trust == null ? TrustedAuthorities.ofSystem(host.environment()) : trust, host),
                         userAgent)
                 .withRoute(Route.remote(proxy, secure ? cluster.serverName() : "",
                         !cluster.entry().flag("disable-compression")))
@@ -82,21 +84,23 @@ public final class KubeContext {
                 Route.nearby(cluster.proxy().orElse(null), cluster.serverName()));
     }
 
-    /** Keeps the URL as it is, and ignores the settings that the HTTP client of webhooks lacks. */
+    /**
+     * Differs from {@link #forService} in keeping the URL's query and trailing slash. Of two contradictory settings, it
+     * ignores the less secure one, since they must not keep an API server from starting.
+     */
     KubeConfig forWebhook(Host host) throws IOException {
-        KubeConfigEntry direct = ignore(cluster.entry(), "tls-server-name", "proxy-url");
-        if (direct.flag("insecure-skip-tls-verify") && cluster.authorities() != null) {
-            direct = ignore(direct, "insecure-skip-tls-verify");
-        }
-        KubeConfig config = new KubeContext(name, context, new ClusterEntry(direct),
-                ignore(user, "auth-provider", "username", "password", "as", "as-uid", "as-groups", "as-user-extra"))
+        KubeConfigEntry verified = cluster.entry().flag("insecure-skip-tls-verify") && cluster.authorities() != null
+                ? ignore(cluster.entry(), "certificate-authority", "insecure-skip-tls-verify")
+                : cluster.entry();
+        KubeConfig config = new KubeContext(name, context, new ClusterEntry(verified),
+                user.isSet("token") || user.isSet("tokenFile") ? ignore(user, "a token", "username", "password") : user)
                 .forService(host);
-        return new KubeConfig(cluster.url(), config.credentials(), config.authorities(), Route.DIRECT);
+        return new KubeConfig(cluster.endpoint(), config.credentials(), config.authorities(), config.route());
     }
 
-    private static KubeConfigEntry ignore(KubeConfigEntry entry, String... keys) {
+    private static KubeConfigEntry ignore(KubeConfigEntry entry, String winner, String... keys) {
         Stream.of(keys).filter(entry::isSet).forEach(key -> LoggerFactory.getLogger(KubeContext.class)
-                .warn("{}: {} is not supported, ignoring it", entry.file(), key));
+                .warn("{}: {} is not allowed with {}, ignoring it", entry.file(), key, winner));
         return entry.without(List.of(keys));
     }
 }

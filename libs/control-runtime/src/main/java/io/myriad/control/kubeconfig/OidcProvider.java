@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonReader;
+import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ClientOptions;
@@ -121,7 +122,7 @@ final class OidcProvider implements RenewedCredentials.Issuer {
         TrustManager own = Credentials
                 .trust(new KubeConfigEntry(config.file().getFileName(), config.values())
                         .data("idp-certificate-authority"));
-        TrustManager trust = own == null ? SystemAuthorities.trust(host) : own;
+        TrustManager trust = own == null ? TrustedAuthorities.ofSystem(host.environment()) : own;
         String endpoint = send(
                 config.required("idp-issuer-url").replaceFirst("/$", "") + "/.well-known/openid-configuration", trust,
                 List.of(), Map.of()).required("token_endpoint");

@@ -2,15 +2,12 @@ package io.myriad.control.serving;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,7 +15,6 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.CredentialChain;
-import io.myriad.certificates.PemKeys;
 import io.myriad.certificates.Reloaded;
 import io.myriad.certificates.SingleKeyManager;
 import io.myriad.certificates.TrustedAuthorities;
@@ -48,9 +44,9 @@ public final class ServingTls implements AutoCloseable {
         Path authorities = serving.clientAuthorities();
         SingleKeyManager own = SingleKeyManager.whenAsked(() -> selfSigned(serving.address()));
         Reloaded.Source<SSLContext> source = () -> {
-            SSLContext now = context(certificate == null || key == null
+            SSLContext now = clients(authorities).context(certificate == null || key == null
                     ? own
-                    : SingleKeyManager.of(CredentialChain.read(certificate, key)), clients(authorities));
+                    : SingleKeyManager.of(CredentialChain.read(certificate, key)));
             current.accept(now);
             return now;
         };
@@ -67,28 +63,9 @@ public final class ServingTls implements AutoCloseable {
                 List.of("localhost", address)));
     }
 
-    private static SSLContext context(SingleKeyManager key, TrustManager[] clients) {
-        try {
-            SSLContext tls = SSLContext.getInstance("TLS");
-            tls.init(new KeyManager[]{key}, clients, null);
-            return tls;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("TLS is not available", e);
-        }
-    }
-
-    /**
-     * Returns the trust managers for client certificates. Without client CAs, no certificate is trusted or requested.
-     */
-    private static TrustManager[] clients(@Nullable Path authorities) throws IOException {
-        try {
-            if (authorities == null) {
-                return new TrustManager[]{TrustedAuthorities.of(List.of())};
-            }
-            return new TrustManager[]{TrustedAuthorities.of(PemKeys.readCertificates(authorities))};
-        } catch (GeneralSecurityException e) {
-            throw new IOException(authorities + ": " + e.getMessage(), e);
-        }
+    /** Without client CAs, no certificate is trusted or requested. */
+    private static TrustedAuthorities clients(@Nullable Path authorities) throws IOException {
+        return authorities == null ? TrustedAuthorities.of(List.of()) : TrustedAuthorities.read(authorities);
     }
 
     @Override

@@ -1,11 +1,18 @@
 package io.myriad.leader.host;
 
+import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.internal.SSLUtils;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -18,6 +25,7 @@ import org.springframework.integration.leader.Candidate;
 import org.springframework.integration.leader.DefaultCandidate;
 import org.springframework.integration.leader.event.DefaultLeaderEventPublisher;
 
+import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.control.election.Leadership;
 import io.myriad.leader.LeadershipAutoConfiguration;
 import io.myriad.leader.LeaseContext;
@@ -43,9 +51,18 @@ public class HostClusterAutoConfiguration {
     /** Authenticates with the pod's service account. Does not retry, because {@link LeaderPublisher} does. */
     @Bean
     @ConditionalOnMissingBean
-    KubernetesClient kubernetesClient() {
-        return new KubernetesClientBuilder().withConfig(new ConfigBuilder(Config.autoConfigure(null))
-                .withRequestRetryBackoffLimit(0).withRequestTimeout(REQUEST_TIMEOUT_MILLIS).build()).build();
+    KubernetesClient kubernetesClient() throws IOException, GeneralSecurityException {
+        Config config = new ConfigBuilder(Config.autoConfigure(null)).withRequestRetryBackoffLimit(0)
+                .withRequestTimeout(REQUEST_TIMEOUT_MILLIS).build();
+        KubernetesClientBuilder builder = new KubernetesClientBuilder().withConfig(config);
+        if (!config.isTrustCerts()) {
+            KeyManager[] own = SSLUtils.keyManagers(config);
+            // fabric8 finds the CAs, and Myriad's trust manager applies Go's rules to them.
+            TrustManager[] trust = {TrustedAuthorities.of(Stream.of(SSLUtils.trustManagers(config))
+                    .flatMap(found -> Stream.of(((X509TrustManager) found).getAcceptedIssuers())).toList())};
+            builder.withHttpClientBuilderConsumer(http -> http.sslContext(own, trust));
+        }
+        return builder.build();
     }
 
     @Bean

@@ -2,7 +2,6 @@ package io.myriad.local.cluster;
 
 import java.io.IOException;
 import java.net.URI;
-import java.security.GeneralSecurityException;
 import java.util.List;
 import javax.net.ssl.TrustManager;
 
@@ -10,7 +9,6 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
 import io.myriad.certificates.Credential;
 import io.myriad.certificates.CredentialChain;
-import io.myriad.certificates.Pem;
 import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ClientOptions;
@@ -31,12 +29,7 @@ public final class AdminClients {
     public static ApiClient of(Pki pki, List<String> servers) throws IOException {
         CredentialChain admin = CredentialChain
                 .of(Credential.read(pki.certificate(Pki.Identity.ADMIN), pki.key(Pki.Identity.ADMIN)));
-        TrustManager trust;
-        try {
-            trust = TrustedAuthorities.of(List.of(Pem.readCertificate(pki.certificate(Pki.Authority.CLUSTER))));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("cannot set up TLS", e);
-        }
+        TrustManager trust = TrustedAuthorities.read(pki.certificate(Pki.Authority.CLUSTER));
         Credentials credentials = new Credentials(() -> admin, trust, () -> null);
         return ApiClient.create(ClientOptions.of(servers.stream().map(URI::create).toList(), credentials, USER_AGENT)
                 .withConnections(1).withRetriesMax(servers.size() - 1), new CompositeMeterRegistry());

@@ -13,6 +13,9 @@ import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.AvailabilityProbesAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.application.AvailabilityHealthContributorAutoConfiguration;
 import org.springframework.boot.health.contributor.ReactiveHealthIndicator;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.web.server.ConfigurableWebServerFactory;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -52,6 +55,13 @@ public final class ServiceActuatorAutoConfiguration {
     @ConditionalOnProperty(CLIENT_GROUPS)
     ClientGroupFilter clientGroupFilter(Environment environment) {
         return new ClientGroupFilter(Set.of(environment.getRequiredProperty(CLIENT_GROUPS, String[].class)));
+    }
+
+    /** Runs after Spring Boot's customizer, which sets the bundles. */
+    @Bean
+    @ConditionalOnProperty("server.ssl.bundle")
+    WebServerFactoryCustomizer<ConfigurableWebServerFactory> verifyingSslBundles(SslBundles bundles) {
+        return factory -> factory.setSslBundles(new VerifyingSslBundles(bundles));
     }
 
     @Bean
