@@ -64,16 +64,17 @@ final class RequestAuthentication implements AutoCloseable {
                     .add(ReloadMetrics.ofAuthentication(metrics, clock, server).watch(options.configuration(),
                             new AuthenticationFile(options.configuration(), options.issuers(), options.anonymousGiven(),
                                     clock)));
-            authenticators.add(credentials -> issuers.get().authenticate(credentials));
+            authenticators.add(credentials -> issuers.get().authenticator(metrics).authenticate(credentials));
             AnonymousAccess configured = issuers.get().anonymous();
             anonymous = configured == null ? anonymous : configured;
         } else if (options.oidc() != null) {
-            authenticators.add(AuthenticationConfiguration.of(options.oidc(), options.issuers(), clock));
+            authenticators.add(
+                    AuthenticationConfiguration.of(options.oidc(), options.issuers(), clock).authenticator(metrics));
         }
         this.local = new AuthenticatorChain(authenticators, anonymous);
         this.webhook = options.webhook() == null
                 ? null
-                : new TokenWebhook(options.webhook(), options.audiences(), clock);
+                : new TokenWebhook(options.webhook(), options.audiences(), clock, metrics);
         if (webhook != null) {
             authenticators.add(webhook);
         }

@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.authorization.AuthorizerChain;
+import io.myriad.apiserver.authorization.CountingAuthorizer;
 import io.myriad.apiserver.authorization.NodeAuthorizer;
 import io.myriad.apiserver.authorization.RbacAuthorizer;
 import io.myriad.apiserver.authorization.config.AuthorizationConfiguration;
@@ -91,9 +92,11 @@ final class RequestAuthorization implements AutoCloseable {
         List<AuthorizerChain.Named> authorizers = new ArrayList<>();
         for (AuthorizationConfiguration.Entry entry : configuration.authorizers()) {
             WebhookSettings webhook = entry.webhook();
-            authorizers.add(new AuthorizerChain.Named(entry.name(), webhook == null
+            Authorizer authorizer = webhook == null
                     ? Objects.requireNonNull(builtin.get(entry.mode()))
-                    : new WebhookAuthorizer(entry.name(), webhook, clock, metrics)));
+                    : new WebhookAuthorizer(entry.name(), webhook, clock, metrics);
+            authorizers.add(new AuthorizerChain.Named(entry.name(),
+                    new CountingAuthorizer(authorizer, entry.mode().text(), entry.name(), metrics)));
         }
         return List.copyOf(authorizers);
     }

@@ -2,15 +2,14 @@ package io.myriad.apiserver.audit;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
 import io.myriad.apiserver.client.WebhookTarget;
+import io.myriad.control.client.WebhookConnection;
 
-/** Posts batches of events to a webhook, with retries and exponential backoff. */
+/** Posts batches of events to a webhook, and retries any failure with exponential backoff, as kube-apiserver does. */
 final class WebhookSink implements AuditSink {
     private static final byte[] HEAD = "{\"kind\":\"EventList\",\"apiVersion\":\"audit.k8s.io/v1\",\"metadata\":{},\"items\":["
             .getBytes(StandardCharsets.US_ASCII);
@@ -37,26 +36,24 @@ final class WebhookSink implements AuditSink {
             body.writeBytes(events.get(i));
         }
         body.writeBytes(new byte[]{']', '}'});
-        HttpRequest request = target.post(body.toByteArray(), TIMEOUT);
+        byte[] json = body.toByteArray();
         double pauseMillis = initialBackoff.toMillis();
         for (int attempt = 1;; attempt++) {
             String failure;
-            boolean again = true;
             try {
-                int code = target.client().send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
-                if (code >= 200 && code < 300) {
+                WebhookConnection.Response response = target.connection().post(json, TIMEOUT);
+                if (response.isSuccess()) {
                     return;
                 }
-                failure = "it answered " + code;
-                again = code == 429 || code >= 500;
+                failure = "it answered " + response.status();
             } catch (IOException e) {
                 failure = e.getMessage() == null ? e.toString() : e.getMessage();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new IOException("server is shutting down", e);
             }
-            if (!again || attempt == ATTEMPTS) {
-                throw new IOException("audit webhook " + target.server() + " failed: " + failure);
+            if (attempt == ATTEMPTS) {
+                throw new IOException("audit webhook " + target.url() + " failed: " + failure);
             }
             try {
                 Thread.sleep((long) pauseMillis);
@@ -70,6 +67,6 @@ final class WebhookSink implements AuditSink {
 
     @Override
     public void close() {
-        target.client().shutdownNow();
+        target.connection().close();
     }
 }

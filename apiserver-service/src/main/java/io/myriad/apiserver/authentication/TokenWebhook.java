@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,9 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.tree.JsonNodes;
-import io.myriad.apiserver.client.ReviewCache;
 import io.myriad.apiserver.client.ReviewWebhook;
-import io.myriad.control.client.Credentials;
 import io.myriad.process.LogMarkers;
 
 /** Authenticates bearer tokens with TokenReviews: {@code --authentication-token-webhook-config-file}. */
@@ -46,21 +45,19 @@ public final class TokenWebhook implements Authenticator {
         }
     }
 
-    private final ReviewWebhook webhook;
-    private final ReviewCache cache;
-    private final Duration cacheTtl;
+    private final TokenCache cache;
     private final List<String> apiAudiences;
 
     /**
      * @param apiAudiences this server's audiences, which are assumed if a response names none
      * @throws IOException if the kubeconfig file is unusable
      */
-    public TokenWebhook(Settings settings, List<String> apiAudiences, InstantSource clock) throws IOException {
-        this.webhook = new ReviewWebhook(settings.kubeconfig(),
+    public TokenWebhook(Settings settings, List<String> apiAudiences, InstantSource clock, MeterRegistry metrics)
+            throws IOException {
+        ReviewWebhook webhook = new ReviewWebhook(settings.kubeconfig(),
                 new GroupVersionKind("authentication.k8s.io", settings.version(), "TokenReview"),
                 ReviewWebhook.MAX_TIMEOUT);
-        this.cache = new ReviewCache(clock);
-        this.cacheTtl = settings.cacheTtl();
+        this.cache = new TokenCache(webhook, settings.cacheTtl(), clock, metrics);
         this.apiAudiences = List.copyOf(apiAudiences);
     }
 
@@ -96,12 +93,7 @@ public final class TokenWebhook implements Authenticator {
     private JsonNode status(String token, List<String> audiences) throws IOException {
         ObjectNode spec = JsonNodes.FACTORY.objectNode().put("token", token);
         audiences.forEach(audience -> spec.withArrayProperty("audiences").add(audience));
-        JsonNode status = cache.get(spec);
-        if (status == null) {
-            status = webhook.review(spec);
-            cache.put(spec, status, status.path("error").stringValue("").isEmpty() ? cacheTtl : Duration.ZERO);
-        }
-        return status;
+        return cache.status(spec);
     }
 
     private static User user(JsonNode info) {

@@ -17,6 +17,7 @@ public record User(String name, String uid, List<String> groups, Map<String, Lis
     public static final User ANONYMOUS = new User("system:anonymous", "", List.of("system:unauthenticated"), Map.of());
 
     private static final String AUTHENTICATED = "system:authenticated";
+    private static final String UNAUTHENTICATED = "system:unauthenticated";
 
     /** Returns the node name claim of a service account token, or empty if there is none. */
     public String podNode() {
@@ -24,9 +25,9 @@ public record User(String name, String uid, List<String> groups, Map<String, Lis
         return name.startsWith("system:serviceaccount:") && nodes.size() == 1 ? nodes.getFirst() : "";
     }
 
-    /** Returns this user with the group {@code system:authenticated} added, unless it is anonymous. */
+    /** Returns this user with the group {@code system:authenticated} added, unless it is anonymous or unauthenticated. */
     public User authenticated() {
-        if (groups.contains(AUTHENTICATED) || name.equals(ANONYMOUS.name)) {
+        if (groups.contains(AUTHENTICATED) || groups.contains(UNAUTHENTICATED) || name.equals(ANONYMOUS.name)) {
             return this;
         }
         List<String> all = new ArrayList<>(groups);

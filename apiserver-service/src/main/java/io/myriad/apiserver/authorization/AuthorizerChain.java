@@ -54,7 +54,7 @@ public final class AuthorizerChain implements Authorizer {
     }
 
     /** Formats a list of errors as upstream does. */
-    static String aggregate(List<String> errors) {
+    public static String aggregate(List<String> errors) {
         List<String> distinct = errors.stream().distinct().toList();
         return distinct.size() > 1 ? distinct.toString() : String.join("", distinct);
     }

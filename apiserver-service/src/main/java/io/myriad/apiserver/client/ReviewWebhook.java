@@ -1,18 +1,15 @@
 package io.myriad.apiserver.client;
 
 import java.io.IOException;
-import java.net.http.HttpResponse;
+import java.io.InterruptedIOException;
 import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.stream.LongStream;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -21,10 +18,12 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.codec.YamlReader;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.wait.Backoff;
+import io.myriad.control.client.WebhookConnection;
 
 /** Sends TokenReviews or SubjectAccessReviews to the server of a kubeconfig file. Thread-safe; calls block. */
 public final class ReviewWebhook {
@@ -32,14 +31,16 @@ public final class ReviewWebhook {
     public static final List<String> VERSIONS = List.of("v1", "v1beta1");
     /** The longest timeout of a call. */
     public static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
+    /** The buckets of histograms of calls, which are Prometheus' defaults. */
+    public static final List<Duration> DURATION_BUCKETS = LongStream
+            .of(5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10_000).mapToObj(Duration::ofMillis).toList();
 
     /** Further calls fail at once, so that a webhook that hangs cannot exhaust the server's memory. */
     private static final int MAX_CALLS_IN_FLIGHT = 1024;
-    private static final long MAX_RESPONSE_BYTES = 1 << 20;
     private static final int MAX_ATTEMPTS = 5;
+    /** The further retries after responses with Retry-After. */
+    private static final int MAX_REQUESTED_RETRIES = 10;
     private static final Backoff BACKOFF = new Backoff(500, 2000);
-    /** The status codes of transient failures. */
-    private static final Set<Integer> RETRIED = Set.of(429, 500, 504);
 
     private final WebhookTarget target;
     private final GroupVersionKind kind;
@@ -63,7 +64,8 @@ public final class ReviewWebhook {
     /**
      * Sends a review with this spec, and returns the status of the response.
      *
-     * @throws IOException if the call fails or the response is not such a review; {@link HttpTimeoutException} on a timeout
+     * @throws IOException if the call fails or the response is not such a review; {@link HttpTimeoutException} on a timeout,
+     *         and {@link InterruptedIOException} if the thread is interrupted
      */
     public JsonNode review(ObjectNode spec) throws IOException {
         ObjectNode review = JsonNodes.FACTORY.objectNode().put("kind", kind.kind()).put("apiVersion",
@@ -77,47 +79,70 @@ public final class ReviewWebhook {
             return status(sendWithRetries(JsonWriter.write(review)));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new IOException(describe("context canceled"));
+            throw new InterruptedIOException(describe("context canceled"));
         } finally {
             inFlight.release();
         }
     }
 
+    /** Retries what kube-apiserver retries: a broken connection, 429, and any 5xx but a 503 without Retry-After. */
     private byte[] sendWithRetries(byte[] body) throws IOException, InterruptedException {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        for (int attempt = 1;; attempt++) {
-            HttpResponse<byte[]> response = send(body, deadlineNanos);
-            if (response.statusCode() / 100 == 2) {
-                return response.body();
+        int failures = 0;
+        int requestedRetries = 0;
+        while (true) {
+            String problem;
+            long retryAfterSeconds = -1;
+            try {
+                WebhookConnection.Response response = send(body, deadlineNanos);
+                if (response.isSuccess()) {
+                    return response.body();
+                }
+                problem = "unexpected status " + response.status();
+                retryAfterSeconds = response.retryAfterSeconds();
+                if (response.status() != 429 && (response.status() < 500
+                        || (response.status() == 503 && retryAfterSeconds < 0))) {
+                    throw new IOException(describe(problem));
+                }
+            } catch (WebhookConnection.BrokenConnectionException e) {
+                problem = String.valueOf(e.getMessage());
             }
-            Duration delay = Duration.ofMillis(BACKOFF.delayMillis(attempt - 1));
-            if (!RETRIED.contains(response.statusCode()) || attempt == MAX_ATTEMPTS
-                    || deadlineNanos - System.nanoTime() <= delay.toNanos()) {
-                throw new IOException(describe("unexpected status " + response.statusCode()));
+            Duration delay = retryAfterSeconds >= 0 && requestedRetries++ < MAX_REQUESTED_RETRIES
+                    ? Duration.ofSeconds(retryAfterSeconds)
+                    : Duration.ofMillis(BACKOFF.delayMillis(failures++));
+            if (failures == MAX_ATTEMPTS || delay.compareTo(remaining(deadlineNanos)) >= 0) {
+                throw new IOException(describe(problem));
             }
             Thread.sleep(delay);
         }
     }
 
-    private HttpResponse<byte[]> send(byte[] body, long deadlineNanos) throws IOException, InterruptedException {
-        CompletableFuture<HttpResponse<byte[]>> response = target.client().sendAsync(target.post(body, timeout),
-                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
+    private static Duration remaining(long deadlineNanos) {
+        return Duration.ofNanos(deadlineNanos - System.nanoTime());
+    }
+
+    private WebhookConnection.Response send(byte[] body, long deadlineNanos) throws IOException, InterruptedException {
         try {
-            // The client's own timeout does not cover the response body.
-            return response.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException _) {
-            throw new HttpTimeoutException(describe("context deadline exceeded"));
-        } catch (ExecutionException e) {
-            throw new IOException(describe(HttpsClients.reason(new IOException(e))), e);
-        } finally {
-            response.cancel(true);
+            return target.connection().post(body, remaining(deadlineNanos));
+        } catch (WebhookConnection.BrokenConnectionException e) {
+            throw e;
+        } catch (HttpTimeoutException e) {
+            throw new HttpTimeoutException(describe(String.valueOf(e.getMessage())));
+        } catch (IOException e) {
+            throw new IOException(describe(String.valueOf(e.getMessage())), e);
         }
     }
 
     private JsonNode status(byte[] body) throws IOException {
+        if (body.length == 0) {
+            throw new IOException(describe("the response is empty"));
+        }
         ObjectNode review;
         try {
-            review = JsonReader.read(body, type).object();
+            // As in client-go, the content decides, whatever its media type.
+            review = (new String(body, StandardCharsets.UTF_8).stripLeading().startsWith("{")
+                    ? JsonReader.read(body, type)
+                    : YamlReader.read(body, type)).object();
         } catch (StatusException e) {
             // The decoder's message can quote the response, which can contain a token.
             throw new IOException(describe("the response is not a valid " + kind.kind()), e);
@@ -130,6 +155,6 @@ public final class ReviewWebhook {
     }
 
     private String describe(String problem) {
-        return "Post \"" + target.server() + "\": " + problem;
+        return "Post \"" + target.url() + "\": " + problem;
     }
 }

@@ -25,6 +25,7 @@ public final class MockReviewWebhook implements AutoCloseable {
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile CountDownLatch released = new CountDownLatch(0);
     private volatile List<String> responses = List.of("200 {}");
 
     public MockReviewWebhook() throws IOException {
@@ -35,11 +36,25 @@ public final class MockReviewWebhook implements AutoCloseable {
 
     /**
      * Forgets the reviews so far, and sets the next responses, of which the last repeats. Each is {@code CODE BODY},
-     * {@code hang}, {@code stall} for a body that never ends, or {@code oversized}.
+     * {@code hang}, {@code stall} for a body that never ends, {@code oversized}, or {@code busy} for a 503 with Retry-After.
+     * A redirect leads to another path.
      */
     public void respond(String... next) {
         received.clear();
         responses = List.of(next);
+    }
+
+    /** Delays all responses until {@link #release}. */
+    public void hold() {
+        released = new CountDownLatch(1);
+    }
+
+    public void release() {
+        released.countDown();
+    }
+
+    public int port() {
+        return server.getAddress().getPort();
     }
 
     /** Writes a kubeconfig file for it. */
@@ -51,19 +66,25 @@ public final class MockReviewWebhook implements AutoCloseable {
                 users: [{name: hook, user: {}}]
                 contexts: [{name: hook, context: {cluster: hook, user: hook}}]
                 current-context: hook
-                """.formatted(server.getAddress().getPort()));
+                """.formatted(port()));
     }
 
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             String response = responses.get(Math.min(received.size(), responses.size() - 1));
             received.add(JsonMapper.shared().readTree(exchange.getRequestBody()));
+            released.await();
             exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.getResponseHeaders().set("Location", "/moved");
             switch (response) {
                 case "hang" -> closed.await();
                 case "stall" -> {
                     send(exchange, 200, "{");
                     closed.await();
+                }
+                case "busy" -> {
+                    exchange.getResponseHeaders().set("Retry-After", "1");
+                    send(exchange, 503, "");
                 }
                 case "oversized" ->
                     send(exchange, 200, "{\"status\":{\"allowed\":true}}" + " ".repeat(OVERSIZED_BYTES));

@@ -73,6 +73,7 @@ class AccessWebhooksTest {
                 "--authorization-config=" + writeConfiguration(webhook("deny", deny, "true"),
                         webhook("open", "failurePolicy: NoOpinion, subjectAccessReviewVersion: v1beta1", "true"),
                         webhook("uncached", deny + ", cacheAuthorizedRequests: false", "true"),
+                        webhook("extra", deny, "!request.user.startsWith('extra') || request.extra['x'] == []"),
                         webhook("lists", deny, "request.resourceAttributes.verb == 'list'"))};
     }
 
@@ -109,7 +110,7 @@ class AccessWebhooksTest {
     private String verdict(RecordedCase one) throws Exception {
         List<String> columns = one.columns();
         String name = columns.get(1) + ++cases;
-        mock.respond(columns.getFirst().equals("sent") ? "200 {}" : columns.get(2));
+        mock.respond((columns.getFirst().equals("sent") ? "200 {}" : columns.get(2)).split(" then ", -1));
         return switch (columns.getFirst()) {
             case "token" -> {
                 send(name, "", "/version", "");
@@ -146,6 +147,38 @@ class AccessWebhooksTest {
                 + JSON.writeValueAsString(review.path("spec")).replace(name, "NAME");
     }
 
+    private void checkErrorsAndMetrics() throws Exception {
+        assertThat(JSON.readTree(send("admin", "", ACCESS_REVIEWS + "subjectaccessreviews",
+                """
+                        {"spec": {"user": "extra", "extra": {"a": ["b"]}, "nonResourceAttributes": {"verb": "get", "path": "/a"}}}
+                        """)
+                .body()).path("status").path("evaluationError").stringValue())
+                .isEqualTo(
+                        "cel evaluation error: expression '!request.user.startsWith('extra') || request.extra['x'] == []'"
+                                + " resulted in error: no such key: x");
+        assertThat(send("admin", "", "/metrics", "").body().lines().filter(line -> !line.endsWith(" 0"))
+                .map(line -> line.replaceFirst(" [^ ]*$", "")).filter(line -> !line.contains("_bucket")))
+                .contains("apiserver_authorization_decisions_total{decision=\"allowed\",name=\"rbac\",type=\"RBAC\"}",
+                        "apiserver_authorization_decisions_total{decision=\"denied\",name=\"deny\",type=\"Webhook\"}",
+                        "apiserver_authorization_match_condition_evaluation_errors_total{name=\"extra\",type=\"Webhook\"}",
+                        "apiserver_authorization_match_condition_evaluation_seconds_count{name=\"deny\",type=\"Webhook\"}",
+                        "apiserver_authorization_match_condition_exclusions_total{name=\"deny\",type=\"Webhook\"}",
+                        "apiserver_authorization_webhook_duration_seconds_count{name=\"deny\",result=\"success\"}",
+                        "authentication_duration_seconds_count{result=\"success\"}",
+                        "authentication_duration_seconds_count{result=\"error\"}",
+                        "authentication_token_cache_fetch_total{status=\"error\"}",
+                        "authentication_token_cache_request_duration_seconds_count{status=\"hit\"}",
+                        "authentication_token_cache_request_total{status=\"miss\"}",
+                        "authorization_attempts_total{result=\"no-opinion\"}",
+                        "authorization_duration_seconds_count{result=\"allowed\"}");
+    }
+
+    /** RBAC would allow this request, and the webhook's failure policy is NoOpinion. */
+    private void checkThatAShortTimeoutSkipsNoWebhook() throws Exception {
+        mock.respond("hang");
+        assertThat(send("admin", "open", "/version?timeout=100ms", "").statusCode()).isEqualTo(504);
+    }
+
     @Test
     void responsesHaveTheRecordedEffects() throws Exception {
         try (GoldenServer _ = start(flags())) {
@@ -157,6 +190,9 @@ class AccessWebhooksTest {
             assertThat(status(send("admin", "ann", ACCESS_REVIEWS + "selfsubjectrulesreviews",
                     "{\"spec\": {\"namespace\": \"default\"}}")))
                     .contains("\"incomplete\":true");
+
+            checkErrorsAndMetrics();
+            checkThatAShortTimeoutSkipsNoWebhook();
 
             mock.respond("200 {\"status\": {\"allowed\": true}}");
             writeConfiguration(webhook("added", "failurePolicy: Deny, subjectAccessReviewVersion: v1", "true"));
@@ -189,6 +225,7 @@ class AccessWebhooksTest {
             url = real.url();
             awaitReady();
             RecordedCase.record(getClass(), TABLE, this::verdict);
+            checkErrorsAndMetrics();
         }
     }
 }

@@ -2,8 +2,10 @@ package io.myriad.cel;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 import dev.cel.common.CelAbstractSyntaxTree;
+import dev.cel.common.CelErrorCode;
 import dev.cel.common.CelIssue;
 import dev.cel.common.CelOptions;
 import dev.cel.common.CelValidationException;
@@ -43,6 +45,9 @@ import static dev.cel.extensions.CelStringExtensions.Function.UPPER_ASCII;
  * compiled and evaluated in it, so that an expression accepted in one place is accepted everywhere.
  */
 public final class Environment {
+    /** The starts of the library's messages for a missing attribute that say what is missing. */
+    private static final Pattern DESCRIBED_ATTRIBUTE = Pattern
+            .compile("key '|field '|No such attribute|Error resolving field");
     static final CelOptions OPTIONS = CelOptions.current().evaluateCanonicalTypesToNativeValues(true)
             .enableHeterogeneousNumericComparisons(true).build();
     /**
@@ -177,6 +182,11 @@ public final class Environment {
         }
         String bare = String.valueOf(failure.getMessage())
                 .replaceFirst("^evaluation error(?: at <input>:\\d+)?: ", "");
+        // For an index that a map lacks, the library's message is only the key.
+        if (failure.getErrorCode() == CelErrorCode.ATTRIBUTE_NOT_FOUND
+                && !DESCRIBED_ATTRIBUTE.matcher(bare).lookingAt()) {
+            return "no such key: " + bare;
+        }
         return bare.equals("/ by zero")
                 ? "division by zero"
                 : bare.replaceFirst("^key '(.*)' is not present in map\\.$", "no such key: $1");

@@ -2,14 +2,19 @@ package io.myriad.apiserver.authentication.oidc;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import com.nimbusds.jose.JWSAlgorithm;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,6 +23,7 @@ import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.authentication.AnonymousAccess;
 import io.myriad.apiserver.authentication.Authenticator;
 import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.client.ReviewWebhook;
 import io.myriad.apiserver.config.ConfigFile;
 import io.myriad.apiserver.config.ConfigNode;
 import io.myriad.files.TextFile;
@@ -26,11 +32,13 @@ import io.myriad.files.TextFile;
  * An {@code AuthenticationConfiguration} of {@code apiserver.config.k8s.io}: the issuers whose tokens are accepted, and
  * which requests may be anonymous. Thread-safe.
  */
-public final class AuthenticationConfiguration implements Authenticator {
+public final class AuthenticationConfiguration {
     private static final List<String> TYPES = List.of("apiserver.config.k8s.io/v1 AuthenticationConfiguration",
             "apiserver.config.k8s.io/v1beta1 AuthenticationConfiguration",
             "apiserver.config.k8s.io/v1alpha1 AuthenticationConfiguration");
     private static final int MAX_ISSUERS = 64;
+    private static final Duration[] LATENCY_BUCKETS = Stream
+            .concat(Stream.of(Duration.ofMillis(1)), ReviewWebhook.DURATION_BUCKETS.stream()).toArray(Duration[]::new);
     /** The asymmetric signing algorithms that kube-apiserver accepts. */
     private static final Set<JWSAlgorithm> ALGORITHMS = Set.of(JWSAlgorithm.RS256, JWSAlgorithm.RS384,
             JWSAlgorithm.RS512, JWSAlgorithm.ES256, JWSAlgorithm.ES384, JWSAlgorithm.ES512, JWSAlgorithm.PS256,
@@ -140,11 +148,24 @@ public final class AuthenticationConfiguration implements Authenticator {
         return anonymous;
     }
 
-    @Override
-    public @Nullable User authenticate(Credentials credentials) {
+    /** Returns the authenticator for the tokens of the issuers. */
+    public Authenticator authenticator(MeterRegistry metrics) {
+        return credentials -> authenticate(credentials, metrics);
+    }
+
+    private @Nullable User authenticate(Authenticator.Credentials credentials, MeterRegistry metrics) {
         String bearer = credentials.bearerToken();
         IdToken token = bearer == null || byIssuer.isEmpty() ? null : IdToken.parse(bearer);
         JwtAuthenticator issuer = token == null ? null : byIssuer.get(token.issuer());
-        return token == null || issuer == null ? null : issuer.authenticate(token);
+        if (token == null || issuer == null) {
+            return null;
+        }
+        long startNanos = System.nanoTime();
+        User user = issuer.authenticate(token);
+        Timer.builder("apiserver_authentication_jwt_authenticator_latency_seconds")
+                .tags("jwt_issuer_hash", issuer.issuerHash(), "result", user == null ? "failure" : "success")
+                .serviceLevelObjectives(LATENCY_BUCKETS).register(metrics)
+                .record(System.nanoTime() - startNanos, TimeUnit.NANOSECONDS);
+        return user;
     }
 }

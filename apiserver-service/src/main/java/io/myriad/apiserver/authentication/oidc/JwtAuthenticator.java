@@ -1,10 +1,12 @@
 package io.myriad.apiserver.authentication.oidc;
 
+import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import com.google.common.hash.Hashing;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,7 @@ final class JwtAuthenticator {
     private final IssuerKeys keys;
     private final DistributedClaims groups;
     private final InstantSource clock;
+    private final String issuerHash;
 
     JwtAuthenticator(JwtSettings settings, InstantSource clock) {
         JwtSettings.Issuer issuer = settings.issuer();
@@ -33,6 +36,12 @@ final class JwtAuthenticator {
         this.keys = new IssuerKeys(issuer.url(), issuer.discovery(), client, clock);
         this.groups = new DistributedClaims(settings.groups().claim(), issuer, client, clock);
         this.clock = clock;
+        this.issuerHash = "sha256:" + Hashing.sha256().hashString(issuer.url(), StandardCharsets.UTF_8);
+    }
+
+    /** Identifies the issuer in metrics. */
+    String issuerHash() {
+        return issuerHash;
     }
 
     /** Returns the user of a token that names this issuer; null when it is rejected. */

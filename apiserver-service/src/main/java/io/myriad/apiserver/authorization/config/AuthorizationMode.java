@@ -31,6 +31,11 @@ public enum AuthorizationMode {
         return Stream.of(values()).filter(mode -> mode.text.equals(text)).findFirst();
     }
 
+    /** Returns the name in {@code --authorization-mode}. */
+    public String text() {
+        return text;
+    }
+
     /** Returns the name of the authorizer, which only a webhook can change. */
     String authorizerName() {
         return this == WEBHOOK ? "default" : text.toLowerCase(Locale.ROOT);

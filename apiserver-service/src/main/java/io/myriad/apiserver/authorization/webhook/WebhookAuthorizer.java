@@ -1,12 +1,15 @@
 package io.myriad.apiserver.authorization.webhook;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.http.HttpTimeoutException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -17,8 +20,6 @@ import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.client.ReviewCache;
 import io.myriad.apiserver.client.ReviewWebhook;
-import io.myriad.cel.CostBudget;
-import io.myriad.cel.admission.AdmissionExpression;
 import io.myriad.process.LogMarkers;
 
 /** Authorizes requests with SubjectAccessReviews. A call that fails never allows a request. */
@@ -28,6 +29,7 @@ public final class WebhookAuthorizer implements Authorizer {
 
     private final String name;
     private final WebhookSettings settings;
+    private final MatchConditions conditions;
     private final ReviewWebhook webhook;
     private final ReviewCache cache;
     private final MeterRegistry metrics;
@@ -37,6 +39,7 @@ public final class WebhookAuthorizer implements Authorizer {
             throws IOException {
         this.name = name;
         this.settings = settings;
+        this.conditions = new MatchConditions(settings.conditions(), name, metrics);
         this.webhook = new ReviewWebhook(settings.kubeconfig(),
                 new GroupVersionKind("authorization.k8s.io", settings.version(), "SubjectAccessReview"),
                 settings.timeout());
@@ -48,31 +51,16 @@ public final class WebhookAuthorizer implements Authorizer {
     public Decision authorize(Attributes attributes) {
         ObjectNode spec = AccessReviewSpec.of(attributes);
         try {
-            return matches(spec) ? decision(status(AccessReviewSpec.toSent(spec, settings.version()))) : NO_OPINION;
+            return conditions.match(spec)
+                    ? decision(status(AccessReviewSpec.toSent(spec, settings.version())))
+                    : NO_OPINION;
+        } catch (InterruptedIOException e) {
+            // The client chooses the timeout of its request, and must not be able to skip the webhook with a short one.
+            return new Decision(false, true, "", String.valueOf(e.getMessage()));
         } catch (IOException | IllegalStateException e) {
             log.warn(LogMarkers.MAY_FLOOD, "Failed to call the authorization webhook {}: {}", name, e.getMessage());
             return new Decision(false, settings.deniesOnFailure(), "", String.valueOf(e.getMessage()));
         }
-    }
-
-    /** @throws IllegalStateException if a match condition fails to evaluate, and none is false */
-    private boolean matches(ObjectNode spec) {
-        Map<String, Object> variables = Map.of("request", AdmissionExpression.value(spec));
-        CostBudget budget = CostBudget.ofMatchConditions();
-        IllegalStateException failure = null;
-        for (AdmissionExpression condition : settings.conditions()) {
-            try {
-                if (!condition.holds(variables, budget)) {
-                    return false;
-                }
-            } catch (IllegalStateException e) {
-                failure = e;
-            }
-        }
-        if (failure != null) {
-            throw new IllegalStateException("cel evaluation error: " + failure.getMessage(), failure);
-        }
-        return true;
     }
 
     private JsonNode status(ObjectNode spec) throws IOException {
@@ -86,9 +74,13 @@ public final class WebhookAuthorizer implements Authorizer {
     }
 
     private JsonNode call(ObjectNode spec) throws IOException {
+        long startNanos = System.nanoTime();
         String result = "success";
         try {
             return webhook.review(spec);
+        } catch (InterruptedIOException e) {
+            result = "canceled";
+            throw e;
         } catch (IOException e) {
             result = e instanceof HttpTimeoutException ? "timeout" : "error";
             if (!settings.deniesOnFailure()) {
@@ -99,6 +91,9 @@ public final class WebhookAuthorizer implements Authorizer {
         } finally {
             metrics.counter("apiserver_authorization_webhook_evaluations_total", "name", name, "result", result)
                     .increment();
+            Timer.builder("apiserver_authorization_webhook_duration_seconds").tags("name", name, "result", result)
+                    .serviceLevelObjectives(ReviewWebhook.DURATION_BUCKETS.toArray(Duration[]::new)).register(metrics)
+                    .record(System.nanoTime() - startNanos, TimeUnit.NANOSECONDS);
         }
     }
 

@@ -241,18 +241,17 @@ public final class ApiFrontend implements CallHandler {
 
     /** Authenticates the request and starts its audit record, also if authentication fails. */
     private User audited(HttpCall call, RequestInfo info) {
-        if (auditor == null) {
-            return authenticated(call);
-        }
-        User user;
+        long startNanos = System.nanoTime();
+        User user = null;
         try {
             user = authenticated(call);
-        } catch (StatusException e) {
-            auditor.begin(call, info, null);
-            throw e;
+            return user;
+        } finally {
+            metrics.access().authenticationEnded(user != null, startNanos);
+            if (auditor != null) {
+                auditor.begin(call, info, user);
+            }
         }
-        auditor.begin(call, info, user);
-        return user;
     }
 
     private User authenticated(HttpCall call) {
@@ -295,7 +294,9 @@ public final class ApiFrontend implements CallHandler {
     }
 
     private void authorize(HttpCall call, Authorizer.Attributes request) {
+        long startNanos = System.nanoTime();
         Authorizer.Decision decision = guards.authorizer().authorize(request);
+        metrics.access().authorizationEnded(decision, startNanos);
         AuditedResponse recorded = call.audit();
         if (!decision.allowed() && !decision.evaluationError().isEmpty()) {
             if (recorded != null) {

@@ -48,10 +48,7 @@ public final class FrontProxy {
         for (String header : groupHeaders) {
             groups.addAll(all(call, header));
         }
-        if (!groups.contains("system:authenticated")) {
-            groups.add("system:authenticated");
-        }
-        return new User(name, first(call, uidHeaders), List.copyOf(groups), extra(call, extraPrefixes));
+        return new User(name, first(call, uidHeaders), List.copyOf(groups), extra(call, extraPrefixes)).authenticated();
     }
 
     private boolean isProxy(HttpCall call) {

@@ -66,6 +66,7 @@ public final class MeterRequestMetrics implements RequestMetrics {
     private final ResourceCatalog catalog;
     private final InstantSource clock;
     private final TopClients clients;
+    private final AccessMetrics access;
     private final DistributionSummary certificateSeconds;
     private final Map<Key, Meters> meters = new ConcurrentHashMap<>();
     private final Map<Key, AtomicInteger> connections = new ConcurrentHashMap<>();
@@ -78,6 +79,7 @@ public final class MeterRequestMetrics implements RequestMetrics {
             InstantSource clock) {
         this.clients = clients;
         this.registry = registry;
+        this.access = new AccessMetrics(registry);
         this.catalog = catalog;
         this.clock = clock;
         this.certificateSeconds = DistributionSummary.builder("apiserver_client_certificate_expiration_seconds")
@@ -128,6 +130,11 @@ public final class MeterRequestMetrics implements RequestMetrics {
         Gauge.builder("apiserver_longrunning_requests", number, AtomicInteger::get)
                 .tags(tags(verb, resource, subresource, scope)).strongReference(true).register(registry);
         return number;
+    }
+
+    @Override
+    public AccessMetrics access() {
+        return access;
     }
 
     @Override

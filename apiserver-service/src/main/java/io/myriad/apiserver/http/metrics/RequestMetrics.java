@@ -10,6 +10,9 @@ public interface RequestMetrics {
     /** Records the start of a request. Run the result when its handler has returned. */
     Runnable started(HttpCall call, RequestInfo info);
 
+    /** Returns the metrics of authentication and authorization. */
+    AccessMetrics access();
+
     /** Attributes the costs of a request to its authenticated user. */
     void authenticated(HttpCall call, String user);
 

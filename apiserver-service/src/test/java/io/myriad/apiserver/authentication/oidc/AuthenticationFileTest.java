@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,7 +40,8 @@ class AuthenticationFileTest {
         AuthenticationConfiguration configuration = source(write(PROBES), false).read();
 
         assertThat(configuration.anonymous()).isNotNull();
-        AuthenticatorChain chain = new AuthenticatorChain(List.of(configuration), configuration.anonymous());
+        AuthenticatorChain chain = new AuthenticatorChain(
+                List.of(configuration.authenticator(new SimpleMeterRegistry())), configuration.anonymous());
         assertThat(chain.authenticate(new Credentials(List.of(), null, "/readyz"))).isEqualTo(User.ANONYMOUS);
         assertThat(chain.authenticate(new Credentials(List.of(), null, "/readyz/etcd"))).isNull();
         assertThat(chain.authenticate(new Credentials(List.of(), null, "/api"))).isNull();

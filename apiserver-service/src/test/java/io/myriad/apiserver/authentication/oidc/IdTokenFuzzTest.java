@@ -6,6 +6,7 @@ import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.List;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterEach;
 
 import io.myriad.apiserver.authentication.Authenticator;
@@ -33,7 +34,8 @@ class IdTokenFuzzTest extends FuzzTarget {
     private final MockIssuer issuer = new MockIssuer();
     private final Authenticator authenticator = ConfigFile.decode("issuer.yaml",
             issuer.configuration(CONFIGURATION).getBytes(StandardCharsets.UTF_8),
-            document -> AuthenticationConfiguration.of(document, List.of(), InstantSource.system()));
+            document -> AuthenticationConfiguration.of(document, List.of(), InstantSource.system()))
+            .authenticator(new SimpleMeterRegistry());
 
     IdTokenFuzzTest() throws IOException, GeneralSecurityException {}
 

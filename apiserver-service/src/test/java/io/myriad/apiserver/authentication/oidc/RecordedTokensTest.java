@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,7 +77,8 @@ class RecordedTokensTest {
     }
 
     private Authenticator ours() throws IOException {
-        return AuthenticationConfiguration.read(file, List.of(), InstantSource.system());
+        return AuthenticationConfiguration.read(file, List.of(), InstantSource.system())
+                .authenticator(new SimpleMeterRegistry());
     }
 
     @Test
@@ -126,7 +128,7 @@ class RecordedTokensTest {
         String url = issuer.configuration("$BASE/sub");
         Authenticator flags = AuthenticationConfiguration.of(new AuthenticationConfiguration.Flags(url, "app",
                 authorities, "sub", "", "teams", "t:", Map.of("hd", "ours"), List.of("RS256")), List.of(),
-                InstantSource.system());
+                InstantSource.system()).authenticator(new SimpleMeterRegistry());
         String claims = "{$VALID,\"sub\":\"jane\",\"teams\":\"red\",\"hd\":\"ours\"}";
 
         assertThat(user(flags, issuer.token("sub", "RS256 rsa", "", claims)))

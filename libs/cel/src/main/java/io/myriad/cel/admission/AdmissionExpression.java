@@ -25,12 +25,14 @@ import io.myriad.cel.SchemaValues;
  * then immutable and thread-safe.
  */
 public final class AdmissionExpression {
+    private final String source;
     private final String error;
     private final @Nullable Program program;
     private final CelType type;
     private final boolean isPatch;
 
-    private AdmissionExpression(String error, @Nullable Program program, CelType type, boolean isPatch) {
+    private AdmissionExpression(String source, String error, @Nullable Program program, CelType type, boolean isPatch) {
+        this.source = source;
         this.error = error;
         this.program = program;
         this.type = type;
@@ -45,15 +47,20 @@ public final class AdmissionExpression {
             CelType type = tree.getResultType();
             String problem = result.problem(type);
             if (!problem.isEmpty()) {
-                return new AdmissionExpression(problem, null, type, false);
+                return new AdmissionExpression(expression, problem, null, type, false);
             }
-            return new AdmissionExpression("",
+            return new AdmissionExpression(expression, "",
                     result.isPatch() ? Environment.mutationProgram(tree) : Environment.program(tree), type,
                     result.isPatch());
         } catch (CelValidationException | CelEvaluationException e) {
-            return new AdmissionExpression("compilation failed: " + e.getMessage(), null, SimpleType.DYN,
+            return new AdmissionExpression(expression, "compilation failed: " + e.getMessage(), null, SimpleType.DYN,
                     false);
         }
+    }
+
+    /** Returns the expression as it was written. */
+    public String source() {
+        return source;
     }
 
     /** Returns the expression's result type. */

@@ -21,12 +21,21 @@ class BufferingReceiver implements HttpReceiver {
 
     final CompletableFuture<RawResponse> answer = new CompletableFuture<>();
     private final List<byte[]> pieces = new ArrayList<>(1);
+    private final int maxBytes;
     private int bytes;
     private int status;
     private String contentType = "";
     private long retryAfterSeconds = -1;
     private String location = "";
     private boolean gzip;
+
+    BufferingReceiver() {
+        this(BODY_BYTES_MAX);
+    }
+
+    BufferingReceiver(int maxBytes) {
+        this.maxBytes = maxBytes;
+    }
 
     @Override
     public void head(int newStatus, Function<String, @Nullable String> fields) {
@@ -48,9 +57,9 @@ class BufferingReceiver implements HttpReceiver {
 
     @Override
     public void piece(byte[] data) {
-        if (data.length > BODY_BYTES_MAX - bytes) {
+        if (data.length > maxBytes - bytes) {
             answer.completeExceptionally(
-                    new TransportException("response over " + BODY_BYTES_MAX + " bytes", true, null));
+                    new TransportException("response exceeds " + maxBytes + " bytes", true, null));
             return;
         }
         pieces.add(data);
@@ -67,11 +76,11 @@ class BufferingReceiver implements HttpReceiver {
         }
     }
 
-    private static byte[] decompress(byte[] body) throws IOException {
+    private byte[] decompress(byte[] body) throws IOException {
         try (InputStream input = new GZIPInputStream(new ByteArrayInputStream(body))) {
-            byte[] plain = input.readNBytes(BODY_BYTES_MAX);
+            byte[] plain = input.readNBytes(maxBytes);
             if (input.read() >= 0) {
-                throw new IOException("over " + BODY_BYTES_MAX + " bytes");
+                throw new IOException("over " + maxBytes + " bytes");
             }
             return plain;
         }

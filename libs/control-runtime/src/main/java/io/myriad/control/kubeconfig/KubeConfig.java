@@ -83,10 +83,7 @@ public record KubeConfig(URI server, Credentials credentials, String authorities
         return credentials;
     }
 
-    /**
-     * Reads a webhook's kubeconfig file. Unsupported settings are logged and ignored, since they must not keep a server
-     * from starting. Otherwise throws like {@link #read(Path)}.
-     */
+    /** Reads a webhook's kubeconfig file, whose server is the URL to post to. Throws like {@link #read(Path)}. */
     public static KubeConfig readWebhook(Path file) throws IOException {
         return KubeConfigFiles.read(List.of(file)).context("").forWebhook(Host.system());
     }

@@ -141,7 +141,7 @@ class KubeConfigTest {
     }
 
     @Test
-    void ignoresUnsupportedSettingsOnlyForWebhooks() throws Exception {
+    void ignoresContradictorySettingsOnlyForWebhooks() throws Exception {
         Path file = Files.writeString(directory.resolve("webhook"), """
                 clusters: [{cluster: {server: "https://127.0.0.1:1/events"}}]
                 contexts: [{name: "", context: {user: u}}]
