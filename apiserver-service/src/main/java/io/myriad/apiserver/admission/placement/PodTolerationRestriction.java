@@ -1,6 +1,5 @@
 package io.myriad.apiserver.admission.placement;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +31,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
     private static final String WHITELIST = "scheduler.alpha.kubernetes.io/tolerationsWhitelist";
     private static final Toleration MEMORY_PRESSURE = new Toleration("node.kubernetes.io/memory-pressure", "Exists", "",
             "NoSchedule", null);
-    private static final ObjectType POD_SPEC = Schema.builtin().type("io.k8s.api.core.v1.PodSpec");
+    private static final ObjectType TOLERATION = Schema.builtin().type("io.k8s.api.core.v1.Toleration");
 
     /** The tolerations for the whole cluster. An empty whitelist allows all. */
     public record Settings(List<Toleration> defaults, List<Toleration> whitelist) {
@@ -130,9 +129,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
     private Optional<List<Toleration>> ofNamespace(Attributes attributes, String annotation) {
         return NamespaceAnnotations.get(lookup, attributes, annotation).map(json -> {
             try {
-                byte[] spec = ("{\"tolerations\":" + (json.isEmpty() ? "[]" : json) + "}")
-                        .getBytes(StandardCharsets.UTF_8);
-                return Toleration.listOf(JsonReader.read(spec, POD_SPEC).object().path("tolerations"));
+                return Toleration.listOf(JsonReader.readAnnotationList(json.isEmpty() ? "[]" : json, TOLERATION));
             } catch (StatusException _) {
                 throw NamespaceAnnotations.error("annotation " + annotation + " of namespace " + attributes.namespace()
                         + " is not a JSON list of tolerations");

@@ -2,7 +2,14 @@ package io.myriad.apiserver.kind.autoscaling;
 
 import java.util.List;
 
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.StatusException;
+import io.myriad.api.codec.JsonReader;
+import io.myriad.api.schema.ObjectType;
+import io.myriad.api.schema.Schema;
 
 /**
  * The round-trip annotations in which {@code autoscaling/v1} carries the fields that it lacks. They are dropped when an
@@ -18,6 +25,28 @@ public final class AutoscalerAnnotations {
             PREFIX + "scale-down-tolerance", PREFIX + "scale-up-tolerance");
 
     private AutoscalerAnnotations() {}
+
+    /** Decodes one of the four annotations. Returns a missing node if it is absent or invalid, which upstream ignores. */
+    public static JsonNode read(JsonNode object, String name) {
+        JsonNode text = object.path("metadata").path("annotations").path(name);
+        if (!text.isString()) {
+            return MissingNode.getInstance();
+        }
+        ObjectType type = Schema.builtin().type("io.k8s.api.autoscaling." + switch (name) {
+            case METRICS -> "v1.MetricSpec";
+            case CURRENT_METRICS -> "v1.MetricStatus";
+            case CONDITIONS -> "v1.HorizontalPodAutoscalerCondition";
+            case BEHAVIOR -> "v2.HorizontalPodAutoscalerBehavior";
+            default -> throw new IllegalArgumentException(name);
+        });
+        try {
+            return name.equals(BEHAVIOR)
+                    ? JsonReader.readAnnotation(text.stringValue(), type)
+                    : JsonReader.readAnnotationList(text.stringValue(), type);
+        } catch (StatusException _) {
+            return MissingNode.getInstance();
+        }
+    }
 
     /** Removes all round-trip annotations from an object. */
     public static void drop(ObjectNode object) {

@@ -4,9 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -76,11 +74,11 @@ final class AutoscalerConversion implements Conversion {
 
     @Override
     public ObjectNode toStored(ObjectNode served) {
-        ObjectNode metadata = Defaults.object(served, "metadata");
         if (served.get("spec") instanceof ObjectNode spec) {
-            ArrayNode metrics = readAnnotation(metadata, AutoscalerAnnotations.METRICS) instanceof ArrayNode others
-                    ? AutoscalerMetrics.targetsFromOld(others)
-                    : JsonNodes.FACTORY.arrayNode();
+            ArrayNode metrics = AutoscalerAnnotations.read(served,
+                    AutoscalerAnnotations.METRICS) instanceof ArrayNode others
+                            ? AutoscalerMetrics.targetsFromOld(others)
+                            : JsonNodes.FACTORY.arrayNode();
             JsonNode cpu = spec.remove("targetCPUUtilizationPercentage");
             if (cpu != null) {
                 addCpu(metrics, "target").put("type", "Utilization").set("averageUtilization", cpu);
@@ -89,21 +87,21 @@ final class AutoscalerConversion implements Conversion {
                 addCpu(metrics, "target").put("type", "Utilization").put("averageUtilization", DEFAULT_CPU_UTILIZATION);
             }
             spec.set("metrics", metrics);
-            if (readAnnotation(metadata, AutoscalerAnnotations.BEHAVIOR) instanceof ObjectNode old) {
-                ObjectNode behavior = AutoscalerMetrics.behaviorFromOld(old);
-                if (!behavior.isEmpty()) {
-                    spec.set("behavior", behavior);
-                }
+            if (AutoscalerAnnotations.read(served, AutoscalerAnnotations.BEHAVIOR) instanceof ObjectNode behavior
+                    && !behavior.isEmpty()) {
+                spec.set("behavior", behavior);
             }
         }
         if (served.get("status") instanceof ObjectNode status) {
             JsonNode cpu = status.remove("currentCPUUtilizationPercentage");
-            if (readAnnotation(metadata, AutoscalerAnnotations.CURRENT_METRICS) instanceof ArrayNode all) {
+            if (AutoscalerAnnotations.read(served, AutoscalerAnnotations.CURRENT_METRICS) instanceof ArrayNode all) {
                 status.set("currentMetrics", AutoscalerMetrics.valuesFromOld(all));
             } else if (cpu != null) {
                 addCpu(status.putArray("currentMetrics"), "current").set("averageUtilization", cpu);
             }
-            if (readAnnotation(metadata, AutoscalerAnnotations.CONDITIONS) instanceof ArrayNode conditions) {
+            if (AutoscalerAnnotations.read(served, AutoscalerAnnotations.CONDITIONS) instanceof ArrayNode conditions) {
+                conditions
+                        .forEach(one -> one.asObject().putIfAbsent("lastTransitionTime", JsonNodes.FACTORY.nullNode()));
                 status.set("conditions", conditions);
             }
         }
@@ -127,19 +125,6 @@ final class AutoscalerConversion implements Conversion {
         if (!value.isEmpty()) {
             travelling.put(name, JsonNodes.FACTORY
                     .stringNode(new String(JsonWriter.write(value), StandardCharsets.UTF_8)));
-        }
-    }
-
-    /** Parses a round-trip annotation. Returns null if it is absent or not valid JSON. */
-    private static @Nullable JsonNode readAnnotation(ObjectNode metadata, String name) {
-        JsonNode value = metadata.path("annotations").get(name);
-        if (value == null) {
-            return null;
-        }
-        try {
-            return JsonMapper.shared().readTree(value.asString(""));
-        } catch (JacksonException e) {
-            return null;
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.myriad.apiserver.registry.conversion;
 
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -153,42 +152,23 @@ final class AutoscalerMetrics {
                 JsonNode value = rules.get(field);
                 oldRules.set(capitalize(field), value == null
                         ? JsonNodes.FACTORY.nullNode()
-                        : field.equals("policies") ? renamed(value, AutoscalerMetrics::capitalize) : value);
+                        : field.equals("policies") ? capitalized(value) : value);
             }
         }
         return old;
     }
 
-    /** The reverse of {@link #behaviorToOld}. Also accepts {@code autoscaling/v2} names, as Go's decoder does. */
-    static ObjectNode behaviorFromOld(JsonNode old) {
-        return (ObjectNode) renamed(old, AutoscalerMetrics::decapitalize);
-    }
-
-    /** Returns a copy with renamed fields and without null values. */
-    private static JsonNode renamed(JsonNode node, UnaryOperator<String> name) {
-        if (node instanceof ObjectNode object) {
-            ObjectNode copy = JsonNodes.FACTORY.objectNode();
-            object.properties().forEach(property -> {
-                if (!property.getValue().isNull()) {
-                    copy.set(name.apply(property.getKey()), renamed(property.getValue(), name));
-                }
-            });
-            return copy;
+    private static ArrayNode capitalized(JsonNode policies) {
+        ArrayNode copy = JsonNodes.FACTORY.arrayNode();
+        for (JsonNode policy : policies) {
+            ObjectNode one = copy.addObject();
+            policy.forEachEntry((name, value) -> one.set(capitalize(name), value));
         }
-        if (node instanceof ArrayNode array) {
-            ArrayNode copy = JsonNodes.FACTORY.arrayNode();
-            array.forEach(item -> copy.add(renamed(item, name)));
-            return copy;
-        }
-        return node;
+        return copy;
     }
 
     private static String capitalize(String name) {
         return Character.toUpperCase(name.charAt(0)) + name.substring(1);
-    }
-
-    private static String decapitalize(String name) {
-        return Character.toLowerCase(name.charAt(0)) + name.substring(1);
     }
 
     private static JsonNode orZero(@Nullable JsonNode quantity) {

@@ -61,6 +61,22 @@ class AutoscalerConversionTest {
     }
 
     @Test
+    void annotationsIgnoreTheCaseOfNamesAndAreDroppedIfAValueHasTheWrongType() throws IOException {
+        ObjectNode served = recorded("autoscaler-v1");
+        served.withObject("/metadata/annotations")
+                .put("autoscaling.alpha.kubernetes.io/metrics",
+                        "[{\"TYPE\":\"Pods\",\"Pods\":{\"MetricName\":\"a\",\"targetaveragevalue\":1}}]")
+                .put("autoscaling.alpha.kubernetes.io/behavior", "{\"ScaleUp\":{\"SelectPolicy\":1}}");
+
+        JsonNode spec = conversion.toStored(served).path("spec");
+
+        assertThat(spec.path("metrics").path(0)).isEqualTo(JsonMapper.shared().readTree(
+                """
+                        {"type": "Pods", "pods": {"metric": {"name": "a"}, "target": {"type": "AverageValue", "averageValue": "1"}}}"""));
+        assertThat(spec.has("behavior")).isFalse();
+    }
+
+    @Test
     void theNamesOfTheNewerVersionAreTakenInOldAnnotations() throws IOException {
         ObjectNode served = recorded("autoscaler-v1");
         ((ObjectNode) served.path("metadata").path("annotations")).put("autoscaling.alpha.kubernetes.io/behavior",

@@ -1,5 +1,6 @@
 package io.myriad.api.codec;
 
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.util.Arrays;
 import java.util.Base64;
@@ -56,6 +57,7 @@ public final class JsonReader {
     private final Set<String> problems = new LinkedHashSet<>();
     private final ObjectNode root = NODES.objectNode();
     private final boolean converting;
+    private boolean ignoringCase;
 
     private JsonReader(JsonParser parser, boolean converting) {
         this.parser = parser;
@@ -78,6 +80,37 @@ public final class JsonReader {
             return new JsonReader(parser, false).read(type);
         } catch (JacksonException e) {
             throw new StatusException(Status.badRequest("json parse error: " + e.getOriginalMessage()));
+        }
+    }
+
+    /**
+     * Decodes an object as Go's {@code encoding/json} does, with which upstream reads annotations. It differs from the
+     * decoder of requests in that it ignores the case of field names.
+     *
+     * @throws StatusException 400 if the text is not JSON or a value has the wrong type
+     */
+    public static JsonNode readAnnotation(String json, ObjectType type) {
+        return readAnnotation(json, new Shape.Structure(type), type);
+    }
+
+    /** Decodes a list of objects in the same way. */
+    public static JsonNode readAnnotationList(String json, ObjectType element) {
+        return readAnnotation(json,
+                new Shape.ListOf(new Shape.Structure(element), Shape.ListSemantics.ATOMIC, List.of()),
+                element);
+    }
+
+    private static JsonNode readAnnotation(String json, Shape shape, ObjectType owner) {
+        byte[] text = json.getBytes(StandardCharsets.UTF_8);
+        if (JsonSyntax.error(text) instanceof String error) {
+            throw failure(error);
+        }
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
+            JsonReader reader = new JsonReader(parser, false);
+            reader.ignoringCase = true;
+            return reader.readOrZero(shape, owner, parser.nextToken());
+        } catch (JacksonException e) {
+            throw failure("json parse error: " + e.getOriginalMessage());
         }
     }
 
@@ -146,7 +179,9 @@ public final class JsonReader {
         Set<String> nulls = null;
         while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
             String name = parser.currentName();
-            Field field = type.field(name);
+            Field field = ignoringCase
+                    ? type.fields().stream().filter(one -> one.name().equalsIgnoreCase(name)).findAny().orElse(null)
+                    : type.field(name);
             JsonToken token = parser.nextToken();
             enter(name);
             fieldPath.append('.').append(name);
