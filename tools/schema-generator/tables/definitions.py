@@ -16,12 +16,6 @@ PACKAGES = {"io.k8s.apimachinery.pkg.apis.meta.v1", "io.k8s.apimachinery.pkg.api
 TYPES = {"io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1beta1.ConversionReview"}
 FLAGS = {"x-kubernetes-patch-strategy": "patchStrategy", "x-kubernetes-patch-merge-key": "patchMergeKey",
          "x-kubernetes-list-type": "listType", "x-kubernetes-list-map-keys": "listMapKeys", "x-kubernetes-map-type": "mapType"}
-# The fields that upstream keeps although their gate is disabled.
-NEVER_DROPPED = {"AllocationResult.allocationTimestamp", "DeviceRequestAllocationResult.tolerations"}
-# The feature gates of fields whose marker +featureGate is missing, or names no gate.
-UNMARKED = {"VolumeProjection.podCertificate": "PodCertificateRequest",
-            "DeploymentStatus.terminatingReplicas": "DeploymentReplicaSetTerminatingReplicas",
-            "ReplicaSetStatus.terminatingReplicas": "DeploymentReplicaSetTerminatingReplicas"}
 
 
 class Link(NamedTuple):
@@ -160,9 +154,8 @@ class Builder:
                 if message and self._messages[message].definition == shapes.META + "Duration" and facts["type"] == "string":
                     facts |= {"format": "go-duration", "ref": self._messages[message].definition}
             facts |= {flag: True for flag in ("omitempty", "omitzero", "pointer") if go and getattr(go, flag)}
-            place = f"{name.rsplit('.', 1)[1]}.{key}"
-            if place not in NEVER_DROPPED and (gate := UNMARKED.get(place) or (go and next(iter(go.gates), None))):
-                facts["gate"] = gate
+            if go and go.gates:
+                facts["gate"] = go.gates[0]
             if links.type_meta and key in ("apiVersion", "kind") and not link:
                 facts["omitempty"] = True
         return fields

@@ -29,18 +29,9 @@ def restricted(older: Release, newest: Release) -> Release:
         referenced = (_references(older.types[todo.pop()]) & older.types.keys()) - names
         names |= referenced
         todo += referenced
-    types = {name: _with_gates(older.types[name], newest.types.get(name, {})) for name in names}
+    types = {name: older.types[name] for name in names}
     return older._replace(types=types, groups=groups, resources=resources,
                           operations=older.operations | {"operations": operations})
-
-
-def _with_gates(older: Facts, newest: Facts) -> Facts:
-    """A type with the newest release's gates, since older releases lack some markers."""
-    fields = {}
-    for name, facts in older["fields"].items():
-        gate = newest.get("fields", {}).get(name, {}).get("gate")
-        fields[name] = {key: value for key, value in facts.items() if key != "gate"} | ({"gate": gate} if gate else {})
-    return older | {"fields": fields}
 
 
 def _references(value: Any) -> set[str]:

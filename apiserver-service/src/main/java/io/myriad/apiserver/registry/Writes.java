@@ -39,7 +39,7 @@ public final class Writes {
     private static final int MAX_TYPE_DEPTH = 64;
 
     private final Features features;
-    private final GatedFields gatedFields;
+    private final DisabledFields disabledFields;
     private final AdmissionChain admission;
     private final FieldOwnership ownership;
     private final Map<String, WriteHooks> hooks;
@@ -50,7 +50,7 @@ public final class Writes {
             InstantSource clock,
             RandomGenerator random) {
         this.features = features;
-        this.gatedFields = new GatedFields(features);
+        this.disabledFields = new DisabledFields(features);
         this.admission = admission;
         this.ownership = ownership;
         this.hooks = hooks;
@@ -66,10 +66,15 @@ public final class Writes {
         return features;
     }
 
-    /** Drops the fields of disabled feature gates; {@code old} is null on a create. */
+    /**
+     * Drops the fields of disabled feature gates. As upstream, they have already been recorded in the managed fields.
+     *
+     * @param old the stored object, or null on a create
+     */
     void dropDisabledFields(ServedResource resource, ObjectNode object, @Nullable ObjectNode old) {
-        resource.strategy().dropDisabledFields(object);
-        gatedFields.drop(resource, object, old);
+        if (!resource.custom()) {
+            disabledFields.drop(resource.type(), object, old);
+        }
     }
 
     WriteHooks hooks(ServedResource resource) {

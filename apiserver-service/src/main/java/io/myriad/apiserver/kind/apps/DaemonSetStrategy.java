@@ -16,7 +16,6 @@ import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.core.pod.PodSpecDefaults;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.strategy.Defaults;
-import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 
@@ -69,11 +68,6 @@ public final class DaemonSetStrategy implements Strategy {
             throw new StatusException(Status.badRequest(
                     "metadata.annotations[" + TEMPLATE_GENERATION + "]: not a whole number: \"" + generation + "\""));
         }
-    }
-
-    @Override
-    public void dropDisabledFields(ObjectNode object) {
-        DisabledFields.dropFromPod(object.path("spec").path("template"));
     }
 
     @Override

@@ -13,7 +13,6 @@ import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.core.pod.PodSpecDefaults;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.strategy.Defaults;
-import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 
@@ -39,11 +38,6 @@ public final class DeploymentStrategy implements Strategy {
         }
         Defaults.number(spec, "revisionHistoryLimit", 10);
         Defaults.number(spec, "progressDeadlineSeconds", 600);
-    }
-
-    @Override
-    public void dropDisabledFields(ObjectNode deployment) {
-        DisabledFields.dropFromPod(deployment.path("spec").path("template"));
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.core.pod.PodSpecDefaults;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.strategy.Defaults;
-import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 
@@ -28,11 +27,6 @@ public final class ReplicaSetStrategy implements Strategy {
         ObjectNode spec = Defaults.object(object, "spec");
         PodSpecDefaults.ofTemplate(Defaults.object(spec, "template"));
         Defaults.number(spec, "replicas", 1);
-    }
-
-    @Override
-    public void dropDisabledFields(ObjectNode object) {
-        DisabledFields.dropFromPod(object.path("spec").path("template"));
     }
 
     @Override

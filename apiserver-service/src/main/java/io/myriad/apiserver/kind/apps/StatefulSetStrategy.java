@@ -18,7 +18,6 @@ import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.core.volume.ClaimValidation;
 import io.myriad.apiserver.kind.core.volume.VolumeWarnings;
 import io.myriad.apiserver.kind.strategy.Defaults;
-import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.NameRule;
@@ -69,11 +68,6 @@ public final class StatefulSetStrategy implements Strategy {
                 Defaults.text(Defaults.object(claim, "status"), "phase", "Pending");
             }
         }
-    }
-
-    @Override
-    public void dropDisabledFields(ObjectNode object) {
-        DisabledFields.dropFromPod(object.path("spec").path("template"));
     }
 
     @Override

@@ -15,7 +15,6 @@ import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.core.pod.PodWarnings;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
-import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.LabelValidation;
@@ -30,7 +29,6 @@ public final class JobStrategies {
 
     public static Strategy job() {
         return DeclaredStrategy.withStatus().generation().defaults(JobStrategies::jobDefaults)
-                .drops(job -> dropFromJob(job.path("spec")))
                 .onCreate(JobStrategies::generateSelector).rules(check -> {
                     JobValidation.spec(check.at("spec"));
                     selector(check.at("spec"));
@@ -39,11 +37,6 @@ public final class JobStrategies {
                 .statusRules(JobStatusValidation::validate)
                 .warnsOfChange(PodTemplateValidation::warnings)
                 .selectable(Map.of("status.successful", List.of("status", "succeeded")));
-    }
-
-    private static void dropFromJob(JsonNode spec) {
-        DisabledFields.drop(spec, "scheduling");
-        DisabledFields.dropFromPod(spec.path("template"));
     }
 
     private static void jobDefaults(ObjectNode job) {
@@ -144,7 +137,7 @@ public final class JobStrategies {
             ObjectNode job = Defaults.object(Defaults.object(spec, "jobTemplate"), "spec");
             failureConditions(job);
             PodSpecDefaults.ofTemplate(Defaults.object(job, "template"));
-        }).drops(cron -> dropFromJob(cron.path("spec").path("jobTemplate").path("spec"))).warnsOfChange((cron, old) -> {
+        }).warnsOfChange((cron, old) -> {
             List<String> texts = new ArrayList<>(old == null ? PodWarnings.ofName(cron) : List.of());
             texts.addAll(PodTemplateValidation.templateWarnings(cron, old, "spec", "jobTemplate", "spec", "template"));
             return texts;

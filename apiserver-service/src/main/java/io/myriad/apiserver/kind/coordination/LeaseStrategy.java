@@ -1,7 +1,6 @@
 package io.myriad.apiserver.kind.coordination;
 
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
-import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 
@@ -18,6 +17,6 @@ public final class LeaseStrategy {
                         seconds.invalid("must be greater than 0");
                     }
                     spec.at("leaseTransitions").min(0);
-                }).drops(lease -> DisabledFields.drop(lease.path("spec"), "strategy", "preferredHolder"));
+                });
     }
 }

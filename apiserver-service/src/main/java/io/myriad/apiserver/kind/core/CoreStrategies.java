@@ -19,7 +19,6 @@ import io.myriad.api.value.IpPrefix;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
-import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.AddressWarnings;
 import io.myriad.apiserver.kind.validation.Addresses;
@@ -203,9 +202,6 @@ public final class CoreStrategies {
                     && !status.path("capacity").isEmpty()) {
                 status.set("allocatable", status.path("capacity").deepCopy());
             }
-        }).drops(node -> {
-            DisabledFields.drop(node.path("spec"), "configSource", "podPreemptionPolicy");
-            DisabledFields.drop(node.path("status"), "config");
         }).onUpdate((node, old) -> Defaults.keep(node, old, "status")).rules(CoreStrategies::node)
                 .statusRules((check, old) -> {
                     nodeStatus(check.at("status"));

@@ -5,7 +5,6 @@ import io.myriad.apiserver.kind.core.pod.PodSpecValidation;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
-import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 
 /** The strategy of PodTemplates. */
@@ -15,7 +14,6 @@ public final class PodTemplateStrategy {
     public static Strategy create() {
         return DeclaredStrategy.plain().generation()
                 .defaults(object -> PodSpecDefaults.ofTemplate(Defaults.object(object, "template")))
-                .drops(object -> DisabledFields.dropFromPod(object.path("template")))
                 .rules(check -> PodSpecValidation.validateTemplate(check.at("template")))
                 .warnsOfChange((object, old) -> PodTemplateValidation.templateWarnings(object, old, "template"));
     }

@@ -10,7 +10,6 @@ import io.myriad.apiserver.kind.core.pod.PodSpecDefaults;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
-import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.NameRule;
@@ -35,7 +34,7 @@ public final class ReplicationControllerStrategy {
                 }
                 PodTemplateValidation.labelAsPods(object, labels);
             }
-        }).drops(object -> DisabledFields.dropFromPod(object.path("spec").path("template"))).rules(check -> {
+        }).rules(check -> {
             Check spec = check.at("spec");
             spec.at("replicas").min(0);
             spec.at("minReadySeconds").min(0);

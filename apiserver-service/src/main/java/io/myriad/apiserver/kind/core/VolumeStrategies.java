@@ -56,7 +56,6 @@ public final class VolumeStrategies {
             claim.putObject("status").put("phase", "Pending");
             dataSources(Defaults.object(claim, "spec"), null);
         }).onUpdate((claim, old) -> dataSources(Defaults.object(claim, "spec"), old.path("spec")))
-                .onStatusUpdate((claim, old) -> Defaults.object(claim, "status").remove("healthStatus"))
                 .rules(check -> ClaimValidation.spec(check.at("spec"))).updateRules(VolumeStrategies::claimChanges)
                 .statusRules((check, old) -> claimStatus(check.at("status")))
                 .warns(VolumeStrategies::claimWarnings);
@@ -71,11 +70,6 @@ public final class VolumeStrategies {
 
     /** Synchronizes {@code dataSource}, which only supports claims and snapshots, with {@code dataSourceRef}. */
     private static void dataSources(ObjectNode spec, @Nullable JsonNode before) {
-        JsonNode reference = spec.path("dataSourceRef");
-        if (!reference.path("namespace").stringValue("").isEmpty()
-                && (before == null || !before.hasNonNull("dataSourceRef"))) {
-            spec.remove("dataSourceRef");
-        }
         boolean had = before != null && (before.hasNonNull("dataSource") || before.hasNonNull("dataSourceRef"));
         JsonNode source = spec.path("dataSource");
         if (!had && Defaults.absent(spec, "dataSourceRef")) {

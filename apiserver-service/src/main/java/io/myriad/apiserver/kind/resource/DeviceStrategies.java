@@ -17,7 +17,6 @@ import io.myriad.api.version.Feature;
 import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
-import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.ConditionValidation;
@@ -38,12 +37,6 @@ public final class DeviceStrategies {
                     claimDefaults(claim.path("spec"));
                     claim.path("status").path("allocation").path("devices").path("results")
                             .forEach(DeviceStrategies::tolerationDefaults);
-                })
-                .drops(claim -> {
-                    dropClaimFeatures(claim.path("spec"));
-                    for (JsonNode result : claim.path("status").path("allocation").path("devices").path("results")) {
-                        DisabledFields.drop(result, "skipNodeOperations");
-                    }
                 })
                 .createRules(check -> DeviceClaimValidation.validate(check.at("spec")))
                 .updateRules((check, old) -> check.at("spec").unchanged(old.path("spec")))
@@ -93,7 +86,6 @@ public final class DeviceStrategies {
 
     public static Strategy claimTemplate() {
         return DeclaredStrategy.plain().defaults(template -> claimDefaults(template.path("spec").path("spec")))
-                .drops(template -> dropClaimFeatures(template.path("spec").path("spec")))
                 .createRules(DeviceStrategies::templateRules).updateRules((check, old) -> {
                     // Ratcheting: an unchanged spec stays valid, even if its selectors exceed newer limits.
                     if (!check.at("spec").unchanged(old.path("spec")).passed()) {
@@ -134,13 +126,6 @@ public final class DeviceStrategies {
         }
     }
 
-    private static void dropClaimFeatures(JsonNode spec) {
-        for (JsonNode request : spec.path("devices").path("requests")) {
-            DisabledFields.drop(request.path("exactly"), "derivedAttributes");
-            request.path("firstAvailable").forEach(one -> DisabledFields.drop(one, "derivedAttributes"));
-        }
-    }
-
     public static Strategy deviceClass() {
         return DeclaredStrategy.plain().generation().named(NameRule.FINAL_SUBDOMAIN).rules(check -> {
             Check spec = check.at("spec");
@@ -167,7 +152,7 @@ public final class DeviceStrategies {
             for (JsonNode device : slice.path("spec").path("devices")) {
                 device.path("taints").forEach(taint -> taintDefaults(taint, clock));
             }
-        }).drops(DeviceStrategies::dropSliceFeatures)
+        })
                 .createRules(check -> ResourceSliceValidation.validate(check.at("spec"), MissingNode.getInstance()))
                 .updateRules((check, old) -> {
                     Check spec = check.at("spec");
@@ -186,15 +171,5 @@ public final class DeviceStrategies {
                 }).selectable(Map.of("spec.nodeName", List.of("spec", "nodeName"), "spec.driver",
                         List.of("spec", "driver"), "spec.pool.name", List.of("spec", "pool", "name")))
                 .notSelectableByNamespace();
-    }
-
-    private static void dropSliceFeatures(ObjectNode slice) {
-        DisabledFields.drop(slice.path("spec"), "partitionTypeAttribute", "skipNodeOperations");
-        for (JsonNode device : slice.path("spec").path("devices")) {
-            DisabledFields.drop(device, "nodeAllocatableResources");
-            device.path("consumesCounters").forEach(consumed -> DisabledFields.drop(consumed, "compatibilityGroups"));
-            device.path("attributes")
-                    .forEach(attribute -> DisabledFields.drop(attribute, "bools", "ints", "strings", "versions"));
-        }
     }
 }

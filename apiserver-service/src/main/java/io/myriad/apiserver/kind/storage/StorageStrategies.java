@@ -17,7 +17,6 @@ import io.myriad.apiserver.kind.core.VolumeStrategies;
 import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
-import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.DeprecatedNodeLabels;
@@ -196,7 +195,7 @@ public final class StorageStrategies {
                     drivers.fresh().invalid("field is immutable");
                 }
             }));
-        }).drops(node -> DisabledFields.drop(node.path("status"), "storageHealth"));
+        });
     }
 
     private static void topologyKeys(Check driver) {

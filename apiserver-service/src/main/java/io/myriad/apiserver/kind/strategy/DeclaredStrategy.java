@@ -42,7 +42,6 @@ public final class DeclaredStrategy implements Strategy {
     private List<String> renewed = List.of();
     private boolean heartbeats;
     private Consumer<ObjectNode> defaults = object -> {};
-    private Consumer<ObjectNode> disabled = object -> {};
     private Consumer<ObjectNode> creation = object -> {};
     private BiConsumer<ObjectNode, ObjectNode> update = (object, old) -> {};
     private BiConsumer<ObjectNode, ObjectNode> statusUpdate = (object, old) -> {};
@@ -111,12 +110,6 @@ public final class DeclaredStrategy implements Strategy {
 
     public DeclaredStrategy defaults(Consumer<ObjectNode> setter) {
         defaults = setter;
-        return this;
-    }
-
-    /** Sets the function that drops the fields of disabled feature gates. */
-    public DeclaredStrategy drops(Consumer<ObjectNode> remover) {
-        disabled = remover;
         return this;
     }
 
@@ -191,11 +184,6 @@ public final class DeclaredStrategy implements Strategy {
     @Override
     public void applyDefaults(ObjectNode object) {
         defaults.accept(object);
-    }
-
-    @Override
-    public void dropDisabledFields(ObjectNode object) {
-        disabled.accept(object);
     }
 
     @Override

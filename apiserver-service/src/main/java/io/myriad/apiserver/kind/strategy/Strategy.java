@@ -14,9 +14,9 @@ import io.myriad.apiserver.kind.validation.NameRule;
  * The defaulting and validation of a kind, as upstream's registry strategies. Receives whole decoded objects in the
  * version of the request. Pure and thread-safe.
  *
- * <p>On create: {@link #applyDefaults}, mutating admission, {@link #dropDisabledFields}, {@link #prepareForCreate},
+ * <p>On create: {@link #applyDefaults}, mutating admission, dropping of disabled fields, {@link #prepareForCreate},
  * {@link #validateCreate}, validating admission. On update: {@link #applyDefaults}, mutating admission,
- * {@link #dropDisabledFields}, {@link #prepareForUpdate}, {@link #validateUpdate}, validating admission. So a strategy
+ * dropping of disabled fields, {@link #prepareForUpdate}, {@link #validateUpdate}, validating admission. So a strategy
  * sees what admission has set, for example when it derives a pod's quality of service from its resources. Before that,
  * the generic registry applies what is common to all kinds: default values of the schema tables, metadata (uid,
  * creationTimestamp, generateName, generation as {@link #tracksGeneration} says) and its validation, and the check for
@@ -38,11 +38,6 @@ public interface Strategy {
     default boolean statusStandsAlone() {
         return false;
     }
-
-    /**
-     * Drops the fields of disabled feature gates. As upstream, they have already been recorded in the managed fields.
-     */
-    default void dropDisabledFields(ObjectNode object) {}
 
     /** Clears fields that cannot be set on create, usually {@code status}. */
     default void prepareForCreate(ObjectNode object) {}

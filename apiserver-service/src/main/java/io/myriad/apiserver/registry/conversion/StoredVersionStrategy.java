@@ -35,12 +35,6 @@ final class StoredVersionStrategy implements Strategy {
     }
 
     @Override
-    public void dropDisabledFields(ObjectNode object) {
-        stored.dropDisabledFields(conversion.toStored(object));
-        conversion.toServed(object);
-    }
-
-    @Override
     public void prepareForCreate(ObjectNode object) {
         stored.prepareForCreate(conversion.toStored(object));
         conversion.toServed(object);

@@ -57,8 +57,13 @@ public enum Feature {
     IMMUTABLE_STATEFUL_SET_FIELDS("ImmutableStatefulSetFields"),
     RETAINED_ENDPOINTS("RetainedEndpoints"),
     STATIC_SUFFIX_WARNING("StaticSuffixWarning"),
-    DROPPED_CLAIM_FIELDS("DroppedClaimFields"),
-    RETAINED_ALLOCATION_TIMESTAMP("RetainedAllocationTimestamp"),
+    RETAINED_RESOURCE_HEALTH("RetainedResourceHealth"),
+    NO_SECRETS_COLUMN("NoSecretsColumn"),
+    FAILED_CONTAINER_STATUS("FailedContainerStatus"),
+    DEFAULT_INGRESS_CLASS_MARK("DefaultIngressClassMark"),
+    KERNEL_ARCHITECTURE("KernelArchitecture"),
+    EFFECTIVE_STORAGE_CLASS_MARK("EffectiveStorageClassMark"),
+    DEFINITION_COLUMNS("DefinitionColumns"),
     NAMED_AUTHORIZER_REASONS("NamedAuthorizerReasons");
 
     private final String gate;

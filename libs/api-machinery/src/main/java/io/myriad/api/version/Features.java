@@ -111,9 +111,9 @@ public final class Features {
         return switched.getOrDefault(gate, !ALWAYS_OFF.contains(gate) && GateTable.isOnByDefault(gate, version));
     }
 
-    /** Whether a gate is disabled here, although a supported version enables it by default. */
+    /** Whether a gate is disabled here, or was removed with its feature before the oldest supported version. */
     public boolean lacks(String gate) {
-        return GateTable.names().contains(gate) && !isEnabled(gate) && GateTable.differs(gate);
+        return !GateTable.names().contains(gate) || !isEnabled(gate);
     }
 
     /** Returns the gates that differ from this version's defaults, with their values. */

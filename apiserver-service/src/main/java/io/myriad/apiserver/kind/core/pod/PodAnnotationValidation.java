@@ -10,7 +10,7 @@ import tools.jackson.databind.node.StringNode;
 import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
 import io.myriad.apiserver.kind.validation.Check;
 
-import static io.myriad.apiserver.kind.strategy.DisabledFields.CONTAINER_LISTS;
+import static io.myriad.apiserver.kind.core.pod.PodSpecDefaults.CONTAINER_LISTS;
 
 /** Validates the well-known annotations of pods and pod templates. */
 final class PodAnnotationValidation {

@@ -1,5 +1,7 @@
 package io.myriad.apiserver.kind.core.pod;
 
+import java.util.List;
+
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -8,6 +10,8 @@ import io.myriad.apiserver.kind.strategy.Defaults;
 
 /** Defaults of pod specs, in pods and in templates. */
 public final class PodSpecDefaults {
+    /** The fields of a pod spec that hold containers. */
+    public static final List<String> CONTAINER_LISTS = List.of("initContainers", "containers", "ephemeralContainers");
     private static final int FILE_MODE = 0644;
 
     private PodSpecDefaults() {}
@@ -28,7 +32,7 @@ public final class PodSpecDefaults {
         Defaults.text(spec, "schedulerName", "default-scheduler");
         Defaults.amounts(spec, "overhead");
         Defaults.amounts(spec.path("resources"), "limits", "requests");
-        for (String list : new String[]{"initContainers", "containers", "ephemeralContainers"}) {
+        for (String list : CONTAINER_LISTS) {
             for (JsonNode container : spec.path(list)) {
                 if (container instanceof ObjectNode object) {
                     container(object);

@@ -18,7 +18,6 @@ import io.myriad.api.value.Timestamps;
 import io.myriad.api.version.Feature;
 import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.Defaults;
-import io.myriad.apiserver.kind.strategy.DisabledFields;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Check;
 
@@ -61,17 +60,6 @@ public final class PodStrategy implements Strategy {
             status.putArray("podIPs").addObject().put("ip", older);
         } else if (older.isEmpty() && !newer.isEmpty()) {
             status.put("podIP", newer);
-        }
-    }
-
-    @Override
-    public void dropDisabledFields(ObjectNode pod) {
-        DisabledFields.dropFromPod(pod);
-        JsonNode status = pod.path("status");
-        DisabledFields.drop(status, "nodeAllocatableResourceClaimStatuses", "volumeHealth");
-        for (String list : List.of("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")) {
-            status.path(list).forEach(container -> container.path("volumeMounts")
-                    .forEach(mount -> DisabledFields.drop(mount, "volumeStatus")));
         }
     }
 
