@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.myriad.api.version.GatesWithoutEffect;
+
 /** What a server offers, as lines of text: its version, discovery, OpenAPI, default roles and feature gates. */
 final class ApiSurface {
     /** Reads a path from the server. */
@@ -34,6 +36,13 @@ final class ApiSurface {
                 .forEach(line -> surface.lines
                         .add(line.replaceAll(".*name=\"(\\w+)\",stage=\"(\\w*)\"} (.).*", "gate $1 $2 $3")));
         return surface.lines;
+    }
+
+    /** Removes the lines about gates without effect from a difference: unlike upstream, Myriad reports them as disabled. */
+    static Set<String> withoutIneffectiveGates(List<String> difference) {
+        Set<String> gates = GatesWithoutEffect.names();
+        return difference.stream().filter(line -> !gates.contains(line.replaceFirst("^. gate (\\w+) .*", "$1")))
+                .collect(Collectors.toSet());
     }
 
     /** Returns the lines that only one of two servers has, with {@code +} for the older one's. */

@@ -99,9 +99,9 @@ class OlderVersionsTest {
     @MethodSource("versions")
     void differsFromTheLatestAsRecorded(KubernetesVersion version) throws Exception {
         try (GoldenServer server = start(version)) {
-            Set<String> surface = Set.copyOf(ApiSurface.difference(surface(server), latest));
+            Set<String> surface = ApiSurface.withoutIneffectiveGates(ApiSurface.difference(surface(server), latest));
             String unexpected = String.join("\n",
-                    ApiSurface.difference(surface, Set.copyOf(recording(version, ".txt"))));
+                    ApiSurface.difference(surface, ApiSurface.withoutIneffectiveGates(recording(version, ".txt"))));
 
             assertThat(server.differences(cases(version, true)) + unexpected).isEmpty();
         }

@@ -328,6 +328,23 @@ final class MyriadTest {
     }
 
     @Test
+    void createAndStartWarnOfFeatureGatesWithoutEffect() throws Exception {
+        Path file = Files.writeString(directory.resolve("cluster.yaml"), """
+                apiVersion: config.myriad.io/v1alpha1
+                kind: Cluster
+                extraFlags: {store: [feature-gates=StopGRPCServiceOnDefrag=true]}""");
+        String[] warnings = {"Warning: the feature gate StopGRPCServiceOnDefrag has no effect",
+                "Warning: the feature gate NativeHistograms has no effect"};
+
+        assertThat(myriad("create", "cluster", "--nodes", "0", "--config", file.toString(), "--apiserver-flag",
+                "feature-gates=NativeHistograms=true,HPAScaleToZero=false")).as(err()).isZero();
+        assertThat(err()).contains(warnings).doesNotContain("HPAScaleToZero");
+        assertThat(myriad("stop")).as(err()).isZero();
+        assertThat(myriad("start")).as(err()).isZero();
+        assertThat(err()).contains(warnings);
+    }
+
+    @Test
     void saysWhichClusterAndPoolACommandActsOn() throws Exception {
         Path pools = Files.writeString(directory.resolve("pools.yaml"),
                 "apiVersion: config.myriad.io/v1alpha1\nkind: NodePools\npools: [{name: gpu, count: 0}]");

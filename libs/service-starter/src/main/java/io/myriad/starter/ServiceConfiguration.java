@@ -1,14 +1,20 @@
 package io.myriad.starter;
 
+import java.util.List;
+
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
+import io.myriad.api.version.GatesWithoutEffect;
+import io.myriad.flags.Flags;
 import io.myriad.metrics.BuildInfo;
 import io.myriad.metrics.MetricCatalog;
 import io.myriad.metrics.MetricsText;
@@ -19,6 +25,15 @@ import io.myriad.metrics.ProcessMetrics;
  */
 @Configuration(proxyBeanMethods = false)
 public final class ServiceConfiguration {
+    private static final Logger log = LoggerFactory.getLogger(ServiceConfiguration.class);
+
+    @Bean
+    InitializingBean featureGateWarnings(ObjectProvider<Flags> flags) {
+        return () -> flags.ifAvailable(own -> GatesWithoutEffect
+                .warnings(own.given().getOrDefault(GatesWithoutEffect.FLAG, List.of()))
+                .forEach(warning -> log.warn("--{}: {}", GatesWithoutEffect.FLAG, warning)));
+    }
+
     @Bean
     ServiceLifecycle serviceLifecycle(Service service) {
         return new ServiceLifecycle(service);

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
@@ -92,7 +93,8 @@ final class Operations {
     /** Returns warnings for the author of the test. */
     private List<String> start(ClusterOptions options) throws IOException {
         controlPlane = ControlPlane.start(directory, options);
-        return NodeSizes.warnings(options.pools().all(), Map.of());
+        return Stream.concat(NodeSizes.warnings(options.pools().all(), Map.of()).stream(),
+                options.userFlags().warnings().stream()).toList();
     }
 
     private List<String> createNamespace(String prefix) throws IOException, InterruptedException {

@@ -19,7 +19,7 @@ public final class Features {
     private static final String COMPONENT = "kube";
     private static final String GATES_FLAG = "--feature-gates";
     /** The gates that are enabled upstream, but whose features Myriad lacks. They accept both values. */
-    private static final Set<String> ALWAYS_OFF = Set.of("APIServerIdentity", "APIServerTracing");
+    static final Set<String> ALWAYS_OFF = Set.of("APIServerIdentity", "APIServerTracing");
     /** Gates that upstream had removed before the oldest supported version. */
     private static final Set<String> FORMER = Set.of("ServerSideApply", "ServerSideFieldValidation", "WatchBookmark");
 
@@ -30,6 +30,7 @@ public final class Features {
      * A gate of this version.
      *
      * @param stage upstream's label value: {@code ALPHA}, {@code BETA}, {@code DEPRECATED}, or empty for a stable feature
+     * @param enabled false for a gate {@linkplain GatesWithoutEffect without effect}, whatever its value
      */
     public record State(String name, String stage, boolean enabled) {}
 
@@ -123,9 +124,11 @@ public final class Features {
 
     /** Returns all gates of this version, by name. */
     public List<State> states() {
+        Set<String> withoutEffect = GatesWithoutEffect.names();
         return GateTable.names().stream()
                 .flatMap(name -> GateTable.find(name, version).stream().map(gate -> new State(name,
-                        gate.stage().equals("GA") ? "" : gate.stage().toUpperCase(Locale.ROOT), isEnabled(name))))
+                        gate.stage().equals("GA") ? "" : gate.stage().toUpperCase(Locale.ROOT),
+                        isEnabled(name) && !withoutEffect.contains(name))))
                 .toList();
     }
 

@@ -43,7 +43,7 @@ final class GateTable {
 
     private GateTable() {}
 
-    private static List<List<String>> rows(String table) {
+    static List<List<String>> rows(String table) {
         try (InputStream in = Objects.requireNonNull(GateTable.class.getResourceAsStream(table), table)) {
             Pattern separator = Pattern.compile(" | ", Pattern.LITERAL);
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> !line.startsWith("#"))

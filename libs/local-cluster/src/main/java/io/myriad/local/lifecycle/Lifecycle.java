@@ -92,6 +92,7 @@ public final class Lifecycle {
     public void start(Duration waitLimit, boolean moved) throws IOException, InterruptedException {
         int exits = supervisor.exits().size();
         warnOfNodeSizes();
+        cluster.extraFlags().warnings().forEach(warning -> progress.line("Warning: " + warning));
         progress.step("Generating certificates", step -> {
             boolean started = false;
             try {

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.myriad.api.version.Features;
+import io.myriad.api.version.GatesWithoutEffect;
 import io.myriad.api.version.KubernetesVersion;
 import io.myriad.terminal.UserError;
 
@@ -146,6 +147,12 @@ public record ExtraFlags(Map<String, List<Flag>> byService) {
         } catch (IllegalArgumentException e) {
             throw new UserError(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** Returns a warning for each feature gate without effect that a service is given. */
+    public List<String> warnings() {
+        return GatesWithoutEffect.warnings(SERVICES.stream().flatMap(service -> of(service).stream())
+                .filter(flag -> flag.name.equals(GatesWithoutEffect.FLAG)).map(Flag::value).toList());
     }
 
     /** Whether a service has a flag of this name. */
