@@ -48,15 +48,17 @@ import io.myriad.whatif.verdict.Unknown;
 
 /** One request: reads the source, runs the copies that it needs one after another, and formats the findings. */
 final class Question implements AutoCloseable {
+    /** Breaks the screening's ties between nodes. It is fixed, so that the same source gets the same ranking. */
+    private static final long SCREENING_SEED = 1;
+
     private final WhatIfRequest request;
     private final Cluster cluster;
     private final Progress progress;
     private KubernetesVersion version = KubernetesVersion.LATEST;
     private final Scenario scenario;
     private final Manifests manifests;
-    private final List<Profile> profiles;
-    private final List<String> schedulers;
-    private final Assessment assessment;
+    private final Policy policy;
+    private List<String> schedulers = List.of();
     private @Nullable RunningCopy running;
 
     /** Checks all that can be checked before the source is read. */
@@ -75,15 +77,16 @@ final class Question implements AutoCloseable {
                                 .others(),
                 request.fitPools());
         this.manifests = Manifests.read(request.apply().stream().map(Path::of).toList());
-        Path scheduling = cluster.directory().scheduling();
-        this.profiles = (Files.exists(scheduling)
-                ? ConfigurationFile.read("--scheduling", scheduling).scheduling(Features.LATEST)
-                : Scheduling.standard("default-scheduler")).profiles();
-        this.schedulers = profiles.stream().map(Profile::schedulerName).toList();
-        this.assessment = new Assessment(
-                new Policy(request.assume().stream().map(Unknown.Kind::of).collect(Collectors.toSet()),
-                        request.failOnNew()),
-                Set.copyOf(schedulers));
+        this.policy = new Policy(request.assume().stream().map(Unknown.Kind::of).collect(Collectors.toSet()),
+                request.failOnNew());
+    }
+
+    /** Returns the profiles that the scheduler of a copy has. */
+    static List<Profile> profiles(Path configuration, KubernetesVersion version) throws IOException {
+        Features features = Features.of(version);
+        return (Files.exists(configuration)
+                ? ConfigurationFile.read("--scheduling", configuration).scheduling(features)
+                : Scheduling.standard("default-scheduler")).with(features).profiles();
     }
 
     WhatIfResponse answer() throws IOException, InterruptedException {
@@ -91,6 +94,9 @@ final class Question implements AutoCloseable {
         progress.line(copy.report().text());
         version = KubernetesVersion.find(request.kubernetesVersion()).orElse(copy.report().sourceVersion().nearest());
         progress.line(copy.report().sourceVersion().describeCopy(version));
+        List<Profile> profiles = profiles(cluster.directory().scheduling(), version);
+        schedulers = profiles.stream().map(Profile::schedulerName).toList();
+        Assessment assessment = new Assessment(policy, Set.copyOf(schedulers));
         Source source = new Source(copy,
                 request.poolLabel().isEmpty() ? NodeInfo.POOL_LABELS : List.of(request.poolLabel(), NodePool.LABEL));
         if (request.loseEach().isEmpty()) {
@@ -98,7 +104,7 @@ final class Question implements AutoCloseable {
             return response(outcome, assessment.of(outcome));
         }
         Ranking.Result worst = progress.step("Screening each " + request.loseEach(),
-                step -> new Ranking(source, request.loseEach(), assessment, profiles, new Random()))
+                step -> new Ranking(source, request.loseEach(), assessment, profiles, new Random(SCREENING_SEED)))
                 .run((name, selectors, refused) -> {
                     Outcome outcome = rehearse("Losing " + ControlCharacters.escape(name),
                             new Plan(source, scenario.onlyLosing(selectors)));
