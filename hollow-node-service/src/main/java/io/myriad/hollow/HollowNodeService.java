@@ -81,6 +81,7 @@ public final class HollowNodeService implements Service {
         return options.pools().all().stream()
                 .flatMap(pool -> IntStream.range(0, pool.count()).mapToObj(index -> new NodeRegistration(
                         pool.nodeName(index), pool.isDefault() ? index : -1,
+                        !pool.template().kubeletVersion().isEmpty(),
                         node -> poolNodes.apply(pool, index, node))))
                 .toList();
     }

@@ -24,17 +24,28 @@ public record NodeState(String name, String uid, long version, long createdMilli
     /** The values of the annotations that control the simulation; empty if they are absent. */
     public record Annotations(String fail, String rebootSeconds, String startSeconds) {}
 
+    /** The origin of a Node's kubelet version. */
+    public enum VersionOrigin {
+        /** A simulator has registered the Node, with its own version unless the pool sets one. */
+        REGISTRATION,
+        /** A simulator has filled in its own version. */
+        COMPLETION,
+        /** A user or a copied cluster has set it. */
+        OTHER
+    }
+
     /**
      * The parts of the status that a kubelet writes, other than addresses and resources.
      *
      * @param conditions the status of each condition, by type
      * @param simulated whether a simulator has written the status
      * @param info the names of the fields of {@code nodeInfo} that have a value
+     * @param versionOrigin who has set the kubelet version
      * @param pending whether the phase is Pending, with which some autoscalers create Nodes
      */
     public record Reported(Map<String, String> conditions, boolean simulated, int kubeletPort, Set<String> info,
             String os,
-            String architecture, String version, List<String> features, boolean pending) {}
+            String architecture, String version, VersionOrigin versionOrigin, List<String> features, boolean pending) {}
 
     public String os() {
         return labels.getOrDefault(OS_LABEL, reported.os.isEmpty() ? "linux" : reported.os);

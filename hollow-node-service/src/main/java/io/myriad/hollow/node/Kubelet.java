@@ -35,6 +35,7 @@ final class Kubelet implements NodePods.Host {
     private final NodeLease lease;
     private final NodeStatusWriter status;
     private final NodeOutages outages;
+    private final String outdatedVersion;
     private NodePods pods;
     private @Nullable PressureEvictions evictions;
     private NodeState state;
@@ -68,6 +69,7 @@ final class Kubelet implements NodePods.Host {
         this.context = context;
         this.listener = listener;
         this.state = state;
+        this.outdatedVersion = outdatedVersion(state, context);
         this.settled = state.resources();
         this.resources = settled;
         this.view = viewOf(state, resources, List.of(), NodeHealth.HEALTHY);
@@ -174,7 +176,18 @@ final class Kubelet implements NodePods.Host {
 
     /** Returns the status that the kubelet reports, apart from the conditions. */
     NodeStatus status() {
-        return new NodeStatus(context.profile(), state, resources, view.addresses());
+        return new NodeStatus(context.profile(), state, resources, view.addresses(), outdatedVersion);
+    }
+
+    /** Returns the Node's kubelet version if it is the default of a simulator of another version; otherwise empty. */
+    private static String outdatedVersion(NodeState node, NodeContext context) {
+        String version = node.reported().version();
+        boolean isDefault = switch (node.reported().versionOrigin()) {
+            case REGISTRATION -> context.registrar().hasDefaultVersion(node.name());
+            case COMPLETION -> true;
+            case OTHER -> false;
+        };
+        return isDefault && !version.equals(context.profile().features().version().gitVersion()) ? version : "";
     }
 
     NodeHealth health() {

@@ -2,10 +2,12 @@ package io.myriad.hollow.node;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,8 @@ final class NodeRegistrar {
     private final NodeStateReader reader;
     /** The index in the default pool, or -1, of every node that this process registers. */
     private final Map<String, Integer> indexes = new HashMap<>();
+    /** Those of these nodes whose pool sets their kubelet version. */
+    private final Set<String> withVersion = new HashSet<>();
     /** The nodes that the watch has not shown as registered yet. */
     private final Map<String, NodeRegistration> pending = new LinkedHashMap<>();
     private final Queue<String> waiting = new ArrayDeque<>();
@@ -58,6 +62,9 @@ final class NodeRegistrar {
             if (shard.owns(node.name())) {
                 indexes.put(node.name(), node.index());
                 pending.put(node.name(), node);
+                if (node.setsVersion()) {
+                    withVersion.add(node.name());
+                }
             }
         }
     }
@@ -65,6 +72,11 @@ final class NodeRegistrar {
     /** Whether the named node is one that this process registers. */
     boolean registers(String name) {
         return indexes.containsKey(name);
+    }
+
+    /** Whether the named node belongs to a pool that leaves the kubelet version to the simulator. */
+    boolean hasDefaultVersion(String name) {
+        return registers(name) && !withVersion.contains(name);
     }
 
     /** Returns the node's index in the default pool, or -1. */
@@ -148,7 +160,7 @@ final class NodeRegistrar {
         NodeObjects.setPodRanges(manifest, ranges);
         ObjectNode status = manifest.withObject("status");
         new NodeStatus(context.profile(), state, resources,
-                addresses.ofNode(node.name(), node.index(), ranges, state.addresses().internalIps(), List.of()))
+                addresses.ofNode(node.name(), node.index(), ranges, state.addresses().internalIps(), List.of()), "")
                 .complete(status, false);
         if (!api.hasNodeStages(node.name())) { // the first stage may require a node that is not ready
             NodeStatus.conditions(status, NodeOutages.startsSlowly(state) ? NodeHealth.STARTING : NodeHealth.HEALTHY,

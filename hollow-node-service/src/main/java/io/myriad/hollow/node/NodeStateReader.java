@@ -95,6 +95,7 @@ public final class NodeStateReader {
         return new NodeState.Reported(conditions, SimulatedNodes.hasSimulatedStatus(node),
                 (int) status.at("daemonEndpoints").at("kubeletEndpoint").at("Port").integer(), present,
                 info.at("operatingSystem").text(), info.at("architecture").text(), info.at("kubeletVersion").text(),
+                NodeStatus.versionOrigin(node.at("metadata"), info),
                 texts(status.at("declaredFeatures")),
                 status.at("phase").text().equals("Pending"));
     }

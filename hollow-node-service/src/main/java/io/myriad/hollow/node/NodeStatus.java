@@ -13,14 +13,17 @@ import java.util.function.Predicate;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.codec.ObjectView;
 import io.myriad.api.value.Quantity;
 import io.myriad.api.value.Timestamps;
 import io.myriad.api.version.Feature;
 import io.myriad.api.version.Features;
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.hollow.model.NodeAddresses;
 import io.myriad.hollow.model.NodeProfile;
 import io.myriad.hollow.model.NodeResources;
 import io.myriad.hollow.model.NodeState;
+import io.myriad.hollow.model.NodeState.VersionOrigin;
 import io.myriad.model.simulation.SimulatedNodes;
 
 /**
@@ -28,12 +31,16 @@ import io.myriad.model.simulation.SimulatedNodes;
  *
  * @param resources the completed resources
  * @param hostAddresses the node's IP addresses
+ * @param outdatedVersion a kubelet version from before an upgrade, which is replaced like a missing one; or empty
  */
-record NodeStatus(NodeProfile profile, NodeState node, NodeResources resources, List<String> hostAddresses) {
+record NodeStatus(NodeProfile profile, NodeState node, NodeResources resources, List<String> hostAddresses,
+        String outdatedVersion) {
     /** The fields of {@code nodeInfo} that are filled in if they are empty. */
     static final List<String> INFO_FIELDS = List.of("machineID", "systemUUID", "bootID", "kernelVersion", "osImage",
             "kubeletVersion", "operatingSystem", "architecture");
     private static final String RUNTIME = SimulatedNodes.RUNTIME_PREFIX + "0.1.0";
+    private static final List<String> OWN_VERSIONS = KubernetesVersion.SUPPORTED.stream()
+            .map(KubernetesVersion::gitVersion).toList();
     /** The features that a node must declare for the scheduler to place pods that use them. */
     private static final List<Feature> FEATURES = List.of(Feature.IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING,
             Feature.IN_PLACE_POD_VERTICAL_SCALING_INIT_CONTAINERS, Feature.RESTART_ALL_CONTAINERS_ON_CONTAINER_EXITS);
@@ -44,6 +51,32 @@ record NodeStatus(NodeProfile profile, NodeState node, NodeResources resources, 
                 .findFirst().orElse("");
         return node.reported().simulated() && node.reported().kubeletPort() == profile.kubeletPort()
                 && host.equals(profile.kubeletHost());
+    }
+
+    /**
+     * Tells who has set a Node's version. A simulator's is that of a supported release, and comes with a system UUID that
+     * is derived from the Node's identity alone.
+     */
+    static VersionOrigin versionOrigin(ObjectView metadata, ObjectView info) {
+        if (!OWN_VERSIONS.contains(info.at("kubeletVersion").text())) {
+            return VersionOrigin.OTHER;
+        }
+        String name = metadata.at("name").text();
+        String machine = info.at("systemUUID").text();
+        return machine.equals(uuid(name))
+                ? VersionOrigin.REGISTRATION
+                : machine.equals(uuid(name + metadata.at("uid").text()))
+                        ? VersionOrigin.COMPLETION
+                        : VersionOrigin.OTHER;
+    }
+
+    private static String uuid(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    private boolean lacks(String infoField) {
+        return !node.reported().info().contains(infoField)
+                || (infoField.equals("kubeletVersion") && node.reported().version().equals(outdatedVersion));
     }
 
     private List<String> declaredFeatures() {
@@ -61,7 +94,8 @@ record NodeStatus(NodeProfile profile, NodeState node, NodeResources resources, 
     boolean isComplete() {
         NodeState.Reported reported = node.reported();
         return resources.equals(node.resources()) && namesThisProcess(profile, node) && !reported.pending()
-                && reported.info().size() == INFO_FIELDS.size() && reported.features().containsAll(declaredFeatures())
+                && reported.info().size() == INFO_FIELDS.size() && !lacks("kubeletVersion")
+                && reported.features().containsAll(declaredFeatures())
                 && addresses().equals(node.addresses().entries());
     }
 
@@ -82,7 +116,7 @@ record NodeStatus(NodeProfile profile, NodeState node, NodeResources resources, 
         status.putObject("daemonEndpoints").putObject("kubeletEndpoint").put("Port", profile.kubeletPort());
         ObjectNode info = status.withObject("nodeInfo").put("containerRuntimeVersion", RUNTIME);
         Map<String, String> defaults = defaultInfo();
-        INFO_FIELDS.stream().filter(field -> !node.reported().info().contains(field))
+        INFO_FIELDS.stream().filter(this::lacks)
                 .forEach(field -> info.put(field, defaults.get(field)));
         Set<String> features = new TreeSet<>(declaredFeatures());
         features.addAll(node.reported().features());
@@ -103,7 +137,8 @@ record NodeStatus(NodeProfile profile, NodeState node, NodeResources resources, 
 
     private Map<String, String> defaultInfo() {
         // Only a Node that the simulator registers has no UID yet. The default pool recognizes its Nodes by the result.
-        String machine = UUID.nameUUIDFromBytes((node.name() + node.uid()).getBytes(StandardCharsets.UTF_8)).toString();
+        // Another Node that has a version gets a different UUID, so that versionOrigin never takes it for the simulator's.
+        String machine = uuid(node.name() + node.uid() + (node.uid().isEmpty() ? "" : node.reported().version()));
         return Map.of("machineID", machine.replace("-", ""), "systemUUID", machine, "bootID", machine,
                 "kernelVersion", System.getProperty("os.version", "unknown"), "osImage", "Myriad hollow node",
                 "kubeletVersion", profile.features().version().gitVersion(), "operatingSystem", node.os(),

@@ -54,14 +54,15 @@ public final class FakeNodeApi implements NodeApi, PodApi {
 
     /** Returns the registrations of the first nodes of the default pool. */
     public static List<NodeRegistration> nodes(int count) {
-        return IntStream.range(0, count).mapToObj(i -> new NodeRegistration("node-" + i, i, node -> {})).toList();
+        return IntStream.range(0, count).mapToObj(i -> new NodeRegistration("node-" + i, i, false, node -> {}))
+                .toList();
     }
 
     /** Returns the manifest with which a node of the default pool is registered. */
     public static ObjectNode manifest(NodeProfile profile, int index) {
         FakeNodeApi api = new FakeNodeApi();
         NodeLoop loop = new NodeLoop(profile, Shard.ALL,
-                List.of(new NodeRegistration("node-" + index, index, node -> {})),
+                List.of(new NodeRegistration("node-" + index, index, false, node -> {})),
                 api, api, () -> Instant.EPOCH, new Random(1), 0);
         loop.submit(new NodeInput.NodesListed(Map.of()));
         loop.step(0);

@@ -77,7 +77,7 @@ final class FakeCluster {
     Simulator start(String prefix, int count, Shard shard, int port, String... clusterRanges) {
         List<NodeRegistration> registrations = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            registrations.add(new NodeRegistration(prefix + i, i, node -> {}));
+            registrations.add(new NodeRegistration(prefix + i, i, false, node -> {}));
         }
         return start(new NodeProfile(prefix, 32_000, 256L << 30, 110, 40, 300_000, 100, 100, false, "127.0.0.1", port,
                 List.of(clusterRanges).stream().map(Cidr::parse).toList(), false, Features.LATEST), shard,
