@@ -58,7 +58,9 @@ final class PostStartHooks implements AutoCloseable {
     Bootstrap beforeReady(int port) throws IOException {
         List<AddressRange> ranges = options.services().ranges();
         Bootstrap objects = new Bootstrap(lookup, writer,
-                new Bootstrap.Settings(options.features(), ranges.getFirst().address(1),
+                new Bootstrap.Settings(options.features(),
+                        (group, version) -> catalog.state().isBuiltin(group) && catalog.state().serves(group, version),
+                        ranges.getFirst().address(1),
                         ranges.stream().map(AddressRange::cidr).toList(),
                         port,
                         ClientTrust.of(options.authentication()), options.api().bootstrapObjectsFile()),

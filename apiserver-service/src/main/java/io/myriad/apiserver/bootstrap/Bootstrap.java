@@ -25,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiPredicate;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,7 +47,7 @@ import io.myriad.certificates.Reloaded;
 
 /**
  * Creates the objects that every cluster has: namespaces, default RBAC roles and bindings, priority classes, flow
- * control objects, API services, and the {@code kubernetes} Service. Existing objects are left unchanged, except for
+ * control objects, the APIServices of the served versions, and the {@code kubernetes} Service. Existing objects are left unchanged, except for
  * default roles and bindings annotated for reconciliation, which get missing rules and subjects after an upgrade.
  *
  * <p>After a failure {@link #run} continues where it stopped. Several API servers can run this concurrently. The
@@ -55,6 +56,7 @@ import io.myriad.certificates.Reloaded;
 public final class Bootstrap {
     private static final String TABLE = "objects.jsonl";
     private static final String AUTO_UPDATE = "rbac.authorization.kubernetes.io/autoupdate";
+    private static final String AUTOMANAGED = "kube-aggregator.kubernetes.io/automanaged";
     private static final int CONCURRENT_WRITES = 32;
     private static final String CLIENT_TRUST = "extension-apiserver-authentication";
     /** The ConfigMap that records since when legacy service account tokens are tracked, for the token cleaner. */
@@ -63,12 +65,15 @@ public final class Bootstrap {
     private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
     private static final GroupVersionResource SERVICE_CIDRS = new GroupVersionResource("networking.k8s.io", "v1",
             "servicecidrs");
+    private static final GroupVersionResource API_SERVICES = new GroupVersionResource("apiregistration.k8s.io", "v1",
+            "apiservices");
     private static final Logger log = LoggerFactory.getLogger(Bootstrap.class);
 
     /**
      * The bootstrap settings that depend on the server's flags.
      *
      * @param features the emulated version and its feature gates
+     * @param serves whether a built-in API group is served in a version
      * @param serviceAddress the cluster IP of the {@code kubernetes} Service, the first address of the service range
      * @param serviceRanges the service ranges in canonical CIDR form, the primary one first
      * @param securePort the API server's port
@@ -77,7 +82,8 @@ public final class Bootstrap {
      *         {@code "update":true} also update existing objects, and those with {@code "optional":true} may
      *         be rejected
      */
-    public record Settings(Features features, String serviceAddress, List<String> serviceRanges, int securePort,
+    public record Settings(Features features, BiPredicate<String, String> serves, String serviceAddress,
+            List<String> serviceRanges, int securePort,
             Map<String, String> clientTrust, @Nullable Path moreObjects) {}
 
     /**
@@ -133,6 +139,8 @@ public final class Bootstrap {
     /** Creates all missing objects. Throws a StatusException if the store fails. */
     public void run() {
         List<Entry> entries = table(settings.features);
+        entries.removeIf(entry -> entry.resource.equals(API_SERVICES)
+                && !(settings.serves.test(API_SERVICES.group(), API_SERVICES.version()) && isServed(entry.object)));
         // Namespaces first: everything else lives in them.
         List<Entry> namespaces = entries.stream().filter(entry -> entry.resource.resource().equals("namespaces"))
                 .toList();
@@ -152,8 +160,32 @@ public final class Bootstrap {
         int made = (isNew ? ensureAll(classes) : 0) + ensureAll(namespaces) + ensureAll(others)
                 + ensureAll(List.of(service()));
         ensured.clear();
+        deleteUnservedApiServices();
         if (made > 0) {
             log.info("Created {} default cluster objects", made);
+        }
+    }
+
+    private boolean isServed(JsonNode apiService) {
+        JsonNode spec = apiService.path("spec");
+        return settings.serves.test(spec.path("group").stringValue(""), spec.path("version").stringValue(""));
+    }
+
+    /** Deletes the APIServices that a server has registered for versions that are now disabled. */
+    private void deleteUnservedApiServices() {
+        for (ObjectNode apiService : lookup.select(API_SERVICES, "", "", "")) {
+            JsonNode metadata = apiService.path("metadata");
+            if (metadata.path("labels").path(AUTOMANAGED).stringValue("").equals("onstart") && !isServed(apiService)) {
+                String name = metadata.path("name").stringValue("");
+                try {
+                    writer.delete(API_SERVICES, "", name);
+                } catch (StatusException e) {
+                    if (e.status().reason() != StatusReason.NOT_FOUND) {
+                        log.warn("Failed to delete APIService {}; the next start tries again: {}", name,
+                                e.getMessage());
+                    }
+                }
+            }
         }
     }
 

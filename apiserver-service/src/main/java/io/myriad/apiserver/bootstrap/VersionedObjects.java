@@ -8,7 +8,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.patch.MergePatch;
 import io.myriad.api.schema.History;
-import io.myriad.api.schema.Schema;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.version.Features;
 
@@ -74,11 +73,7 @@ final class VersionedObjects {
                 apply(grant, enabled, objects, latest);
             }
         }
-        Schema schema = Schema.of(features.version());
-        return objects
-                .removeIf(object -> object.path("kind").stringValue().equals("APIService") && schema.groups().stream()
-                        .noneMatch(group -> group.name().equals(object.path("spec").path("group").stringValue(""))
-                                && group.versions().contains(object.path("spec").path("version").stringValue())));
+        return objects;
     }
 
     private static void apply(Grant grant, boolean enabled, ObjectNode objects, ObjectNode latest) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.version.Features;
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.storage.testing.InMemoryKeyValueStore;
@@ -35,12 +37,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class BootstrapTest {
+    private static final BiPredicate<String, String> STABLE = (group, version) -> version.matches("v\\d");
     private static final String TRACKING = "configmaps kube-system/kube-apiserver-legacy-service-account-token-tracking";
 
     private final Map<String, ObjectNode> objects = new ConcurrentHashMap<>();
     private final AtomicInteger failures = new AtomicInteger();
     private final Bootstrap bootstrap = new Bootstrap(new Lookup(), new Writer(),
-            new Bootstrap.Settings(Features.LATEST, "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), null),
+            new Bootstrap.Settings(Features.LATEST, STABLE, "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), null),
             InstantSource.fixed(Instant.parse("2026-03-01T23:59:59Z")));
 
     private static String key(GroupVersionResource resource, String namespace, String name) {
@@ -78,11 +81,30 @@ class BootstrapTest {
     void aClusterGetsARangeOfTheOtherFamily() {
         bootstrap.run();
         new Bootstrap(new Lookup(), new Writer(),
-                new Bootstrap.Settings(Features.LATEST, "10.0.0.1", List.of("10.0.0.0/16", "fd00::/108"), 6443,
+                new Bootstrap.Settings(Features.LATEST, STABLE, "10.0.0.1", List.of("10.0.0.0/16", "fd00::/108"), 6443,
                         Map.of(), null),
                 InstantSource.system()).run();
         assertThat(objects.get("servicecidrs /kubernetes").path("spec").path("cidrs"))
                 .hasToString("[\"10.0.0.0/16\",\"fd00::/108\"]");
+    }
+
+    @Test
+    void apiServicesFollowTheServedVersions() {
+        new Bootstrap(new Lookup(), new Writer(), new Bootstrap.Settings(Features.LATEST, (group, version) -> true,
+                "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), null), InstantSource.system()).run();
+        for (KubernetesVersion release : KubernetesVersion.SUPPORTED) {
+            Schema.of(release).groups().stream().filter(group -> !group.name().equals("apiregistration.k8s.io"))
+                    .forEach(group -> group.versions().forEach(
+                            version -> assertThat(objects)
+                                    .containsKey("apiservices /" + version + "." + group.name())));
+        }
+        objects.get("apiservices /v1beta1.resource.k8s.io").withObject("/metadata").remove("labels");
+
+        bootstrap.run();
+
+        assertThat(objects).doesNotContainKey("apiservices /v1beta2.resource.k8s.io")
+                .containsKey("apiservices /v1.resource.k8s.io")
+                .as("a user has taken it over").containsKey("apiservices /v1beta1.resource.k8s.io");
     }
 
     @Test
@@ -103,7 +125,8 @@ class BootstrapTest {
                         {"resource":"storageclasses","object":{"apiVersion":"storage.k8s.io/v1","kind":"StorageClass","metadata":{"name":"standard"}}}
                         """);
         new Bootstrap(new Lookup(), new Writer(),
-                new Bootstrap.Settings(Features.LATEST, "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), file),
+                new Bootstrap.Settings(Features.LATEST, STABLE, "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(),
+                        file),
                 InstantSource.system()).run();
         assertThat(objects).containsKey("configmaps kube-public/cluster-info")
                 .as("users may have deleted it").doesNotContainKey("storageclasses /standard");
@@ -119,7 +142,8 @@ class BootstrapTest {
         String updated = "\"" + key + "\":\"true\"";
         Path file = Files.writeString(directory.resolve("objects.jsonl"), line.formatted("", "get"));
         Bootstrap server = new Bootstrap(new Lookup(), new Writer(),
-                new Bootstrap.Settings(Features.LATEST, "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), file),
+                new Bootstrap.Settings(Features.LATEST, STABLE, "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(),
+                        file),
                 InstantSource.system());
         server.run();
 
@@ -140,7 +164,8 @@ class BootstrapTest {
                 """;
         Path file = directory.resolve("objects.jsonl");
         Bootstrap server = new Bootstrap(new Lookup(), new Writer(),
-                new Bootstrap.Settings(Features.LATEST, "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), file),
+                new Bootstrap.Settings(Features.LATEST, STABLE, "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(),
+                        file),
                 InstantSource.system());
         Files.writeString(file, line.replace("UPDATE", ""));
         server.run();
@@ -162,7 +187,8 @@ class BootstrapTest {
                 """;
         Path file = Files.writeString(directory.resolve("objects.jsonl"), line.replace("NAME", "first"));
         Bootstrap server = new Bootstrap(new Lookup(), new Writer(),
-                new Bootstrap.Settings(Features.LATEST, "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(), file),
+                new Bootstrap.Settings(Features.LATEST, STABLE, "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of(),
+                        file),
                 InstantSource.system());
         server.run();
         try (AutoCloseable following = server.follow(Duration.ofMillis(1))) {
@@ -256,7 +282,8 @@ class BootstrapTest {
 
         @Override
         public List<ObjectNode> select(GroupVersionResource resource, String namespace, String field, String value) {
-            return List.of();
+            return objects.entrySet().stream().filter(entry -> entry.getKey().startsWith(resource.resource() + " "))
+                    .map(Map.Entry::getValue).toList();
         }
     }
 
