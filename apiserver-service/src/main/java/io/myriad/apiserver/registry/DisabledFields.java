@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.schema.Field;
@@ -30,8 +31,8 @@ final class DisabledFields {
 
     private record Check(DropRule rule, long group) {}
 
-    /** @param collection whether the field is a list or map of objects */
-    private record Branch(String field, boolean collection, Tree tree) {}
+    /** @param map whether the field is a map of objects */
+    private record Branch(String field, boolean map, Tree tree) {}
 
     private record Tree(List<Check> checks, List<Branch> branches) {
         boolean isEmpty() { return checks.isEmpty() && branches.isEmpty(); }
@@ -65,8 +66,9 @@ final class DisabledFields {
      * @param enclosing the types on the path to this one, since the schema of a CustomResourceDefinition is recursive
      */
     private Tree tree(ObjectType type, List<String> groups, Set<ObjectType> enclosing) {
-        List<Check> checks = DropRule.of(type, features).stream()
-                .map(rule -> new Check(rule, bit(rule.group(), groups))).toList();
+        // Immutable lists have a class for each size, which would slow down the calls in visit.
+        List<Check> checks = new ArrayList<>();
+        DropRule.of(type, features).forEach(rule -> checks.add(new Check(rule, bit(rule.group(), groups))));
         List<Branch> branches = new ArrayList<>();
         enclosing.add(type);
         for (Field field : type.fields()) {
@@ -75,12 +77,12 @@ final class DisabledFields {
             if (below != null && !below.typeMeta() && !enclosing.contains(below)) {
                 Tree tree = tree(below, groups, enclosing);
                 if (!tree.isEmpty()) {
-                    branches.add(new Branch(field.name(), !(field.shape() instanceof Shape.Structure), tree));
+                    branches.add(new Branch(field.name(), field.shape() instanceof Shape.MapOf, tree));
                 }
             }
         }
         enclosing.remove(type);
-        return new Tree(checks, List.copyOf(branches));
+        return new Tree(checks, branches);
     }
 
     private static long bit(String group, List<String> groups) {
@@ -121,7 +123,11 @@ final class DisabledFields {
         for (int i = 0; i < tree.branches.size(); i++) {
             Branch branch = tree.branches.get(i);
             JsonNode child = object.get(branch.field);
-            if (child != null && branch.collection) {
+            if (child instanceof ArrayNode list) {
+                for (int j = 0; j < list.size(); j++) {
+                    used |= visit(list.get(j), branch.tree, pass, groups);
+                }
+            } else if (child != null && branch.map) {
                 for (JsonNode element : child) {
                     used |= visit(element, branch.tree, pass, groups);
                 }
