@@ -22,7 +22,7 @@ public interface AdmittedObjects {
     /** The REST mapping of a kind: its resource and scope. */
     record RestMapping(GroupVersionResource resource, boolean namespaced) {}
 
-    /** Returns the REST mapping of a kind, or null if the kind is not served. */
+    /** Returns the REST mapping of a kind, which as upstream may be in lower case; null if the kind is not served. */
     @Nullable
     RestMapping restMapping(GroupVersionKind kind);
 

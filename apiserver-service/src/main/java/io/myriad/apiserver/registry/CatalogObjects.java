@@ -3,6 +3,7 @@ package io.myriad.apiserver.registry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,9 @@ public final class CatalogObjects implements AdmittedObjects {
     @Override
     public @Nullable RestMapping restMapping(GroupVersionKind kind) {
         for (ServedResource served : catalog.get().served().values()) {
-            if (served.kind().equals(kind)) {
+            GroupVersionKind own = served.kind();
+            if (own.group().equals(kind.group()) && own.version().equals(kind.version())
+                    && (own.kind().equals(kind.kind()) || own.kind().toLowerCase(Locale.ROOT).equals(kind.kind()))) {
                 return new RestMapping(served.name(), served.resource().namespaced());
             }
         }

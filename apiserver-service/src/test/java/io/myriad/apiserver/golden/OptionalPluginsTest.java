@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Replays {@code plugins.cases} with the admission plugins that are disabled by default. */
+/** Replays {@code plugins.cases} and {@code names.cases} with the admission plugins that are disabled by default. */
 class OptionalPluginsTest {
     @Test
     void answersLikeTheRealServer() throws Exception {
@@ -12,6 +12,7 @@ class OptionalPluginsTest {
                 "--enable-admission-plugins=ExtendedResourceToleration,OwnerReferencesPermissionEnforcement,PodNodeSelector,PodTolerationRestriction",
                 "--admission-control-config-file=src/test/resources/golden/plugins.yaml")) {
             assertThat(server.differences(GoldenReplayTest.cases("plugins"))).isEmpty();
+            assertThat(server.differences(GoldenReplayTest.cases("names"))).isEmpty();
         }
     }
 }
