@@ -73,7 +73,7 @@ final class ServingConfiguration {
 
     @Bean
     PrinterColumns printerColumns(CustomResources customResources) {
-        return new PrinterColumns(clock, customResources::columns);
+        return new PrinterColumns(options.features(), clock, customResources::columns);
     }
 
     @Bean

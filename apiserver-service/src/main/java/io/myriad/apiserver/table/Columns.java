@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -23,12 +24,11 @@ public final class Columns<V> {
     private static final String NAME_DESCRIPTION = "What the object is called.";
     private static final String AGE_DESCRIPTION = "Time since the object was created.";
 
-    private record Column<V>(ColumnDefinition definition, Function<V, JsonNode> cell) {}
-
     private final Function<Row, V> view;
-    private final List<Column<V>> columns = new ArrayList<>();
+    private final List<Function<V, JsonNode>> columns = new ArrayList<>();
     private final List<ColumnDefinition> definitions = new ArrayList<>();
     private Function<V, @Nullable RowCondition> condition = any -> null;
+    private Function<Stream<Row>, Columns<?>> inList = rows -> this;
     private int priority;
 
     private Columns(Function<Row, V> view) {
@@ -71,6 +71,23 @@ public final class Columns<V> {
         return add("Age", "string", "", AGE_DESCRIPTION, text(cell));
     }
 
+    /** Adds a last cell that has no column definition, so that kubectl does not show it. */
+    Columns<V> cellWithoutColumn(Function<V, String> cell) {
+        columns.add(text(cell));
+        return this;
+    }
+
+    /** Sets the function that returns the columns for a list, if their cells depend on its other objects. */
+    Columns<V> inList(Function<Stream<Row>, Columns<?>> ofRows) {
+        inList = ofRows;
+        return this;
+    }
+
+    /** Returns the columns for the objects of a list. Most kinds do not read the stream. */
+    public Columns<?> forList(Stream<ObjectView> objects, Instant now) {
+        return inList.apply(objects.map(object -> new Row(object, now)));
+    }
+
     /** Marks the following columns as shown only in wide output. */
     Columns<V> wide() {
         priority = 1;
@@ -91,7 +108,7 @@ public final class Columns<V> {
     Columns<V> add(String name, String type, String format, String description, Function<V, JsonNode> cell) {
         ColumnDefinition definition = new ColumnDefinition(name, type, format, priority, description);
         definitions.add(definition);
-        columns.add(new Column<>(definition, cell));
+        columns.add(cell);
         return this;
     }
 
@@ -106,7 +123,7 @@ public final class Columns<V> {
     /**
      * A table row.
      *
-     * @param cells one cell per column
+     * @param cells the cells, in the order of the columns
      * @param condition the row's condition, or null
      */
     public record Printed(List<JsonNode> cells, @Nullable RowCondition condition) {}
@@ -120,8 +137,8 @@ public final class Columns<V> {
     public Printed print(ObjectView object, Instant now) {
         V seen = view.apply(new Row(object, now));
         List<JsonNode> cells = new ArrayList<>(columns.size());
-        for (Column<V> column : columns) {
-            cells.add(column.cell.apply(seen));
+        for (Function<V, JsonNode> column : columns) {
+            cells.add(column.apply(seen));
         }
         return new Printed(cells, condition.apply(seen));
     }

@@ -17,13 +17,13 @@ final class CoreColumns {
 
     private CoreColumns() {}
 
-    static Columns<Row> nodes() {
+    static Columns<Row> nodes(boolean withArchitecture) {
         return Columns.named().text("Status", CoreColumns::nodeStatus).text("Roles", CoreColumns::nodeRoles)
                 .age(Row::age).text("Version", row -> row.text("status", "nodeInfo", "kubeletVersion")).wide()
                 .text("Internal-IP", row -> nodeAddress(row, "InternalIP"))
                 .text("External-IP", row -> nodeAddress(row, "ExternalIP"))
                 .text("OS-Image", row -> row.textOr(Ages.UNKNOWN, "status", "nodeInfo", "osImage"))
-                .text("Kernel-Version", CoreColumns::kernelVersion).text("Container-Runtime",
+                .text("Kernel-Version", row -> kernelVersion(row, withArchitecture)).text("Container-Runtime",
                         row -> row.textOr(Ages.UNKNOWN, "status", "nodeInfo", "containerRuntimeVersion"));
     }
 
@@ -57,10 +57,10 @@ final class CoreColumns {
         return Row.NONE;
     }
 
-    private static String kernelVersion(Row row) {
+    private static String kernelVersion(Row row, boolean withArchitecture) {
         String version = row.textOr(Ages.UNKNOWN, "status", "nodeInfo", "kernelVersion");
         String architecture = row.text("status", "nodeInfo", "architecture");
-        return architecture.isEmpty() ? version : version + " (" + architecture + ")";
+        return !withArchitecture || architecture.isEmpty() ? version : version + " (" + architecture + ")";
     }
 
     static Columns<Row> namespaces() {
@@ -78,6 +78,11 @@ final class CoreColumns {
     static Columns<Row> secrets() {
         return Columns.named().text("Type", row -> row.text("type"))
                 .value("Data", "string", row -> JsonNodes.FACTORY.numberNode((long) row.at("data").size()))
+                .age(Row::age);
+    }
+
+    static Columns<Row> accountsWithSecrets() {
+        return Columns.named().value("Secrets", "string", row -> JsonNodes.FACTORY.numberNode(row.at("secrets").size()))
                 .age(Row::age);
     }
 

@@ -142,10 +142,11 @@ final class NetworkColumns {
         return more ? text + " + " + (rules.size() - SHOWN_HOSTS) + " more..." : text;
     }
 
-    static Columns<Row> ingressClasses() {
+    static Columns<Row> ingressClasses(boolean marksDefaults) {
         return Columns.of(row -> row)
-                .name(row -> row.text("metadata", "annotations", "ingressclass.kubernetes.io/is-default-class")
-                        .equals("true") ? row.name() + " (default)" : row.name())
+                .name(row -> marksDefaults
+                        && row.text("metadata", "annotations", "ingressclass.kubernetes.io/is-default-class")
+                                .equals("true") ? row.name() + " (default)" : row.name())
                 .text("Controller", row -> row.text("spec", "controller"))
                 .text("Parameters", NetworkColumns::classParameters).age(Row::age);
     }
@@ -172,7 +173,7 @@ final class NetworkColumns {
     }
 
     static Columns<Row> ipAddresses() {
-        return Columns.named().text("ParentRef", NetworkColumns::parent).age(Row::age);
+        return Columns.named().text("ParentRef", NetworkColumns::parent).cellWithoutColumn(Row::age);
     }
 
     private static String parent(Row row) {

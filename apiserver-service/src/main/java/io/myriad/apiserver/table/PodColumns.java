@@ -30,7 +30,7 @@ final class PodColumns {
     private String lastRestart = "";
     private String reason;
 
-    private PodColumns(Row row) {
+    private PodColumns(Row row, boolean showsFailures) {
         this.row = row;
         this.spec = row.at("spec");
         this.status = row.at("status");
@@ -53,7 +53,7 @@ final class PodColumns {
             }
         }
         if (readInitContainers() || row.isTrue("Initialized")) {
-            readContainers();
+            readContainers(showsFailures);
         }
         if (row.isDeleted()) {
             if (lost) {
@@ -64,8 +64,9 @@ final class PodColumns {
         }
     }
 
-    static Columns<PodColumns> pods() {
-        return Columns.of(PodColumns::new).name(pod -> pod.row.name())
+    /** @param showsFailures whether a failed container decides the status if the first one has completed */
+    static Columns<PodColumns> pods(boolean showsFailures) {
+        return Columns.of(row -> new PodColumns(row, showsFailures)).name(pod -> pod.row.name())
                 .text("Ready", pod -> pod.ready + "/" + pod.containers).text("Status", pod -> pod.reason)
                 .text("Restarts", PodColumns::restartsText).age(pod -> pod.row.age()).wide()
                 .text("IP", pod -> orNone(pod.status.at("podIPs").first().at("ip").text()))
@@ -104,7 +105,7 @@ final class PodColumns {
         return true;
     }
 
-    private void readContainers() {
+    private void readContainers(boolean showsFailures) {
         restarts = 0;
         lastRestart = "";
         for (ObjectView container : status.at("initContainerStatuses")) {
@@ -135,7 +136,7 @@ final class PodColumns {
         if (reason.equals("Completed")) {
             if (running && row.isTrue("Ready")) {
                 reason = "Running";
-            } else if (!failure.isEmpty()) {
+            } else if (showsFailures && !failure.isEmpty()) {
                 reason = failure;
             } else if (running) {
                 reason = "NotReady";

@@ -7,11 +7,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.GroupVersionKind;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.registry.ServedResource;
 
 /** Provides the printer columns of every resource, and the clock for their age cells. Thread-safe. */
 public final class PrinterColumns {
-    private final TableColumns builtin = new TableColumns();
+    private final TableColumns builtin;
     private final Function<GroupVersionKind, @Nullable Columns<?>> custom;
     private final InstantSource clock;
 
@@ -19,7 +20,9 @@ public final class PrinterColumns {
      * @param clock the clock for age cells
      * @param custom returns the columns of a custom resource's kind, or null for other kinds
      */
-    public PrinterColumns(InstantSource clock, Function<GroupVersionKind, @Nullable Columns<?>> custom) {
+    public PrinterColumns(Features features, InstantSource clock,
+            Function<GroupVersionKind, @Nullable Columns<?>> custom) {
+        this.builtin = new TableColumns(features);
         this.clock = clock;
         this.custom = custom;
     }

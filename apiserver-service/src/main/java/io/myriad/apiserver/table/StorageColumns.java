@@ -1,9 +1,11 @@
 package io.myriad.apiserver.table;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -80,9 +82,23 @@ final class StorageColumns {
         return String.join(",", shown);
     }
 
-    static Columns<Row> storageClasses() {
+    /** @param effectiveOnly whether only lists mark a default, and only the newest, which new claims get */
+    static Columns<Row> storageClasses(boolean effectiveOnly) {
+        if (!effectiveOnly) {
+            return classesMarking(StorageColumns::isDefault);
+        }
+        return classesMarking(row -> false).inList(rows -> {
+            String effective = rows.filter(StorageColumns::isDefault)
+                    .min(Comparator.comparing((Row row) -> row.text("metadata", "creationTimestamp")).reversed()
+                            .thenComparing(Row::name))
+                    .map(Row::name).orElse("");
+            return classesMarking(row -> row.name().equals(effective));
+        });
+    }
+
+    private static Columns<Row> classesMarking(Predicate<Row> marked) {
         JsonNodeFactory nodes = JsonNodes.FACTORY;
-        return Columns.of(row -> row).name(StorageColumns::storageClassName)
+        return Columns.of(row -> row).name(row -> marked.test(row) ? row.name() + " (default)" : row.name())
                 .text("Provisioner", row -> row.text("provisioner"))
                 .text("ReclaimPolicy", row -> row.textOr("Delete", "reclaimPolicy"))
                 .text("VolumeBindingMode", row -> row.textOr("Immediate", "volumeBindingMode"))
@@ -91,10 +107,9 @@ final class StorageColumns {
                 .age(Row::age);
     }
 
-    private static String storageClassName(Row row) {
-        boolean isDefault = row.text("metadata", "annotations", DEFAULT_CLASS).equals("true")
+    private static boolean isDefault(Row row) {
+        return row.text("metadata", "annotations", DEFAULT_CLASS).equals("true")
                 || row.text("metadata", "annotations", DEFAULT_CLASS_BETA).equals("true");
-        return isDefault ? row.name() + " (default)" : row.name();
     }
 
     static Columns<Row> attributesClasses() {

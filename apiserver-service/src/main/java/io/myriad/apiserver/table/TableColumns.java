@@ -5,19 +5,24 @@ import java.util.Map;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.tree.JsonNodes;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 
 /**
- * The printer columns of the built-in kinds, which are those of kube-apiserver. All versions of a kind share them.
+ * The printer columns of the built-in kinds, which are those of the emulated version of kube-apiserver.
+ * All versions of a kind share them.
  * Kinds without an entry show their name and age. Thread-safe.
  */
 public final class TableColumns {
     private record GroupKind(String group, String kind) {}
 
+    private final Features features;
     private final Map<GroupKind, Columns<?>> table = new HashMap<>();
     private final Columns<?> plain = Columns.named().add("Created At", "date", "", "",
             row -> JsonNodes.FACTORY.stringNode(row.text("metadata", "creationTimestamp")));
 
-    public TableColumns() {
+    public TableColumns(Features features) {
+        this.features = features;
         core();
         workloads();
         network();
@@ -36,12 +41,15 @@ public final class TableColumns {
     }
 
     private void core() {
-        put("", "Pod", PodColumns.pods());
-        put("", "Node", CoreColumns.nodes());
+        put("", "Pod", PodColumns.pods(features.isEnabled(Feature.FAILED_CONTAINER_STATUS)));
+        put("", "Node", CoreColumns.nodes(features.isEnabled(Feature.KERNEL_ARCHITECTURE)));
         put("", "Namespace", CoreColumns.namespaces());
         put("", "ConfigMap", CoreColumns.configMaps());
         put("", "Secret", CoreColumns.secrets());
-        put("", "ServiceAccount", CoreColumns.nameAndAge());
+        put("", "ServiceAccount",
+                features.isEnabled(Feature.NO_SECRETS_COLUMN)
+                        ? CoreColumns.nameAndAge()
+                        : CoreColumns.accountsWithSecrets());
         put("", "ResourceQuota", CoreColumns.resourceQuotas());
         put("", "ComponentStatus", CoreColumns.componentStatuses());
         put("", "Event", CoreColumns.events());
@@ -68,7 +76,8 @@ public final class TableColumns {
         put("", "Endpoints", NetworkColumns.endpoints());
         put("discovery.k8s.io", "EndpointSlice", NetworkColumns.endpointSlices());
         put("networking.k8s.io", "Ingress", NetworkColumns.ingresses());
-        put("networking.k8s.io", "IngressClass", NetworkColumns.ingressClasses());
+        put("networking.k8s.io", "IngressClass",
+                NetworkColumns.ingressClasses(features.isEnabled(Feature.DEFAULT_INGRESS_CLASS_MARK)));
         put("networking.k8s.io", "NetworkPolicy", NetworkColumns.networkPolicies());
         put("networking.k8s.io", "ServiceCIDR", NetworkColumns.serviceCidrs());
         put("networking.k8s.io", "IPAddress", NetworkColumns.ipAddresses());
@@ -77,7 +86,8 @@ public final class TableColumns {
     private void storage() {
         put("", "PersistentVolume", StorageColumns.volumes());
         put("", "PersistentVolumeClaim", StorageColumns.claims());
-        put("storage.k8s.io", "StorageClass", StorageColumns.storageClasses());
+        put("storage.k8s.io", "StorageClass",
+                StorageColumns.storageClasses(features.isEnabled(Feature.EFFECTIVE_STORAGE_CLASS_MARK)));
         put("storage.k8s.io", "VolumeAttributesClass", StorageColumns.attributesClasses());
         put("storage.k8s.io", "VolumeAttachment", StorageColumns.attachments());
         put("storage.k8s.io", "CSIDriver", StorageColumns.drivers());
@@ -111,7 +121,8 @@ public final class TableColumns {
         put(admission, "MutatingAdmissionPolicy", PolicyColumns.admissionPolicies("Mutations", "mutations"));
         put(admission, "ValidatingAdmissionPolicyBinding", PolicyColumns.policyBindings());
         put(admission, "MutatingAdmissionPolicyBinding", PolicyColumns.policyBindings());
-        put("apiextensions.k8s.io", "CustomResourceDefinition", PolicyColumns.customResourceDefinitions());
+        put("apiextensions.k8s.io", "CustomResourceDefinition",
+                features.isEnabled(Feature.DEFINITION_COLUMNS) ? PolicyColumns.customResourceDefinitions() : plain);
         put("apiregistration.k8s.io", "APIService", PolicyColumns.apiServices());
         put("storagemigration.k8s.io", "StorageVersionMigration", PolicyColumns.storageMigrations());
     }

@@ -26,6 +26,7 @@ import io.myriad.api.codec.ObjectView;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.version.Features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,7 +35,7 @@ class GoldenTablesTest {
     private static final Instant NOW = Instant.parse("2026-11-23T22:00:00Z");
     private static final String CREATED = "2026-11-23T21:59:00Z";
     private static final Pattern AGE = Pattern.compile("\\d+[smhdy](\\d+[smhd])?");
-    private final TableColumns columns = new TableColumns();
+    private final TableColumns columns = new TableColumns(Features.LATEST);
 
     @Test
     void columnsAreUpstreams() throws IOException {
@@ -52,8 +53,7 @@ class GoldenTablesTest {
                 differing.add(golden.path("resource").asString());
             }
         }
-        // Upstream gives addresses a third cell, their age, without a column for it.
-        assertThat(differing).containsExactly("ipaddresses");
+        assertThat(differing).isEmpty();
         assertThat(checked).isEqualTo(64);
     }
 

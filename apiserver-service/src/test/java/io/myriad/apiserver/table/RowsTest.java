@@ -14,13 +14,14 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.api.codec.YamlReader;
+import io.myriad.api.version.Features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What the recorded objects do not show: deletion, restarts, signals and other states that only time brings. */
 class RowsTest {
     private static final Instant NOW = Instant.parse("2001-01-01T00:10:00Z");
-    private static final TableColumns COLUMNS = new TableColumns();
+    private static final TableColumns COLUMNS = new TableColumns(Features.LATEST);
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

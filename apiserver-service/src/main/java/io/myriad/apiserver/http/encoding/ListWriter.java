@@ -124,8 +124,8 @@ final class ListWriter {
     private void writeTo(HttpCall call, ServedResource resource, ListResult list, OutputFormat format,
             ByteSink out) {
         if (format.view() == OutputFormat.View.TABLE) {
-            tables.write(resource, list.items(), listMeta(resource, list, true), format.viewVersion(),
-                    ResultWriter.included(call), true, out);
+            tables.writeList(resource, list.items(), listMeta(resource, list, true), format.viewVersion(),
+                    ResultWriter.included(call), out);
             out.write('\n');
         } else if (format.encoding() != OutputFormat.Encoding.PROTOBUF) {
             writeJson(resource, list, format, out);

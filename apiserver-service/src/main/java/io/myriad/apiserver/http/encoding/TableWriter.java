@@ -39,7 +39,19 @@ public final class TableWriter {
      */
     public void write(ServedResource resource, List<CachedObject> objects, ObjectNode metadata, String version,
             String included, boolean withColumns, ByteSink out) {
-        Columns<?> printed = columns.of(resource);
+        write(resource, columns.of(resource), objects, metadata, version, included, withColumns, out);
+    }
+
+    /** Writes the Table of a list, whose rows may depend on each other. */
+    void writeList(ServedResource resource, List<CachedObject> objects, ObjectNode metadata, String version,
+            String included, ByteSink out) {
+        Columns<?> printed = columns.of(resource)
+                .forList(objects.stream().map(object -> ObjectView.of(resource.form().decode(object))), columns.now());
+        write(resource, printed, objects, metadata, version, included, true, out);
+    }
+
+    private void write(ServedResource resource, Columns<?> printed, List<CachedObject> objects, ObjectNode metadata,
+            String version, String included, boolean withColumns, ByteSink out) {
         head(withColumns ? printed : null, metadata, version, out);
         Instant now = columns.now();
         JsonItems.write(objects, object -> object.bytes().length,
