@@ -44,6 +44,12 @@ public final class PodTemplates {
                 metadata.remove("creationTimestamp");
             }
         }
+        // Templates that were stored without this default get it with their next update.
+        for (JsonNode reference : copy.findValues("fileKeyRef")) {
+            if (reference instanceof ObjectNode object && !object.path("optional").booleanValue(false)) {
+                object.remove("optional");
+            }
+        }
         withoutEmptyLists(copy);
         return copy;
     }

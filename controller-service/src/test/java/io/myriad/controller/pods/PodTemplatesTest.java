@@ -25,6 +25,17 @@ class PodTemplatesTest {
     }
 
     @Test
+    void theDefaultOfAFileKeyRefDoesNotStartARollout() {
+        String variable = "{'spec':{'containers':[{'env':[{'valueFrom':{'fileKeyRef':{'key':'a'%s}}}]}]}}";
+        ObjectNode stored = template(variable.formatted(""));
+        ObjectNode defaulted = template(variable.formatted(",'optional':false"));
+
+        assertThat(PodTemplates.equal(stored, defaulted)).isTrue();
+        assertThat(PodTemplates.hash(defaulted, null)).isEqualTo(PodTemplates.hash(stored, null));
+        assertThat(PodTemplates.equal(stored, template(variable.formatted(",'optional':true")))).isFalse();
+    }
+
+    @Test
     void everythingElseDoes() {
         for (String other : new String[]{"{'metadata':{'labels':{'a':'1'}},'spec':{'x':1,'y':[1,2]}}",
                 "{'metadata':{'labels':{'a':'1','b':'2'}},'spec':{'x':1,'y':[2,1]}}",
