@@ -104,7 +104,7 @@ class Play:
         self._streams: dict[str, tuple[threading.Thread, list[Answer]]] = {}
 
     def answers(self) -> list[Json]:
-        """What each step is answered; all that the case made is gone afterwards."""
+        """What each step is answered; all that the case made is gone afterwards, unless it has the key `keep`."""
         admin = Admin(self._server)
         namespace = self._case.get("namespace")
         if namespace:
@@ -115,7 +115,7 @@ class Play:
         finally:
             for thread, _ in self._streams.values():
                 thread.join()
-            for path in reversed(self._created):
+            for path in [] if self._case.get("keep") else reversed(self._created):
                 admin.remove(path)
 
     def _step(self, step: Json) -> Json:

@@ -89,6 +89,9 @@ class _Case:
         self._identity: dict[str, str] = {}
 
     def step(self, text: str) -> None:
+        if text == "upgrade":
+            self.json["steps"].append({"upgrade": True})
+            return
         verb, target, body = (text.split(None, 2) + [""])[:3]
         if verb == "as":
             self._identity = {} if target == "admin" else {"Impersonate-User": target} | ({"Impersonate-Group": body} if body else {})

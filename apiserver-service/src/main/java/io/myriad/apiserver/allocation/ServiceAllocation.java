@@ -3,11 +3,12 @@ package io.myriad.apiserver.allocation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
-import com.google.common.net.InetAddresses;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
@@ -15,6 +16,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.value.IpAddresses;
 import io.myriad.apiserver.registry.WriteHooks;
 
 /**
@@ -62,8 +64,9 @@ public final class ServiceAllocation implements WriteHooks {
                     reserve(service, wanted.get(i), dryRun, undo);
                 } else {
                     wanted.add(allocate(service, families.path(i).stringValue(""), dryRun, undo));
+                    ArrayNode all = spec.withArrayProperty("clusterIPs").add(wanted.getLast());
+                    spec.set("clusterIP", all.path(0));
                 }
-                wanted.forEach(spec.put("clusterIP", wanted.getFirst()).putArray("clusterIPs")::add);
             }
         }
         if (!dryRun) {
@@ -114,10 +117,10 @@ public final class ServiceAllocation implements WriteHooks {
         return spec.path("clusterIP").stringValue("").equals(HEADLESS);
     }
 
-    /** Returns the cluster IPs that a Service with this spec holds. */
+    /** Returns the cluster IPs that a Service with this spec holds, in canonical form. */
     public static List<String> clusterIps(JsonNode spec) {
-        return spec.path("clusterIPs").valueStream().map(address -> address.stringValue(""))
-                .filter(InetAddresses::isInetAddress).toList();
+        return spec.path("clusterIPs").valueStream().map(address -> IpAddresses.tryParseLegacy(address.stringValue("")))
+                .filter(Objects::nonNull).map(IpAddresses::format).toList();
     }
 
     private void nodePorts(ObjectNode service, @Nullable ObjectNode old, boolean dryRun, List<Runnable> undo,

@@ -12,8 +12,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
-import io.myriad.api.custom.Formats;
 import io.myriad.api.value.JsonValues;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.cel.validation.CelEngine;
 
@@ -136,7 +137,7 @@ public final class DefinitionStrategy implements Strategy {
         return warnings;
     }
 
-    private static Set<String> warnings(ObjectNode object) {
+    private Set<String> warnings(ObjectNode object) {
         Set<String> formats = new LinkedHashSet<>();
         Set<String> sets = new LinkedHashSet<>();
         for (Definition.Version version : new Definition(object).versions()) {
@@ -146,16 +147,19 @@ public final class DefinitionStrategy implements Strategy {
         return formats;
     }
 
-    private static void warnings(JsonNode schema, Set<String> formats, Set<String> sets) {
+    private void warnings(JsonNode schema, Set<String> formats, Set<String> sets) {
         if (!schema.isObject()) {
             return;
         }
         String format = schema.path("format").stringValue("");
-        if (!format.isEmpty() && !Formats.isKnown(format, schema.path("type").stringValue(""))) {
+        Features features = engine.features();
+        if (!format.isEmpty() && !Schemas.hasKnownFormat(schema, features)
+                && (features.isEnabled(Feature.NUMBER_FORMATS) || Schemas.text(schema, "type").equals("string"))) {
             formats.add("unrecognized format \"" + format + "\"");
         }
         String itemType = schema.path("items").path("type").stringValue("");
-        if (schema.path("x-kubernetes-list-type").stringValue("").equals("set")
+        if (features.isEnabled(Feature.LIST_SET_WARNING)
+                && schema.path("x-kubernetes-list-type").stringValue("").equals("set")
                 && (itemType.equals("object") || itemType.equals("array"))) {
             sets.add("x-kubernetes-list-type: set for items of type \"" + itemType
                     + "\" is not supported by server-side apply or CEL validation rules");

@@ -18,6 +18,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.custom.CustomSchema;
 import io.myriad.api.custom.Structural;
 import io.myriad.api.schema.Resource;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.registry.ObjectForm;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.conversion.Conversion;
@@ -69,7 +70,7 @@ record ServedDefinition(Definition definition, List<ServedResource> resources,
             return null;
         }
         GroupVersionKind storedKind = definition.kindIn(storage.name());
-        CustomSchema storedSchema = schema(definition, storage);
+        CustomSchema storedSchema = schema(definition, storage, engine.features());
         ConversionWebhook webhook = definition.convertsByWebhook()
                 ? new ConversionWebhook(definition.name(), definition.conversion(), conversions)
                 : null;
@@ -79,7 +80,7 @@ record ServedDefinition(Definition definition, List<ServedResource> resources,
             if (!version.served()) {
                 continue;
             }
-            CustomSchema schema = version.storage() ? storedSchema : schema(definition, version);
+            CustomSchema schema = version.storage() ? storedSchema : schema(definition, version, engine.features());
             GroupVersionKind kind = definition.kindIn(version.name());
             ObjectForm form = new ObjectForm(StoredKind.Encoding.JSON, storedKind, null, kind,
                     webhook != null
@@ -111,13 +112,15 @@ record ServedDefinition(Definition definition, List<ServedResource> resources,
         return new ServedDefinition(definition, List.copyOf(resources), Map.copyOf(columns));
     }
 
-    private static CustomSchema schema(Definition definition, Definition.Version version) {
+    private static CustomSchema schema(Definition definition, Definition.Version version, Features features) {
         String[] parts = definition.group().split("\\.");
         StringBuilder name = new StringBuilder();
         for (int i = parts.length - 1; i >= 0; i--) {
             name.append(parts[i]).append('.');
         }
-        return CustomSchema.compile(name + version.name() + "." + definition.kind(), version.schema(),
+        JsonNode schema = version.schema().deepCopy();
+        Schemas.removeUnknownFormats(schema, features);
+        return CustomSchema.compile(name + version.name() + "." + definition.kind(), schema,
                 definition.preservesUnknownFields());
     }
 

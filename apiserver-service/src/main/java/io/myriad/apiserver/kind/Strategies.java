@@ -102,11 +102,11 @@ public final class Strategies {
         put("", "ServiceAccount", CoreStrategies.serviceAccount());
         put("", "Endpoints", CoreStrategies.endpoints());
         put("", "LimitRange", QuotaStrategies.limitRange());
-        put("", "ResourceQuota", QuotaStrategies.resourceQuota());
+        put("", "ResourceQuota", QuotaStrategies.resourceQuota(features));
         put("", "Event", EventStrategies.core(eventSeconds));
         put("events.k8s.io", "Event", EventStrategies.events(eventSeconds));
         put("", "PodTemplate", PodTemplateStrategy.create());
-        put("", "ReplicationController", ReplicationControllerStrategy.create());
+        put("", "ReplicationController", ReplicationControllerStrategy.create(features));
         put("", "PersistentVolume", VolumeStrategies.volume(clock));
         put("", "PersistentVolumeClaim", VolumeStrategies.claim());
     }
@@ -140,9 +140,9 @@ public final class Strategies {
         put("storage.k8s.io", "VolumeAttributesClass", StorageStrategies.attributesClass());
         put("resource.k8s.io", "ResourceClaim", DeviceStrategies.claim());
         put("resource.k8s.io", "ResourceClaimTemplate", DeviceStrategies.claimTemplate());
-        put("resource.k8s.io", "DeviceClass", DeviceStrategies.deviceClass());
+        put("resource.k8s.io", "DeviceClass", DeviceStrategies.deviceClass(features));
         put("resource.k8s.io", "ResourceSlice", DeviceStrategies.slice(clock, features));
-        put("resource.k8s.io", "DeviceTaintRule", DeviceStrategies.taintRule(clock));
+        put("resource.k8s.io", "DeviceTaintRule", DeviceStrategies.taintRule(clock, features));
     }
 
     private void policy() {

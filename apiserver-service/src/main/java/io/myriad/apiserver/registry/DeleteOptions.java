@@ -34,8 +34,9 @@ public record DeleteOptions(@Nullable Long gracePeriodSeconds, @Nullable String 
      * Rejects conflicting options and unknown propagation policies.
      *
      * @param dryRun the {@code dryRun} values, of which only {@code All} is valid
+     * @param dryRunRefused whether this is a dry run in a version that has none for unreadable objects
      */
-    public void validate(JsonNode dryRun) {
+    public void validate(JsonNode dryRun, boolean dryRunRefused) {
         List<FieldError> errors = new ArrayList<>();
         if (dryRun.valueStream().anyMatch(stage -> !stage.asString("").equals("All"))) {
             errors.add(FieldError.notSupported("dryRun", dryRun, List.of("All")));
@@ -49,6 +50,7 @@ public record DeleteOptions(@Nullable Long gracePeriodSeconds, @Nullable String 
                     List.of("Foreground", "Background", "Orphan", "nil")));
         }
         if (unreadable) {
+            refuse(errors, "dryRun", dryRunRefused);
             refuse(errors, "propagationPolicy", propagationPolicy != null);
             refuse(errors, "orphanDependents", orphanDependents != null);
             refuse(errors, "gracePeriodSeconds", gracePeriodSeconds != null);

@@ -74,17 +74,17 @@ public final class ObjectMetaValidation {
         List<FieldError> errors = new ArrayList<>();
         Metadata metadata = Metadata.of(object);
         checkGenerateName(metadata, errors);
+        checkName(metadata, errors);
         check(metadata, errors);
         return errors;
     }
 
     private void check(Metadata metadata, List<FieldError> errors) {
-        checkName(metadata, errors);
         checkNamespace(metadata, errors);
         checkCommon(metadata, errors);
     }
 
-    /** Validates the metadata of an update to {@code old}. */
+    /** Validates the metadata of an update to {@code old}. The name stays valid, even if its rule has become stricter. */
     List<FieldError> checkChanged(ObjectNode object, ObjectNode old) {
         List<FieldError> errors = new ArrayList<>();
         Metadata now = Metadata.of(object);

@@ -16,8 +16,8 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
 
 /**
- * Applies the default values from the schema tables. Zero values are not defaults: they only mark non-pointer fields of
- * upstream's Go types. Absent structs are not created just to default their fields.
+ * Applies the default values from the schema tables. A zero value is a default only for a field that is a pointer in
+ * upstream's Go type. Absent structs are not created just to default their fields.
  */
 public final class TableDefaults {
     /** For each built-in type, the fields that have a default or contain one. Few types have any. */
@@ -31,7 +31,7 @@ public final class TableDefaults {
             JsonNode value = object.get(field.name());
             if (value == null) {
                 JsonNode published = field.defaultValue();
-                if (published != null && !isZero(published)) {
+                if (published != null && isDefaulted(field)) {
                     object.set(field.name(), published.deepCopy());
                 }
             } else {
@@ -45,8 +45,12 @@ public final class TableDefaults {
     }
 
     private static boolean hasDefault(Field field, Set<ObjectType> visited) {
+        return isDefaulted(field) || containsDefault(field.shape(), visited);
+    }
+
+    private static boolean isDefaulted(Field field) {
         JsonNode published = field.defaultValue();
-        return (published != null && !isZero(published)) || containsDefault(field.shape(), visited);
+        return published != null && (field.pointer() || !isZero(published));
     }
 
     private static boolean containsDefault(Shape shape, Set<ObjectType> visited) {

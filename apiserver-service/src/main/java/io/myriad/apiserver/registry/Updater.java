@@ -21,6 +21,9 @@ public final class Updater {
     public static final String OPTIMISTIC_LOCK = "the object has been modified; please apply your changes to the latest version"
             + " and try again";
 
+    private static final String NO_LONGER_VALID = "the stored object is no longer valid, so kube-apiserver may"
+            + " reject this update: ";
+
     /** Computes the updated object from the current one. */
     public interface Change {
         /**
@@ -98,6 +101,10 @@ public final class Updater {
             return create(resource, change, request, createCheck);
         }
         ObjectNode old = resource.form().decodeLazily(current);
+        if (scope.target() == Strategy.Target.MAIN && !resource.custom()) {
+            // A default that is newer than the stored object is not a change. Upstream applies defaults on every read.
+            resource.applyDefaults(old);
+        }
         ObjectNode object = resource.form().canonical(change.apply(old), old);
         Metadata metadata = Metadata.of(object);
         Writes.matchNamespace(metadata, resource.resource().namespaced() ? request.namespace() : "");
@@ -187,6 +194,10 @@ public final class Updater {
             List<FieldError> errors = new ArrayList<>(scope.validate().apply(object, old));
             if (scope.target() == Strategy.Target.STATUS) {
                 errors.addAll(writes.hooks(resource).check(object, old, request));
+            } else if (!errors.isEmpty() && keepsStoredErrors(resource, scope, object, old, errors)) {
+                errors.forEach(
+                        error -> request.warnings().accept(NO_LONGER_VALID + error.field() + ": " + error.detail()));
+                errors.clear();
             }
             Writes.requireValid(resource, object, ObjectMetaValidation.of(resource).checkChanged(object, old), errors);
         };
@@ -198,6 +209,8 @@ public final class Updater {
             validation.run();
             if (scope.target() == Strategy.Target.MAIN) {
                 resource.strategy().warnings(object, old).forEach(request.warnings());
+            } else if (request.subresource().equals("status")) {
+                resource.strategy().statusWarnings(object).forEach(request.warnings());
             }
             writes.ownership().ignoreTimes(resource, object, old);
             scope.admitted().show(writes.attributes(AdmissionPlugin.Operation.UPDATE, resource, request,
@@ -209,6 +222,16 @@ public final class Updater {
             }
         }
         return outcome;
+    }
+
+    /**
+     * Whether an update changes only metadata, and has no errors but those of the stored object. It is accepted, so that an
+     * object that an upgrade has made invalid can still lose its finalizers.
+     */
+    private static boolean keepsStoredErrors(ServedResource resource, Scope scope, ObjectNode object, ObjectNode old,
+            List<FieldError> errors) {
+        return !resource.custom() && !Writes.contentChanged(object, old)
+                && scope.validate().apply(old, old).containsAll(errors);
     }
 
     /**

@@ -247,7 +247,7 @@ final class GoldenCase {
         }
         int warnings = answer.count("Warning");
         if (warnings > 0) {
-            result.put("warnings", warnings);
+            result.put("warnings", step.has("anyWarning") ? 1 : warnings);
         }
         if (step.has("keepHeaders")) {
             ObjectNode headers = result.putObject("headers");
@@ -307,7 +307,7 @@ final class GoldenCase {
             stream.exceptionally(broken -> new GoldenClient.Answer(0, Map.of(), new byte[0], false)).join();
         }
         String namespace = definition.path("namespace").stringValue("");
-        for (String path : created.reversed()) {
+        for (String path : definition.has("keep") ? List.<String>of() : created.reversed()) {
             if (path.equals("/api/v1/namespaces/" + namespace)) {
                 continue;
             }

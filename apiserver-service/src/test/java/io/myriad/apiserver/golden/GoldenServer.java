@@ -13,6 +13,7 @@ import java.security.KeyPair;
 import java.security.KeyStore;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -34,18 +35,21 @@ import io.myriad.testing.FreePorts;
 final class GoldenServer implements AutoCloseable {
     private final Path directory;
     private final ConfigurableApplicationContext store;
-    private final ConfigurableApplicationContext apiserver;
+    private final Function<String[], ConfigurableApplicationContext> launcher;
+    private ConfigurableApplicationContext apiserver;
     private final URI url;
     private final SSLContext adminTls;
     private final SSLContext strangerTls;
-    private final GoldenClient client;
+    private GoldenClient client;
     private final GoldenClient stranger;
 
     private GoldenServer(Path directory, ConfigurableApplicationContext store,
-            ConfigurableApplicationContext apiserver, URI url, SSLContext adminTls, SSLContext strangerTls) {
+            Function<String[], ConfigurableApplicationContext> launcher, String[] flags, URI url, SSLContext adminTls,
+            SSLContext strangerTls) {
         this.directory = directory;
         this.store = store;
-        this.apiserver = apiserver;
+        this.launcher = launcher;
+        this.apiserver = launcher.apply(flags);
         this.url = url;
         this.adminTls = adminTls;
         this.strangerTls = strangerTls;
@@ -76,7 +80,8 @@ final class GoldenServer implements AutoCloseable {
                 directory.resolve("store").toString(), "--listen-client-urls", storeUrl, "--advertise-client-urls",
                 storeUrl, "--listen-peer-urls", peerUrl, "--initial-advertise-peer-urls", peerUrl, "--initial-cluster",
                 "golden=" + peerUrl, "--management-port", "0");
-        ConfigurableApplicationContext apiserver = ApiserverApplication.start(Stream.concat(withAuthorizers(flags),
+        Function<String[], ConfigurableApplicationContext> launcher = own -> ApiserverApplication.start(Stream.concat(
+                withAuthorizers(own),
                 Stream.of("--etcd-servers", storeUrl,
                         "--bind-address", "127.0.0.1", "--secure-port", Integer.toString(port), "--advertise-address",
                         "127.0.0.1", "--endpoint-reconciler-type", "none", "--tls-cert-file",
@@ -91,7 +96,7 @@ final class GoldenServer implements AutoCloseable {
         URI url = URI.create("https://127.0.0.1:" + port);
         Credential admin = authority.issueClient("admin", List.of("system:masters"));
         admin.write(directory.resolve("admin.crt"), directory.resolve("admin.key"));
-        return new GoldenServer(directory, store, apiserver, url, tls(authority, admin), tls(authority, null));
+        return new GoldenServer(directory, store, launcher, flags, url, tls(authority, admin), tls(authority, null));
     }
 
     private static Stream<String> withAuthorizers(String... flags) {
@@ -118,6 +123,14 @@ final class GoldenServer implements AutoCloseable {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keyManagers.getKeyManagers(), trustManagers.getTrustManagers(), null);
         return context;
+    }
+
+    /** Replaces the API server by one with other flags, on the same store. */
+    void restart(String... flags) {
+        client.close();
+        apiserver.close();
+        apiserver = launcher.apply(flags);
+        client = new GoldenClient(url, adminTls);
     }
 
     GoldenClient client() {

@@ -104,7 +104,9 @@ final class WriteParameters {
                     query.has("orphanDependents") ? query.flag("orphanDependents") : null,
                     query.first("propagationPolicy"), unsafeAllowed && query.flag(DeleteOptions.UNREADABLE));
         }
-        options.validate(body == null ? MissingNode.getInstance() : body.path("dryRun"));
+        boolean dryRun = body == null ? query.has("dryRun") : !body.path("dryRun").isEmpty();
+        options.validate(body == null ? MissingNode.getInstance() : body.path("dryRun"),
+                dryRun && !features.isEnabled(Feature.UNSAFE_DELETION_DRY_RUN));
         return options;
     }
 

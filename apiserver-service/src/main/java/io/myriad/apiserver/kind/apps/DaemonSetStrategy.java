@@ -93,7 +93,11 @@ public final class DaemonSetStrategy implements Strategy {
     @Override
     public List<FieldError> validateCreate(ObjectNode object) {
         List<FieldError> errors = new ArrayList<>();
-        Check spec = Check.of(object, errors, features).at("spec");
+        spec(Check.of(object, errors, features).at("spec"));
+        return errors;
+    }
+
+    private static void spec(Check spec) {
         PodTemplateValidation.selectorAndTemplate(spec, true, false);
         PodTemplateValidation.replacedPods(spec.at("template"));
         spec.at("minReadySeconds").min(0);
@@ -105,7 +109,6 @@ public final class DaemonSetStrategy implements Strategy {
             default -> strategy.add(FieldError.notSupported(strategy.path(), strategy.at("type").text(),
                     List.of("RollingUpdate", "OnDelete")));
         }
-        return errors;
     }
 
     private static void rolling(Check rolling) {
@@ -131,8 +134,9 @@ public final class DaemonSetStrategy implements Strategy {
             PodTemplateValidation.collisions(status, old.path("status"));
             return errors;
         }
-        errors.addAll(validateCreate(object));
-        Check.of(object, errors, features).at("spec").at("selector").unchanged(old.path("spec").path("selector"));
+        Check spec = Check.ofUpdate(object, old, errors, features).at("spec");
+        spec(spec);
+        spec.at("selector").unchanged(old.path("spec").path("selector"));
         return errors;
     }
 

@@ -85,8 +85,10 @@ public final class DeploymentStrategy implements Strategy {
         if (target == Target.STATUS) {
             return status(deployment, old);
         }
-        List<FieldError> errors = new ArrayList<>(validateCreate(deployment));
-        Check.of(deployment, errors, features).at("spec").at("selector").unchanged(old.path("spec").path("selector"));
+        List<FieldError> errors = new ArrayList<>();
+        Check spec = Check.ofUpdate(deployment, old, errors, features).at("spec");
+        spec(spec);
+        spec.at("selector").unchanged(old.path("spec").path("selector"));
         return errors;
     }
 

@@ -42,12 +42,15 @@ public final class ReplicaSetStrategy implements Strategy {
     @Override
     public List<FieldError> validateCreate(ObjectNode object) {
         List<FieldError> errors = new ArrayList<>();
-        Check spec = Check.of(object, errors, features).at("spec");
+        spec(Check.of(object, errors, features).at("spec"));
+        return errors;
+    }
+
+    private static void spec(Check spec) {
         spec.at("replicas").min(0);
         spec.at("minReadySeconds").min(0);
         PodTemplateValidation.selectorAndTemplate(spec, false, true);
         PodTemplateValidation.replacedPods(spec.at("template"));
-        return errors;
     }
 
     @Override
@@ -59,8 +62,10 @@ public final class ReplicaSetStrategy implements Strategy {
                     "readyReplicas", "availableReplicas");
             return errors;
         }
-        List<FieldError> errors = new ArrayList<>(validateCreate(object));
-        Check.of(object, errors, features).at("spec").at("selector").unchanged(old.path("spec").path("selector"));
+        List<FieldError> errors = new ArrayList<>();
+        Check spec = Check.ofUpdate(object, old, errors, features).at("spec");
+        spec(spec);
+        spec.at("selector").unchanged(old.path("spec").path("selector"));
         return errors;
     }
 

@@ -14,6 +14,7 @@ import io.myriad.api.value.Names;
 import io.myriad.api.version.Feature;
 import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.core.pod.PodSpecDefaults;
+import io.myriad.apiserver.kind.core.pod.PodSpecValidation;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.core.volume.ClaimValidation;
 import io.myriad.apiserver.kind.core.volume.VolumeWarnings;
@@ -66,6 +67,7 @@ public final class StatefulSetStrategy implements Strategy {
                 Defaults.optionalText(Defaults.object(claim, "spec"), "volumeMode", "Filesystem");
                 Defaults.amounts(claim.path("spec").path("resources"), "limits", "requests");
                 Defaults.text(Defaults.object(claim, "status"), "phase", "Pending");
+                Defaults.amounts(claim.path("status"), "capacity", "allocatedResources");
             }
         }
     }
@@ -85,6 +87,7 @@ public final class StatefulSetStrategy implements Strategy {
         List<FieldError> errors = new ArrayList<>();
         Check spec = Check.of(object, errors, features).at("spec");
         spec(spec);
+        podSpec(spec);
         // Immutable fields are validated only on create.
         spec.at("serviceName").named(Names::dns1123Label);
         spec.at("volumeClaimTemplates").items(claim -> ClaimValidation.spec(claim.at("spec")));
@@ -121,6 +124,11 @@ public final class StatefulSetStrategy implements Strategy {
         spec.at("minReadySeconds").min(0);
         spec.at("ordinals").at("start").min(0);
         PodTemplateValidation.selectorAndTemplate(spec, false, true);
+        PodTemplateValidation.metadata(spec.at("template"));
+        PodTemplateValidation.runsForever(spec.at("template"));
+    }
+
+    private static void podSpec(Check spec) {
         Set<String> claimed = new HashSet<>();
         spec.at("volumeClaimTemplates").items(claim -> {
             // Upstream validates the volumes generated from the claim templates.
@@ -129,7 +137,13 @@ public final class StatefulSetStrategy implements Strategy {
             volume.at("persistentVolumeClaim").at("claimName").on(volume.at("name").value()).required();
             claimed.add(volume.at("name").text());
         });
-        PodTemplateValidation.replacedPods(spec.at("template"), claimed);
+        PodSpecValidation.validate(spec.at("template").at("spec"), true, claimed);
+    }
+
+    private boolean hasValidPodSpec(ObjectNode stored) {
+        List<FieldError> errors = new ArrayList<>();
+        podSpec(Check.ofUpdate(stored, stored, errors, features).at("spec"));
+        return errors.isEmpty();
     }
 
     @Override
@@ -141,8 +155,12 @@ public final class StatefulSetStrategy implements Strategy {
                     "currentReplicas", "updatedReplicas", "availableReplicas");
             return errors;
         }
-        Check spec = Check.of(object, errors, features).at("spec");
+        Check spec = Check.ofUpdate(object, old, errors, features).at("spec");
         spec(spec);
+        // Ratcheting: as upstream, any pod spec may replace an invalid one.
+        if (hasValidPodSpec(old)) {
+            podSpec(spec);
+        }
         int others = errors.size();
         for (String field : IMMUTABLE) {
             spec.at(field).fresh().unchanged(old.path("spec").path(field));

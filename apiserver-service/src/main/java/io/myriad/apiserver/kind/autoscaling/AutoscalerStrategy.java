@@ -37,7 +37,7 @@ public final class AutoscalerStrategy {
                 .updateRules((check, old) -> {
                     JsonNode before = old.path("spec").path("scaleTargetRef");
                     Check target = check.at("spec").at("scaleTargetRef");
-                    // Ratcheting: ranges that the old Service had are not validated again.
+                    // Ratcheting: an unchanged apiVersion and kind are not validated again.
                     boolean same = target.at("apiVersion").is(before.path("apiVersion").stringValue(""))
                             && target.at("kind").is(before.path("kind").stringValue(""));
                     if (!same) {
@@ -88,7 +88,8 @@ public final class AutoscalerStrategy {
     }
 
     private static void rules(Check spec) {
-        Check min = spec.at("minReplicas").min(spec.has(Feature.HPA_SCALE_TO_ZERO) ? 0 : 1);
+        Check min = spec.at("minReplicas")
+                .min(spec.has(Feature.HPA_SCALE_TO_ZERO) || spec.old().path("minReplicas").longValue(1) == 0 ? 0 : 1);
         boolean scalesOnObjects = spec.at("metrics").value().valueStream()
                 .anyMatch(metric -> Set.of("Object", "External").contains(metric.path("type").stringValue("")));
         if (min.present() && min.number() == 0 && !scalesOnObjects) {

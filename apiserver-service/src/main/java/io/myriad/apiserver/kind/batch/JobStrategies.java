@@ -10,6 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.value.CronSchedule;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.core.pod.PodSpecDefaults;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.core.pod.PodWarnings;
@@ -33,7 +34,15 @@ public final class JobStrategies {
                     JobValidation.spec(check.at("spec"));
                     selector(check.at("spec"));
                     JobValidation.name(check);
-                }).createRules(JobStrategies::generatedSelector).updateRules(JobValidation::changes)
+                }).createRules(JobStrategies::generatedSelector).updateRules((check, old) -> {
+                    JobValidation.changes(check, old);
+                    // Labels that the stored Job lacks, because an old version created it, are not required.
+                    Check template = check.at("spec").at("template");
+                    if (!check.has(Feature.MUTABLE_JOB_LABELS)
+                            && !template.value().path("metadata").equals(template.old().path("metadata"))) {
+                        generatedSelector(check);
+                    }
+                })
                 .statusRules(JobStatusValidation::validate)
                 .warnsOfChange(PodTemplateValidation::warnings)
                 .selectable(Map.of("status.successful", List.of("status", "succeeded")));

@@ -201,10 +201,10 @@ final class JobValidation {
             manager.invalid("field is immutable"); // an empty managedBy differs from an absent one
         }
         Check template = spec.at("template");
-        // Without its gate, the scheduling directives are mutable only until the Job has started.
-        boolean scheduling = isWaiting(old) && (check.has(Feature.MUTABLE_SCHEDULING_DIRECTIVES_FOR_SUSPENDED_JOBS)
-                || !old.path("status").hasNonNull("startTime"));
-        boolean resources = isWaiting(old) && check.has(Feature.MUTABLE_POD_RESOURCES_FOR_SUSPENDED_JOBS);
+        boolean scheduling = check.has(Feature.MUTABLE_SCHEDULING_DIRECTIVES_FOR_SUSPENDED_JOBS)
+                ? isWaiting(check)
+                : before.path("suspend").booleanValue(false) && !old.path("status").hasNonNull("startTime");
+        boolean resources = isWaiting(check) && check.has(Feature.MUTABLE_POD_RESOURCES_FOR_SUSPENDED_JOBS);
         if (!scheduling && !resources) {
             template.fresh().unchanged("PodTemplateSpec", before.path("template"));
             return;
@@ -223,13 +223,15 @@ final class JobValidation {
         spec.at("template.spec").on(now.path("spec")).unchanged("PodSpec", then.path("spec"));
     }
 
-    private static boolean isWaiting(JsonNode job) {
+    /** Whether the stored Job is suspended and has no pods. */
+    private static boolean isWaiting(Check update) {
+        JsonNode job = update.old();
         JsonNode status = job.path("status");
         boolean suspended = status.path("conditions").valueStream()
                 .anyMatch(condition -> condition.path("type").stringValue("").equals("Suspended")
                         && condition.path("status").stringValue("").equals("True"));
         return job.path("spec").path("suspend").booleanValue(false) && status.path("active").longValue(0) == 0
-                && (suspended || !status.hasNonNull("startTime"));
+                && (suspended || (update.has(Feature.MUTABLE_UNSTARTED_JOBS) && !status.hasNonNull("startTime")));
     }
 
     private static void withoutScheduling(ObjectNode template) {

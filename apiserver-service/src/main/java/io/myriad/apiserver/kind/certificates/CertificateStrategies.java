@@ -16,6 +16,7 @@ import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Certificates;
 import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.apiserver.kind.validation.LabelValidation;
 import io.myriad.apiserver.kind.validation.NameRule;
 
 /** The strategies of the certificates group, except for CertificateSigningRequests. */
@@ -122,7 +123,10 @@ public final class CertificateStrategies {
             if (seconds.present() && (seconds.number() < MIN_SECONDS || seconds.number() > MAX_SECONDS)) {
                 seconds.invalid("must be in the range [" + MIN_SECONDS + ", " + MAX_SECONDS + "]");
             }
-        }).createRules(check -> PodCertificateValidation.proof(check.at("spec")))
+        }).createRules(check -> {
+            LabelValidation.userAnnotations(check.at("spec").at("unverifiedUserAnnotations"));
+            PodCertificateValidation.proof(check.at("spec"));
+        })
                 .statusRules((check, old) -> PodCertificateValidation.status(check, old, clock.instant()))
                 .updateRules((check, old) -> check.at("spec").unchanged(old.path("spec"))).defaults(request -> {
                     if (request.path("spec") instanceof ObjectNode spec) {

@@ -15,6 +15,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.cert.X509CertificateHolder;
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.custom.Formats;
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.kind.validation.Certificates;
 import io.myriad.apiserver.kind.validation.Check;
@@ -188,8 +192,27 @@ final class PodCertificateValidation {
         } else if (!leaf.getSubjectPublicKeyInfo().equals(keyInfo(spec))) {
             chain.invalid("leaf certificate was not issued to the requested public key");
         } else {
+            alternativeNames(chain, leaf);
             times(status, leaf.getNotBefore().toInstant(), leaf.getNotAfter().toInstant(),
                     Duration.ofSeconds(spec.at("maxExpirationSeconds").number()), now);
+        }
+    }
+
+    private static void alternativeNames(Check chain, X509CertificateHolder leaf) {
+        GeneralNames names;
+        try {
+            names = GeneralNames.fromExtensions(leaf.getExtensions(), Extension.subjectAlternativeName);
+        } catch (IllegalArgumentException | IllegalStateException _) {
+            chain.invalid("leaf certificate does not parse as valid X.509");
+            return;
+        }
+        for (GeneralName name : names == null ? new GeneralName[0] : names.getNames()) {
+            String text = name.getName().toString();
+            if (name.getTagNo() == GeneralName.dNSName && ("." + text + ".").contains("..")) {
+                chain.invalidKey(text, "leaf certificate's DNSName should not have an empty label");
+            } else if (name.getTagNo() == GeneralName.rfc822Name && !Formats.matches("email", text)) {
+                chain.invalidKey(text, "leaf certificate should not contain invalid EmailAddress");
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 import tools.jackson.databind.JsonNode;
@@ -14,7 +15,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.codec.JsonSyntax;
-import io.myriad.api.value.IpAddresses;
 import io.myriad.api.value.IpPrefix;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
@@ -242,14 +242,15 @@ public final class CoreStrategies {
         });
         taints.unique("", taint -> taint.path("key").stringValue("") + ":" + taint.path("effect").stringValue(""));
         Check cidrs = check.at("spec").at("podCIDRs");
-        cidrs.items(cidr -> cidr.matches(Addresses.legacy(cidr, Addresses::subnetProblems)));
-        boolean unknownFamily = cidrs.size() > 1 && cidrs.value().valueStream()
-                .anyMatch(cidr -> IpPrefix.tryParse(cidr.stringValue("")) == null);
+        cidrs.items(cidr -> Addresses.subnet(cidr, List.of()));
+        List<IpPrefix> ranges = Addresses.of(cidrs.value()).stream().map(IpPrefix::tryParseLegacy)
+                .filter(Objects::nonNull).toList();
+        boolean unknownFamily = cidrs.size() > 1 && ranges.size() < cidrs.size();
         if (unknownFamily) {
             cidrs.fresh().add(FieldError.internal(cidrs.path(), "invalid PodCIDRs. failed to check with dual stack"));
         }
-        boolean sameFamily = cidrs.size() == 2
-                && Addresses.isV6(cidrs.item(0).text()) == Addresses.isV6(cidrs.item(1).text());
+        boolean sameFamily = ranges.size() == 2
+                && ranges.getFirst().network().isIpv4() == ranges.getLast().network().isIpv4();
         if (cidrs.size() > 2 || sameFamily || unknownFamily) {
             cidrs.fresh().invalid("may specify no more than one CIDR for each IP family");
         }
@@ -302,31 +303,13 @@ public final class CoreStrategies {
                     }
                 }
             }
-        }).rules(check -> check.at("subsets").items(subset -> {
-            if (subset.at("addresses").empty() && subset.at("notReadyAddresses").empty()) {
-                subset.add(FieldError.required(subset.path(), "must specify `addresses` or `notReadyAddresses`"));
+        }).rules(check -> {
+            // Ratcheting: unchanged subsets are not validated again.
+            Check subsets = check.at("subsets");
+            if (!subsets.value().equals(subsets.old())) {
+                subsets.items(CoreStrategies::subset);
             }
-            for (String list : new String[]{"addresses", "notReadyAddresses"}) {
-                subset.at(list).items(address -> {
-                    Addresses.endpoint(address.at("ip"));
-                    if (IpAddresses.tryParse(address.at("ip").text()) == null) {
-                        address.at("ip").invalid("must be a valid IP address"); // upstream reports a second error
-                    }
-                    address.at("hostname").named(Names::dns1123Label);
-                    address.at("nodeName").matches(Names::dns1123Subdomain);
-                });
-            }
-            Check ports = subset.at("ports");
-            ports.items(port -> {
-                if (ports.size() > 1) {
-                    port.at("name").required();
-                }
-                port.at("name").named(Names::dns1123Label);
-                Names.portNumber(port.at("port").number()).forEach(message -> port.at("port").invalid(message));
-                port.at("protocol").required().oneOf("SCTP", "TCP", "UDP");
-                port.at("appProtocol").matches(Names::qualifiedName);
-            });
-        })).warns(endpoints -> {
+        }).warns(endpoints -> {
             List<String> texts = new ArrayList<>();
             for (int i = 0; i < endpoints.path("subsets").size(); i++) {
                 for (String list : new String[]{"addresses", "notReadyAddresses"}) {
@@ -335,6 +318,31 @@ public final class CoreStrategies {
                 }
             }
             return texts;
+        });
+    }
+
+    private static void subset(Check subset) {
+        if (subset.at("addresses").empty() && subset.at("notReadyAddresses").empty()) {
+            subset.add(FieldError.required(subset.path(), "must specify `addresses` or `notReadyAddresses`"));
+        }
+        for (String list : new String[]{"addresses", "notReadyAddresses"}) {
+            subset.at(list).items(address -> {
+                // Upstream reports both errors for a text that is not an address.
+                Addresses.address(address.at("ip"), List.of());
+                Addresses.endpoint(address.at("ip"));
+                address.at("hostname").named(Names::dns1123Label);
+                address.at("nodeName").matches(Names::dns1123Subdomain);
+            });
+        }
+        Check ports = subset.at("ports");
+        ports.items(port -> {
+            if (ports.size() > 1) {
+                port.at("name").required();
+            }
+            port.at("name").named(Names::dns1123Label);
+            Names.portNumber(port.at("port").number()).forEach(message -> port.at("port").invalid(message));
+            port.at("protocol").required().oneOf("SCTP", "TCP", "UDP");
+            port.at("appProtocol").matches(Names::qualifiedName);
         });
     }
 }

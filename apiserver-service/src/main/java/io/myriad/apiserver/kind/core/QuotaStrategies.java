@@ -1,5 +1,6 @@
 package io.myriad.apiserver.kind.core;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -10,6 +11,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Names;
 import io.myriad.api.value.Quantity;
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.Strategy;
@@ -26,7 +29,7 @@ public final class QuotaStrategies {
 
     private QuotaStrategies() {}
 
-    public static Strategy resourceQuota() {
+    public static Strategy resourceQuota(Features features) {
         return DeclaredStrategy.withStatus().defaults(quota -> {
             Defaults.amounts(quota.path("spec"), "hard");
             Defaults.amounts(quota.path("status"), "hard", "used");
@@ -46,7 +49,24 @@ public final class QuotaStrategies {
         }).statusRules((check, old) -> {
             amounts(check.at("status").at("hard"));
             amounts(check.at("status").at("used"));
-        });
+        }).warnsOfChange((quota, old) -> old == null && features.isEnabled(Feature.QUOTA_REQUEST_WARNING)
+                ? requestsAboveLimits(quota.path("spec").path("hard"))
+                : List.of());
+    }
+
+    private static List<String> requestsAboveLimits(JsonNode hard) {
+        List<String> texts = new ArrayList<>();
+        for (String resource : List.of("cpu", "memory", "storage", "ephemeral-storage")) {
+            boolean bare = !hard.has("requests." + resource) && !resource.endsWith("storage");
+            String request = bare ? resource : "requests." + resource;
+            String limit = "limits." + resource;
+            if (hard.has(request) && hard.has(limit)
+                    && Check.quantity(hard.path(request)).compareTo(Check.quantity(hard.path(limit))) > 0) {
+                texts.add("ResourceQuota " + request + " (" + hard.path(request).asString() + ") should be less than "
+                        + limit + " (" + hard.path(limit).asString() + ")");
+            }
+        }
+        return texts;
     }
 
     private static void amounts(Check amounts) {

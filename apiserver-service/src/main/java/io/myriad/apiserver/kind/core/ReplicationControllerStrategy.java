@@ -6,6 +6,7 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.core.pod.PodSpecDefaults;
 import io.myriad.apiserver.kind.core.pod.PodTemplateValidation;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
@@ -22,8 +23,8 @@ public final class ReplicationControllerStrategy {
      * Defaults a workload's labels to those of its pod template. As upstream, both share one map, so the workload also
      * gets the labels generated for its selector.
      */
-    public static Strategy create() {
-        return DeclaredStrategy.withStatus().generation().named(NameRule.FINAL_SUBDOMAIN).defaults(object -> {
+    public static Strategy create(Features features) {
+        return DeclaredStrategy.withStatus().generation().named(NameRule.finalSubdomain(features)).defaults(object -> {
             ObjectNode spec = Defaults.object(object, "spec");
             PodSpecDefaults.ofTemplate(spec.path("template"));
             Defaults.number(spec, "replicas", 1);

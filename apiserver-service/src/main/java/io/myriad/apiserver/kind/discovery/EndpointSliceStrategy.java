@@ -1,20 +1,21 @@
 package io.myriad.apiserver.kind.discovery;
 
-import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.value.IpAddresses;
 import io.myriad.api.value.JsonValues;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.Strategy;
+import io.myriad.apiserver.kind.validation.AddressWarnings;
 import io.myriad.apiserver.kind.validation.Addresses;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.TreeComparison;
@@ -23,6 +24,9 @@ import io.myriad.apiserver.kind.validation.TreeComparison;
 public final class EndpointSliceStrategy {
     private static final String TOPOLOGY = "deprecatedTopology";
     private static final String HOST_LABEL = "kubernetes.io/hostname";
+    private static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
+    private static final Set<String> CONTROLLERS = Set.of("endpointslice-controller.k8s.io",
+            "endpointslicemirroring-controller.k8s.io");
     private static final int HINTS_LIMIT = 8;
     private static final int ENDPOINTS_LIMIT = 1000;
     private static final int ADDRESSES_LIMIT = 100;
@@ -70,9 +74,22 @@ public final class EndpointSliceStrategy {
                     || !TreeComparison.same(metadata.path("labels"), old.path("metadata").path("labels")))) {
                 metadata.put("generation", old.path("metadata").path("generation").longValue(0) + 1);
             }
-        }).warnsOfChange((slice, old) -> old == null && slice.path("addressType").stringValue("").equals("FQDN")
-                ? List.of("spec.addressType: FQDN endpoints are deprecated")
-                : List.of());
+        }).warnsOfChange(EndpointSliceStrategy::warnings);
+    }
+
+    private static List<String> warnings(ObjectNode slice, @Nullable ObjectNode old) {
+        List<String> texts = new ArrayList<>();
+        if (old == null && slice.path("addressType").stringValue("").equals("FQDN")) {
+            texts.add("spec.addressType: FQDN endpoints are deprecated");
+        }
+        // The controllers write canonical addresses.
+        if (!CONTROLLERS.contains(slice.path("metadata").path("labels").path(MANAGED_BY).stringValue(""))) {
+            for (int i = 0; i < slice.path("endpoints").size(); i++) {
+                texts.addAll(AddressWarnings.ofAddresses("endpoints[" + i + "].addresses",
+                        slice.path("endpoints").path(i).path("addresses")));
+            }
+        }
+        return texts;
     }
 
     /** Drops {@code deprecatedTopology}, moving its host name to {@code nodeName}. */
@@ -112,13 +129,11 @@ public final class EndpointSliceStrategy {
     private static void address(Check addresses, Check address, String type) {
         switch (type) {
             case "IPv4", "IPv6" -> {
-                InetAddress parsed = IpAddresses.tryParse(address.text());
-                if (parsed != null && !IpAddresses.format(parsed).equals(address.text())) {
-                    address.invalid("must be in canonical form (\"" + IpAddresses.format(parsed) + "\")");
+                boolean v6 = type.equals("IPv6");
+                if (!(v6 ? Addresses.canonicalAddress(address) : Addresses.address(address, List.of())).passed()) {
                     return;
                 }
-                boolean other = parsed != null && Addresses.isV6(address.text()) != type.equals("IPv6");
-                if (other) {
+                if (Addresses.isV6(address.text()) != v6) {
                     addresses.fresh().invalidKey(address.text(), "must be an " + type + " address");
                 }
                 Addresses.endpoint(address);

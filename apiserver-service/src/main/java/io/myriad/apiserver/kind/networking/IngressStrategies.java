@@ -5,13 +5,13 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
-import io.myriad.api.value.IpAddresses;
 import io.myriad.api.value.Names;
 import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.core.service.ServiceValidation;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.Strategy;
+import io.myriad.apiserver.kind.validation.AddressWarnings;
 import io.myriad.apiserver.kind.validation.Addresses;
 import io.myriad.apiserver.kind.validation.Check;
 
@@ -31,10 +31,12 @@ public final class IngressStrategies {
             if (spec.at("rules").empty() && !spec.at("defaultBackend").present()) {
                 spec.invalid("either `defaultBackend` or `rules` must be specified");
             }
+            boolean relaxed = check.has(Feature.RELAXED_SERVICE_NAME_VALIDATION) || spec.old().findValues("service")
+                    .stream().anyMatch(service -> !Names.dns1035Label(service.path("name").stringValue("")).isEmpty());
             if (spec.at("defaultBackend").present()) {
-                backend(spec.at("defaultBackend"));
+                backend(spec.at("defaultBackend"), relaxed);
             }
-            spec.at("rules").items(IngressStrategies::ingressRule);
+            spec.at("rules").items(rule -> ingressRule(rule, relaxed));
             spec.at("tls").items(tls -> {
                 tls.at("hosts").items(name -> host(name.plain()));
                 tls.at("secretName").named(Names::dns1123Subdomain);
@@ -48,20 +50,24 @@ public final class IngressStrategies {
                     && !annotation.is(spec.at("ingressClassName").text())) {
                 annotation.invalid("must match `ingressClassName` when both are specified");
             }
-        }).statusRules((check, old) -> check.at("status").at("loadBalancer").at("ingress").items(point -> {
-            Addresses.ip(point.at("ip"));
-            ServiceValidation.hostName(point.at("hostname"));
-        })).warnsOfChange((ingress, old) -> old != null || ingress.path("spec").hasNonNull("ingressClassName")
-                || !ingress.path("metadata").path("annotations").has(CLASS_ANNOTATION)
-                        ? List.of()
-                        : List.of("annotation \"" + CLASS_ANNOTATION
-                                + "\" is deprecated, please use 'spec.ingressClassName' instead"));
+        }).statusRules((check, old) -> {
+            Check ingress = check.at("status").at("loadBalancer").at("ingress");
+            ingress.items(point -> {
+                ServiceValidation.balancerAddress(point, ingress);
+                ServiceValidation.hostName(point.at("hostname"));
+            });
+        }).warnsOfStatus(AddressWarnings::ofLoadBalancer)
+                .warnsOfChange((ingress, old) -> old != null || ingress.path("spec").hasNonNull("ingressClassName")
+                        || !ingress.path("metadata").path("annotations").has(CLASS_ANNOTATION)
+                                ? List.of()
+                                : List.of("annotation \"" + CLASS_ANNOTATION
+                                        + "\" is deprecated, please use 'spec.ingressClassName' instead"));
     }
 
-    private static void ingressRule(Check rule) {
+    private static void ingressRule(Check rule, boolean relaxed) {
         Check host = rule.at("host");
         if (!host.empty()) {
-            if (IpAddresses.tryParse(host.text()) != null) {
+            if (Addresses.isAddress(host.text())) {
                 host.invalid("must be a DNS name, not an IP address");
             }
             host(host);
@@ -88,7 +94,7 @@ public final class IngressStrategies {
                 NOT_ENDING_PATHS.stream().filter(text.text()::endsWith)
                         .forEach(end -> text.fresh().invalid("cannot end with '" + end + "'"));
             }
-            backend(path.at("backend"));
+            backend(path.at("backend"), relaxed);
         });
     }
 
@@ -96,7 +102,8 @@ public final class IngressStrategies {
         host.fresh().matches(host.text().contains("*") ? Names::wildcardDns1123Subdomain : Names::dns1123Subdomain);
     }
 
-    private static void backend(Check backend) {
+    /** @param relaxed whether the name of a Service may start with a digit */
+    private static void backend(Check backend, boolean relaxed) {
         boolean resource = backend.at("resource").present();
         Check service = backend.at("service");
         if (resource && service.present()) {
@@ -108,7 +115,7 @@ public final class IngressStrategies {
             return;
         }
         service.at("name").required().named(
-                service.has(Feature.RELAXED_SERVICE_NAME_VALIDATION) ? Names::dns1123Label : Names::dns1035Label);
+                relaxed ? Names::dns1123Label : Names::dns1035Label);
         Check port = service.at("port");
         boolean named = !port.at("name").empty();
         boolean numbered = port.at("number").number() != 0;

@@ -11,6 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.value.IpPrefix;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.core.pod.ProbeValidation;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
@@ -59,7 +60,7 @@ public final class NetworkPolicyStrategy {
                 before.add(block.at("cidr").text());
                 block.at("except").items(except -> before.add(except.text()));
             });
-            subnets(check, before);
+            subnets(check, check.has(Feature.STORED_POLICY_RANGES) ? before : Set.of());
         }).warns(policy -> {
             List<String> texts = new ArrayList<>();
             blocks(Check.of(policy, new ArrayList<>()), block -> rangeWarnings(block, texts));
@@ -73,21 +74,13 @@ public final class NetworkPolicyStrategy {
         spec.at("egress").items(rule -> rule.at("to").items(peer -> consumer.accept(peer.at("ipBlock"))));
     }
 
-    /** Rejects CIDRs with host bits set, unless the old object already had them (ratcheting). */
+    /** @param before the CIDRs of the old object, which stay valid */
     private static void subnets(Check policy, Set<String> before) {
         blocks(policy, block -> {
-            subnet(block.at("cidr"), before);
-            if (IpPrefix.tryParse(block.at("cidr").text()) == null) {
-                return;
+            if (block.present()) {
+                ipBlock(block, before);
             }
-            block.at("except").items(except -> subnet(except, before));
         });
-    }
-
-    private static void subnet(Check range, Set<String> before) {
-        if (IpPrefix.tryParse(range.text()) != null && !before.contains(range.text())) {
-            range.matches(Addresses.legacy(range, Addresses::subnetProblems));
-        }
     }
 
     private static void rangeWarnings(Check block, List<String> texts) {
@@ -108,9 +101,6 @@ public final class NetworkPolicyStrategy {
                 }
                 LabelValidation.selector(peer.at("podSelector"));
                 LabelValidation.selector(peer.at("namespaceSelector"));
-                if (block.present()) {
-                    ipBlock(block);
-                }
             });
         });
     }
@@ -132,19 +122,22 @@ public final class NetworkPolicyStrategy {
         }
     }
 
-    private static void ipBlock(Check block) {
-        Addresses.cidr(block.at("cidr").required());
-        IpPrefix range = IpPrefix.tryParse(block.at("cidr").text());
+    private static void ipBlock(Check block, Set<String> before) {
+        Check cidr = Addresses.subnet(block.at("cidr").required(), before);
+        IpPrefix range = IpPrefix.tryParseLegacy(cidr.text());
         if (range == null) {
             return;
         }
         block.at("except").items(except -> {
-            except.matches(Addresses.legacy(except, Addresses::rangeProblems));
-            IpPrefix excluded = IpPrefix.tryParse(except.text());
-            if (excluded != null
-                    && (!range.network().contains(excluded.network()) || range.length() == excluded.length())) {
-                except.invalid("must be a strict subset of `cidr`");
+            IpPrefix excluded = IpPrefix.tryParseLegacy(Addresses.subnet(except, before).text());
+            if (excluded != null && (!range.network().contains(excluded.network()) || length(cidr) >= length(except))) {
+                except.fresh().invalid("must be a strict subset of `cidr`");
             }
         });
+    }
+
+    /** Returns the prefix length of a valid CIDR as it is written, which upstream compares even if it is IPv4-mapped. */
+    private static int length(Check cidr) {
+        return Integer.parseInt(cidr.text().substring(cidr.text().indexOf('/') + 1));
     }
 }

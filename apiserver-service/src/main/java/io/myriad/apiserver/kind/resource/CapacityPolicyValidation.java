@@ -3,18 +3,17 @@ package io.myriad.apiserver.kind.resource;
 import java.math.BigDecimal;
 import java.util.List;
 
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.StringNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Quantity;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.validation.Check;
-import io.myriad.apiserver.kind.validation.ResourceValidation;
 
 /** Validates requests for device capacity against the policy of the device: a list of valid values or a range. */
 final class CapacityPolicyValidation {
     private static final int VALUES_LIMIT = 10;
-    private static final BigDecimal THOUSAND = BigDecimal.valueOf(1000);
+
     private static final BigDecimal LIMIT = BigDecimal.valueOf(Long.MAX_VALUE);
 
     private CapacityPolicyValidation() {}
@@ -53,7 +52,7 @@ final class CapacityPolicyValidation {
                     value.invalid("option is larger than capacity value: " + whole);
                 }
             });
-            values.unique("", value -> Check.quantity(value).amount().stripTrailingZeros().toPlainString());
+            values.unique("", value -> Long.toString(Check.quantity(value).value()));
         }
         if (values.value().valueStream().noneMatch(value -> Check.quantity(value).compareTo(usual) == 0)) {
             values.fresh().add(FieldError.invalid(values.path(), usual.toString(),
@@ -79,19 +78,16 @@ final class CapacityPolicyValidation {
             notAbove(range.at("max"), max, whole, "capacity value");
             notAbove(byDefault, usual, max, "max");
         }
-        boolean fractions = isFraction(min) || isFraction(max) || isFraction(step) || isFraction(usual);
-        if (fractions && !representable(range, byDefault, fractions)) {
-            return;
-        }
         if (step == null) {
             return;
         }
-        if (step.signum() <= 0) {
+        boolean strict = range.has(Feature.VALIDATED_CAPACITY_RANGES);
+        if (step.signum() == 0 || (strict && step.signum() < 0)) {
             range.at("step").invalid("must be greater than zero");
             return;
         }
         notAbove(range.at("step"), min.plus(step), whole, "capacity value");
-        if (!fractions && !representable(range, byDefault, fractions)) {
+        if (strict && !representable(range, byDefault)) {
             return;
         }
         isStep(range.at("step"), usual, min, step);
@@ -106,33 +102,22 @@ final class CapacityPolicyValidation {
         }
     }
 
-    private static boolean isFraction(@Nullable Quantity quantity) {
-        return quantity != null && !ResourceValidation.isWhole(quantity);
-    }
-
-    /** Whether all quantities fit upstream's integer arithmetic: whole milli-units, or small enough. */
-    private static boolean representable(Check range, Check byDefault, boolean thousandths) {
+    /** Whether all quantities fit upstream's integer arithmetic. */
+    private static boolean representable(Check range, Check byDefault) {
         boolean all = true;
         for (Check place : List.of(byDefault, range.at("min"), range.at("max"), range.at("step"))) {
             Quantity quantity = place.parsed();
-            if (quantity == null) {
-                continue;
-            }
-            BigDecimal amount = thousandths ? quantity.amount().multiply(THOUSAND) : quantity.amount();
-            boolean fits = amount.remainder(BigDecimal.ONE).signum() == 0 && amount.abs().compareTo(LIMIT) <= 0
-                    && (thousandths || amount.signum() >= 0);
-            if (!fits) {
-                place.fresh().invalid(thousandths
-                        ? "value cannot be represented as a milli value"
-                        : "must be between 0 and 9223372036854775807");
+            if (quantity != null && (quantity.signum() < 0 || quantity.amount().compareTo(LIMIT) > 0)) {
+                place.fresh().invalid("must be between 0 and " + LIMIT);
                 all = false;
             }
         }
         return all;
     }
 
+    /** As upstream without DRAFractionalCapacityRange, this rounds fractions up. */
     private static void isStep(Check place, Quantity amount, Quantity min, Quantity step) {
-        if (amount.minus(min).amount().remainder(step.amount()).signum() != 0) {
+        if (step.value() != 0 && (amount.value() - min.value()) % step.value() != 0) {
             place.invalidKey(amount.toString(),
                     "value is not a multiple of a given step (" + step + ") from (" + min + ")");
         }

@@ -10,6 +10,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.core.pod.SchedulingValidation;
 import io.myriad.apiserver.kind.validation.Addresses;
 import io.myriad.apiserver.kind.validation.Check;
@@ -119,7 +120,9 @@ final class DeviceAllocationValidation {
             names.reference(result.at("request").plain());
             place(result);
             DeviceValidation.bindingConditions(result);
-            DeviceValidation.tolerations(result.at("tolerations"));
+            if (result.has(Feature.VALIDATED_ALLOCATION_TOLERATIONS)) {
+                DeviceValidation.tolerations(result.at("tolerations"));
+            }
         });
         devices.at("config").items(CONFIGURATIONS_LIMIT, config -> {
             config.at("source").required().oneOf("FromClaim", "FromClass");

@@ -11,6 +11,7 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.validation.Check;
 
 /** Validates the spec of ResourceClaims and their templates. */
@@ -67,7 +68,8 @@ final class DeviceClaimValidation {
             names.references(constraint.at("requests"));
             List<Check> attributes = Stream.of("matchAttribute", "distinctAttribute").map(constraint::at)
                     .filter(Check::present).toList();
-            attributes.forEach(DeviceValidation::fullyQualifiedName);
+            attributes.stream().limit(spec.has(Feature.VALIDATED_DISTINCT_ATTRIBUTE) ? attributes.size() : 1)
+                    .forEach(DeviceValidation::fullyQualifiedName);
             if (attributes.isEmpty()) {
                 constraint.add(FieldError.required(constraint.path(),
                         "exactly one of \"matchAttribute\" or \"distinctAttribute\" is required"));

@@ -44,12 +44,13 @@ public final class DeviceStrategies {
                 .statusRules(DeviceAllocationValidation::validate);
     }
 
-    public static Strategy taintRule(InstantSource clock) {
+    public static Strategy taintRule(InstantSource clock, Features features) {
         return DeclaredStrategy.withStatus().statusKeepsMetadata().generation().conditionalUpdates()
                 .defaults(rule -> taintDefaults(rule.path("spec").path("taint"), clock)).onUpdate((rule, old) -> {
                     JsonNode before = old.path("spec").path("taint");
                     // Reset timeAdded when the effect changes, unless the client also changed it.
-                    if (rule.path("spec").path("taint") instanceof ObjectNode taint
+                    if (features.isEnabled(Feature.RESET_TAINT_TIME)
+                            && rule.path("spec").path("taint") instanceof ObjectNode taint
                             && !taint.path("effect").equals(before.path("effect"))
                             && taint.path("timeAdded").equals(before.path("timeAdded"))) {
                         taint.remove("timeAdded");
@@ -126,10 +127,13 @@ public final class DeviceStrategies {
         }
     }
 
-    public static Strategy deviceClass() {
-        return DeclaredStrategy.plain().generation().named(NameRule.FINAL_SUBDOMAIN).rules(check -> {
+    public static Strategy deviceClass(Features features) {
+        return DeclaredStrategy.plain().generation().named(NameRule.finalSubdomain(features)).rules(check -> {
             Check spec = check.at("spec");
-            DeviceValidation.selectors(spec.at("selectors"));
+            // Ratcheting: unchanged selectors are not compiled again.
+            if (!spec.at("selectors").value().equals(spec.at("selectors").old())) {
+                DeviceValidation.selectors(spec.at("selectors"));
+            }
             spec.at("config").items(CONFIGURATIONS_LIMIT, DeviceValidation::configuration);
             Check resource = spec.at("extendedResourceName");
             resource.matches(DeviceStrategies::extendedResourceProblems);

@@ -10,6 +10,7 @@ import tools.jackson.databind.node.StringNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.Expressions;
@@ -22,7 +23,8 @@ final class DeviceValidation {
     private static final int SELECTORS_LIMIT = 32;
     private static final int EXPRESSION_LIMIT = 10 * 1024;
     private static final int PARAMETERS_LIMIT = 10 * 1024;
-    private static final String[] EFFECTS = {"NoExecute", "NoSchedule", "None"};
+    private static final List<String> EFFECTS = List.of("NoExecute", "NoSchedule", "None");
+    private static final List<String> FIRST_EFFECTS = List.of("NoExecute", "NoSchedule");
 
     private DeviceValidation() {}
 
@@ -123,8 +125,12 @@ final class DeviceValidation {
         taint.at("key").plain().matches(Names::qualifiedName);
         taint.at("value").named(Names::labelValue);
         if (changed) {
-            taint.at("effect").required().oneOf(EFFECTS);
+            taint.at("effect").required().oneOf(effects(taint));
         }
+    }
+
+    private static List<String> effects(Check check) {
+        return check.has(Feature.EXTENDED_DEVICE_TAINTS) ? EFFECTS : FIRST_EFFECTS;
     }
 
     static void tolerations(Check tolerations) {
@@ -146,7 +152,7 @@ final class DeviceValidation {
         tolerations.items(toleration -> {
             toleration.at("key").named(Names::qualifiedName);
             toleration.at("operator").required().oneOf("Equal", "Exists");
-            toleration.at("effect").oneOf(EFFECTS);
+            toleration.at("effect").oneOf(effects(toleration));
         });
     }
 

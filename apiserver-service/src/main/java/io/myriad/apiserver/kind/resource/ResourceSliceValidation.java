@@ -9,6 +9,7 @@ import tools.jackson.databind.node.MissingNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.core.pod.SchedulingValidation;
 import io.myriad.apiserver.kind.validation.Check;
 
@@ -16,14 +17,12 @@ import io.myriad.apiserver.kind.validation.Check;
 final class ResourceSliceValidation {
     private static final int DEVICES_LIMIT = 128;
     private static final int ADVANCED_DEVICES_LIMIT = 64;
-    private static final int COUNTER_SETS_LIMIT = 8;
-    private static final int COUNTERS_LIMIT = 32;
-    private static final int CONSUMED_SETS_LIMIT = 2;
     private static final int ATTRIBUTES_LIMIT = 32;
     /** The length to which errors truncate attribute and capacity names: the maximum valid length. */
     private static final int NAME_SHOWN = 63 + 1 + 32;
     private static final int VALUE_LIMIT = 64;
     private static final int TAINTS_LIMIT = 16;
+    private static final int FIRST_TAINTS_LIMIT = 4;
     private static final String NUMBER = "(0|[1-9]\\d*)";
     private static final String BEFORE_RELEASE = "(0|[1-9]\\d*|\\d*[a-zA-Z-][0-9a-zA-Z-]*)";
     private static final String BUILD = "[0-9a-zA-Z-]+";
@@ -53,20 +52,13 @@ final class ResourceSliceValidation {
             perDevice.invalid("must be either unset or set to true");
         }
         onePlace(spec, places, "`nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection`");
-        if (spec.at("sharedCounters").present() && spec.at("devices").present()) {
-            spec.fresh().invalid("only one of `sharedCounters` or `devices` is allowed");
-        }
         Check devices = spec.at("devices");
-        boolean advanced = devices.value().valueStream()
+        boolean advanced = spec.has(Feature.SEPARATE_COUNTER_SLICES) && devices.value().valueStream()
                 .anyMatch(device -> !device.path("taints").isEmpty() || !device.path("consumesCounters").isEmpty());
         devices.items(advanced ? ADVANCED_DEVICES_LIMIT : DEVICES_LIMIT,
                 device -> device(device, before(old, device), perDevice.isTrue()));
         devices.unique("", device -> device.path("name").stringValue(""));
-        spec.at("sharedCounters").items(COUNTER_SETS_LIMIT, set -> {
-            set.at("name").required().named(Names::dns1123Label);
-            counters(set.at("counters"));
-        });
-        spec.at("sharedCounters").unique("", set -> set.path("name").stringValue(""));
+        CounterValidation.slice(spec);
     }
 
     /** Validates the node selection fields of a slice or device, and returns the names of those that are set. */
@@ -120,7 +112,10 @@ final class ResourceSliceValidation {
             DeviceValidation.qualifiedName(attributes, name);
             attribute(attribute);
         });
-        if (!capacity.value().equals(old.path("capacity"))) {
+        boolean sharingChanged = device.at("allowMultipleAllocations").isTrue() != old.path("allowMultipleAllocations")
+                .booleanValue(false);
+        if (!capacity.value().equals(old.path("capacity"))
+                || (sharingChanged && !device.has(Feature.VALIDATED_CAPACITY_RANGES))) {
             capacity.entries(NAME_SHOWN, (name, amount) -> {
                 DeviceValidation.qualifiedName(capacity, name);
                 Check policy = amount.at("requestPolicy");
@@ -132,13 +127,10 @@ final class ResourceSliceValidation {
             });
         }
         if (!device.at("taints").value().equals(old.path("taints"))) {
-            device.at("taints").items(TAINTS_LIMIT, taint -> DeviceValidation.taint(taint, true));
+            device.at("taints").items(device.has(Feature.EXTENDED_DEVICE_TAINTS) ? TAINTS_LIMIT : FIRST_TAINTS_LIMIT,
+                    taint -> DeviceValidation.taint(taint, true));
         }
-        device.at("consumesCounters").items(CONSUMED_SETS_LIMIT, consumed -> {
-            consumed.at("counterSet").required().named(Names::dns1123Label);
-            counters(consumed.at("counters"));
-        });
-        device.at("consumesCounters").unique("", consumed -> consumed.path("counterSet").stringValue(""));
+        CounterValidation.consumption(device.at("consumesCounters"));
         if (hasPlace) {
             onePlace(device, places(device, "must not be empty"), "`nodeName`, `nodeSelector`, or `allNodes`");
         } else if (device.at("nodeName").present() || device.at("nodeSelector").present()
@@ -147,14 +139,6 @@ final class ResourceSliceValidation {
                     + "`perDeviceNodeSelection` is set to true in the ResourceSlice spec");
         }
         DeviceValidation.bindingConditions(device);
-    }
-
-    private static void counters(Check counters) {
-        if (!counters.required().empty() && counters.tooMany(COUNTERS_LIMIT).passed()) {
-            for (String name : counters.value().propertyNames()) {
-                Names.dns1123Label(name).forEach(message -> counters.fresh().invalidKey(name, message));
-            }
-        }
     }
 
     private static void attribute(Check attribute) {

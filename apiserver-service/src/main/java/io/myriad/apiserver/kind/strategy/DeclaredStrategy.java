@@ -50,6 +50,7 @@ public final class DeclaredStrategy implements Strategy {
     private UpdateRule updateRules = (check, old) -> {};
     private UpdateRule statusRules = (check, old) -> {};
     private Warnings warnings = (object, old) -> List.of();
+    private Function<ObjectNode, List<String>> statusWarnings = object -> List.of();
     private ToLongFunction<ObjectNode> timeToLive = object -> 0;
 
     /** Returns a strategy for a kind without a status subresource. */
@@ -176,6 +177,12 @@ public final class DeclaredStrategy implements Strategy {
         return this;
     }
 
+    /** Like {@link #warns}, for updates of the status. */
+    public DeclaredStrategy warnsOfStatus(Function<ObjectNode, List<String>> texts) {
+        statusWarnings = texts;
+        return this;
+    }
+
     public DeclaredStrategy expires(ToLongFunction<ObjectNode> seconds) {
         timeToLive = seconds;
         return this;
@@ -245,12 +252,12 @@ public final class DeclaredStrategy implements Strategy {
     @Override
     public List<FieldError> validateUpdate(Target target, ObjectNode object, ObjectNode old) {
         List<FieldError> errors = new ArrayList<>();
+        Check check = Check.ofUpdate(object, old, errors, features);
         if (target == Target.MAIN) {
-            Check check = Check.of(object, errors, features);
             rules.accept(check);
             updateRules.accept(check, old);
         } else {
-            statusRules.accept(Check.of(object, errors, features), old);
+            statusRules.accept(check, old);
         }
         return errors;
     }
@@ -258,6 +265,11 @@ public final class DeclaredStrategy implements Strategy {
     @Override
     public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
         return warnings.of(object, old);
+    }
+
+    @Override
+    public List<String> statusWarnings(ObjectNode object) {
+        return statusWarnings.apply(object);
     }
 
     @Override

@@ -69,6 +69,11 @@ public interface Strategy {
         return List.of();
     }
 
+    /** Like {@link #warnings}, for an update of the status. */
+    default List<String> statusWarnings(ObjectNode object) {
+        return List.of();
+    }
+
     /** Whether {@code metadata.generation} counts changes outside of metadata and status, starting at 1. */
     default boolean tracksGeneration() {
         return false;

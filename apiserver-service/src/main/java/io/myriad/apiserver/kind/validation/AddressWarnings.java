@@ -16,28 +16,34 @@ public final class AddressWarnings {
     private AddressWarnings() {}
 
     public static List<String> ofAddress(String at, String text) {
-        String standard = Addresses.standardized(text);
-        if (!standard.equals(text)) {
-            return List.of(at + ": non-standard IP address \"" + text + FUTURE + standard + "\"");
+        if (text.indexOf(':') < 0 && !text.startsWith("0") && !text.contains(".0")) {
+            return List.of(); // Spares most pod status updates the parsing.
         }
-        InetAddress address = Addresses.isV6(text) ? IpAddresses.tryParse(text) : null;
-        return address == null ? List.of() : compare(at + ": IPv6 address ", text, IpAddresses.format(address));
+        InetAddress address = IpAddresses.tryParseLegacy(text);
+        if (address == null) {
+            return List.of();
+        }
+        String standard = IpAddresses.format(address);
+        return Addresses.isLegacy(text)
+                ? List.of(at + ": non-standard IP address \"" + text + FUTURE + standard + "\"")
+                : compare(at + ": IPv6 address ", text, standard);
     }
 
     public static List<String> ofRange(String at, String text) {
-        String standard = Addresses.standardized(text);
-        if (!standard.equals(text)) {
-            return List.of(IpPrefix.tryParse(text) instanceof IpPrefix given
-                    ? at + ": CIDR value \"" + text + "\" is ambiguous in this context (should be \"" + standard
-                            + "\" or \""
-                            + new IpPrefix(given.address(), given.network().bits()) + "\"?)"
-                    : at + ": non-standard CIDR value \"" + text + FUTURE + standard + "\"");
+        IpPrefix range = IpPrefix.tryParseLegacy(text);
+        if (range == null) {
+            return List.of();
         }
-        IpPrefix range = Addresses.isV6(text) ? IpPrefix.tryParse(text) : null;
-        return range == null
-                ? List.of()
-                : compare(at + ": IPv6 CIDR value ", text,
-                        range.toString());
+        String standard = range.network().toString();
+        List<String> texts = new ArrayList<>();
+        if (range.hasHostBits()) {
+            texts.add(at + ": CIDR value \"" + text + "\" is ambiguous in this context (should be \"" + standard
+                    + "\" or \"" + new IpPrefix(range.address(), range.network().bits()) + "\"?)");
+        }
+        if (Addresses.isLegacy(text)) {
+            texts.add(at + ": non-standard CIDR value \"" + text + FUTURE + standard + "\"");
+        }
+        return texts.isEmpty() ? compare(at + ": IPv6 CIDR value ", text, standard) : texts;
     }
 
     private static List<String> compare(String start, String text, String canonical) {
@@ -46,7 +52,7 @@ public final class AddressWarnings {
                 : List.of(start + "\"" + text + "\" should be in RFC 5952 canonical format (\"" + canonical + "\")");
     }
 
-    /** Returns the warnings for a list of addresses, or of objects with an {@code ip} field. */
+    /** Returns a new list with the warnings for a list of addresses, or of objects with an {@code ip} field. */
     public static List<String> ofAddresses(String at, JsonNode addresses) {
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < addresses.size(); i++) {
@@ -56,6 +62,11 @@ public final class AddressWarnings {
                     : ofAddress(at + "[" + i + "]", address.stringValue("")));
         }
         return texts;
+    }
+
+    /** Returns the warnings for the {@code status.loadBalancer} of a Service or Ingress. */
+    public static List<String> ofLoadBalancer(JsonNode object) {
+        return ofAddresses("status.loadBalancer.ingress", object.path("status").path("loadBalancer").path("ingress"));
     }
 
     public static List<String> ofRanges(String at, JsonNode ranges) {

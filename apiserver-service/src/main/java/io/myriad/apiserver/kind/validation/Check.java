@@ -11,6 +11,7 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.StringNode;
 
@@ -27,8 +28,10 @@ import io.myriad.api.version.Features;
  * is skipped, because upstream reports one error for each mistake.
  */
 public final class Check {
-    private final List<FieldError> errors;
-    private final Features features;
+    /** What all checks of an object share. {@code old} is the stored object, or a missing node on a create. */
+    private record Context(List<FieldError> errors, Features features, JsonNode old) {}
+
+    private final Context context;
     /** The enclosing value; null for the root object. */
     private final @Nullable Check parent;
     /** The last path element: a field name, or a map key or list index, which paths show in brackets. */
@@ -37,10 +40,9 @@ public final class Check {
     private final JsonNode value;
     private boolean failed;
 
-    private Check(List<FieldError> errors, Features features, @Nullable Check parent, Object step, boolean bracketed,
+    private Check(Context context, @Nullable Check parent, Object step, boolean bracketed,
             JsonNode value) {
-        this.errors = errors;
-        this.features = features;
+        this.context = context;
         this.parent = parent;
         this.step = step;
         this.bracketed = bracketed;
@@ -49,7 +51,12 @@ public final class Check {
 
     /** Returns a check of the root object, whose path is empty. */
     public static Check of(JsonNode object, List<FieldError> errors, Features features) {
-        return new Check(errors, features, null, "", false, object);
+        return ofUpdate(object, MissingNode.getInstance(), errors, features);
+    }
+
+    /** Returns a check of a root object that replaces a stored one. */
+    public static Check ofUpdate(JsonNode object, JsonNode old, List<FieldError> errors, Features features) {
+        return new Check(new Context(errors, features, old), null, "", false, object);
     }
 
     /** Returns a check of a value whose rules are the same in all versions. */
@@ -58,17 +65,17 @@ public final class Check {
     }
 
     public Features features() {
-        return features;
+        return context.features;
     }
 
     /** Whether a feature is enabled in the server that validates. */
     public boolean has(Feature feature) {
-        return features.isEnabled(feature);
+        return context.features.isEnabled(feature);
     }
 
     /** Returns a check of a field. */
     public Check at(String field) {
-        return new Check(errors, features, this, field, false, value.path(field));
+        return new Check(context, this, field, false, value.path(field));
     }
 
     /** Returns a check of a nested field. */
@@ -78,12 +85,12 @@ public final class Check {
 
     /** Returns a check of a map entry. */
     public Check key(String key) {
-        return new Check(errors, features, this, key, true, value.path(key));
+        return new Check(context, this, key, true, value.path(key));
     }
 
     /** Returns a check of a list element. */
     public Check item(int index) {
-        return new Check(errors, features, this, index, true, value.path(index));
+        return new Check(context, this, index, true, value.path(index));
     }
 
     /** Applies a rule to every element of a list, in order. */
@@ -108,7 +115,7 @@ public final class Check {
     /** Applies a rule to every entry of a map, abbreviating keys longer than {@code shown} in the paths. */
     public void entries(int shown, BiConsumer<String, Check> rule) {
         for (String key : value.propertyNames()) {
-            rule.accept(key, new Check(errors, features, this, abbreviated(key, shown), true, value.path(key)));
+            rule.accept(key, new Check(context, this, abbreviated(key, shown), true, value.path(key)));
         }
     }
 
@@ -138,6 +145,14 @@ public final class Check {
 
     public JsonNode value() {
         return value;
+    }
+
+    /** Returns the value at this path in the stored object, for rules that accept what it already has (ratcheting). */
+    public JsonNode old() {
+        if (parent == null) {
+            return context.old;
+        }
+        return step instanceof Integer index ? parent.old().path(index) : parent.old().path(step.toString());
     }
 
     /** Returns the field path, which is built only when an error needs it. */
@@ -215,7 +230,7 @@ public final class Check {
     public Check matches(Function<String, List<String>> rule) {
         if (present() && !failed) {
             for (String message : rule.apply(text())) {
-                errors.add(FieldError.invalid(path(), text(), message));
+                context.errors.add(FieldError.invalid(path(), text(), message));
                 failed = true;
             }
         }
@@ -311,7 +326,7 @@ public final class Check {
         for (int i = 0; i < value.size(); i++) {
             String key = keyOf.apply(value.path(i));
             if (key != null && !seen.add(key)) {
-                errors.add(FieldError.duplicate(item(i).path() + (field.isEmpty() ? "" : "." + field), key));
+                context.errors.add(FieldError.duplicate(item(i).path() + (field.isEmpty() ? "" : "." + field), key));
             }
         }
         return this;
@@ -344,12 +359,12 @@ public final class Check {
 
     /** Returns a check of another value under this path, for upstream errors whose path is not the value's real one. */
     public Check on(JsonNode other) {
-        return new Check(errors, features, parent, step, bracketed, other);
+        return new Check(context, parent, step, bracketed, other);
     }
 
     /** Returns a check of the same value that has not failed yet, to report several errors for one field. */
     public Check fresh() {
-        return new Check(errors, features, parent, step, bracketed, value);
+        return new Check(context, parent, step, bracketed, value);
     }
 
     /**
@@ -394,7 +409,7 @@ public final class Check {
     public Check add(FieldError error) {
         if (!failed) {
             failed = true;
-            errors.add(error);
+            context.errors.add(error);
         }
         return this;
     }
@@ -406,6 +421,6 @@ public final class Check {
 
     /** Returns the number of errors reported for the whole object so far. */
     public int errorCount() {
-        return errors.size();
+        return context.errors.size();
     }
 }

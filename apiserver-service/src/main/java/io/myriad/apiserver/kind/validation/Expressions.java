@@ -19,12 +19,11 @@ public final class Expressions {
         } else if (selector.isTooComplex()) {
             expression.forbidden("too complex, exceeds cost limit");
         } else {
-            ofNewFunctions(expression);
+            report(expression, NewExpressions.deviceProblem(expression.text(), expression.features()));
         }
     }
 
-    private static void ofNewFunctions(Check expression) {
-        String problem = NewExpressions.problem(expression.text(), expression.features());
+    private static void report(Check expression, String problem) {
         if (!problem.isEmpty()) {
             expression.invalid(problem);
         }
@@ -43,7 +42,7 @@ public final class Expressions {
         } else if (!compiled.error().isEmpty()) {
             expression.invalid(compiled.error());
         } else {
-            ofNewFunctions(expression);
+            report(expression, NewExpressions.problem(expression.text(), expression.features()));
         }
         return compiled;
     }

@@ -1,6 +1,10 @@
 package io.myriad.apiserver.kind.validation;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+
+import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
@@ -19,13 +23,34 @@ public final class LabelValidation {
     }
 
     public static void annotations(Check annotations) {
-        long[] size = {0};
-        annotations.entries((key, value) -> {
-            Names.qualifiedName(key.toLowerCase(Locale.ROOT))
-                    .forEach(message -> annotations.fresh().invalidKey(key, message));
-            size[0] += key.length() + (long) value.text().length();
-        });
-        if (size[0] > ANNOTATIONS_SIZE_LIMIT_BYTES) {
+        annotations.entries((key, value) -> Names.qualifiedName(key.toLowerCase(Locale.ROOT))
+                .forEach(message -> annotations.fresh().invalidKey(key, message)));
+        size(annotations);
+    }
+
+    /** Validates the annotations for the signer of a pod certificate, whose keys need a domain. */
+    public static void userAnnotations(Check annotations) {
+        annotations.entries((key, value) -> domainPrefixedKey(annotations.fresh(), key.toLowerCase(Locale.ROOT)));
+        size(annotations);
+    }
+
+    private static void domainPrefixedKey(Check annotations, String key) {
+        List<String> problems = Names.qualifiedName(key);
+        if (key.isEmpty()) {
+            annotations.add(FieldError.required(annotations.path(), ""));
+        } else if (!problems.isEmpty()) {
+            problems.forEach(problem -> annotations.fresh().invalidKey(key, problem));
+        } else if (key.indexOf('/') < 0) {
+            annotations.invalidKey(key, "must be a domain-prefixed key (such as \"acme.io/foo\")");
+        }
+    }
+
+    private static void size(Check annotations) {
+        long size = 0;
+        for (Map.Entry<String, JsonNode> annotation : annotations.value().properties()) {
+            size += annotation.getKey().length() + (long) annotation.getValue().stringValue("").length();
+        }
+        if (size > ANNOTATIONS_SIZE_LIMIT_BYTES) {
             annotations.add(FieldError.tooLong(annotations.path(), ANNOTATIONS_SIZE_LIMIT_BYTES));
         }
     }

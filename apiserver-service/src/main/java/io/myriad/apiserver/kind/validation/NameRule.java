@@ -1,5 +1,8 @@
 package io.myriad.apiserver.kind.validation;
 
+import io.myriad.api.version.Feature;
+import io.myriad.api.version.Features;
+
 /** The naming rules of a kind; their error messages are in {@code io.myriad.api.value.Names}. */
 public enum NameRule {
     /** RFC 1123 subdomain, up to 253 characters. */
@@ -11,5 +14,10 @@ public enum NameRule {
     /** Like {@link #LABEL}, but starting with a letter. */
     RFC_1035_LABEL,
     /** Anything that can be a path segment (RBAC names). */
-    PATH_SEGMENT
+    PATH_SEGMENT;
+
+    /** Returns {@link #FINAL_SUBDOMAIN}, or the rule that its kinds had before. */
+    public static NameRule finalSubdomain(Features features) {
+        return features.isEnabled(Feature.UNVALIDATED_GENERATE_NAME) ? FINAL_SUBDOMAIN : SUBDOMAIN;
+    }
 }

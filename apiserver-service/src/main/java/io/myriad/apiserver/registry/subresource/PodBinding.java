@@ -10,8 +10,11 @@ import io.myriad.api.FieldError;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.api.value.Names;
 import io.myriad.api.version.Feature;
 import io.myriad.apiserver.admission.AdmissionPlugin;
+import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.apiserver.kind.validation.LabelValidation;
 import io.myriad.apiserver.registry.Metadata;
 import io.myriad.apiserver.registry.Registry;
 import io.myriad.apiserver.registry.Result;
@@ -44,7 +47,7 @@ public final class PodBinding {
             throw new StatusException(Status.badRequest("name in URL does not match name in Binding object"));
         }
         JsonNode target = binding.path("target");
-        requireTarget(target, metadata.name());
+        requireValid(binding, metadata.name());
         AdmissionPlugin.Attributes attributes = new AdmissionPlugin.Attributes(AdmissionPlugin.Operation.CREATE,
                 pods.name(), KIND, "binding", request.namespace(), request.name(), request.user(), binding, null,
                 request.dryRun(), request.warnings());
@@ -56,14 +59,22 @@ public final class PodBinding {
         return new Result.Success(201, null);
     }
 
-    private static void requireTarget(JsonNode target, String name) {
+    private void requireValid(ObjectNode binding, String name) {
         List<FieldError> errors = new ArrayList<>();
+        Check check = Check.of(binding, errors, writes.features());
+        JsonNode target = binding.path("target");
         String kind = target.path("kind").asString("");
         if (!kind.isEmpty() && !kind.equals("Node")) {
             errors.add(FieldError.notSupported("target.kind", kind, List.of("Node", "<empty>")));
         }
         if (target.path("name").asString("").isEmpty()) {
             errors.add(FieldError.required("target.name", ""));
+        }
+        if (check.has(Feature.VALIDATED_BINDING_TARGET)) {
+            check.at("target").at("name").named(Names::dns1123Subdomain);
+        } else if (check.has(Feature.VALIDATED_BINDING_METADATA)) {
+            LabelValidation.annotations(check.at("metadata").at("annotations"));
+            LabelValidation.labels(check.at("metadata").at("labels"));
         }
         if (!errors.isEmpty()) {
             throw new StatusException(Status.invalid(KIND, name, errors));

@@ -1,5 +1,6 @@
 package io.myriad.apiserver.registry.subresource;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,8 +22,11 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.tree.JsonNodes;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.kind.strategy.Strategy;
+import io.myriad.apiserver.kind.validation.Check;
+import io.myriad.apiserver.kind.validation.LabelValidation;
 import io.myriad.apiserver.registry.Metadata;
 import io.myriad.apiserver.registry.PatchType;
 import io.myriad.apiserver.registry.Registry;
@@ -186,11 +190,16 @@ public final class ScaleResource implements ObjectPart {
         return Map.of(parent.kind().apiVersion(), paths.specReplicas());
     }
 
-    private static void requireValid(ObjectNode scale) {
-        long replicas = scale.path("spec").path("replicas").longValue(0);
-        if (replicas < 0) {
-            throw new StatusException(Status.invalid(KIND, Metadata.of(scale).name(),
-                    List.of(FieldError.invalid("spec.replicas", replicas, "must be greater than or equal to 0"))));
+    private void requireValid(ObjectNode scale) {
+        List<FieldError> errors = new ArrayList<>();
+        Check check = Check.of(scale, errors, registry.writes().features());
+        if (!parent.custom() && !check.has(Feature.UNVALIDATED_SCALE_METADATA)) {
+            LabelValidation.labels(check.at("metadata").at("labels"));
+            LabelValidation.annotations(check.at("metadata").at("annotations"));
+        }
+        check.at("spec").at("replicas").min(0);
+        if (!errors.isEmpty()) {
+            throw new StatusException(Status.invalid(KIND, Metadata.of(scale).name(), errors));
         }
     }
 

@@ -12,6 +12,11 @@ import java.util.Base64;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.ExtensionsGenerator;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 import org.junit.jupiter.api.Test;
@@ -180,6 +185,18 @@ class ParsedContentTest {
         assertThat(statusErrors(issue(pending, stub, Duration.ofDays(2)), pending))
                 .containsExactly("status.certificateChain");
         assertThat(statusErrors(issue(pending, stub, Duration.ofHours(3)), issued)).containsExactly("status");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2,a.example,0", "2,a..example,1", "2,.example,1", "2,example.,1", "1,a@example.com,0", "1,example,1"})
+    void aPodsCertificateHasValidAlternativeNames(int tag, String name, int errors) throws Exception {
+        ExtensionsGenerator extensions = new ExtensionsGenerator();
+        extensions.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(new GeneralName(tag, name)));
+        byte[] stub = new JcaPKCS10CertificationRequestBuilder(new X500Principal("CN=jane"), keys.getPublic())
+                .addAttribute(PKCSObjectIdentifiers.pkcs_9_at_extensionRequest, extensions.generate())
+                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())).getEncoded();
+
+        assertThat(statusErrors(issue(withStub(stub), stub, Duration.ofHours(2)), withStub(stub))).hasSize(errors);
     }
 
     private List<String> statusErrors(ObjectNode request, ObjectNode old) {

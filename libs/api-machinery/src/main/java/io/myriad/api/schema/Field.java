@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
  * @param name the JSON name
  * @param shape the shape of its value
  * @param required whether the published schema requires it
- * @param defaultValue the published default, or null; a zero value only means that the Go field is not a pointer
+ * @param defaultValue the published default, or null; a zero value is a default only if the field is a pointer
  * @param omitEmpty whether the field is {@code omitempty}: JSON omits a zero value
  * @param omitZero whether the field is {@code omitzero}: JSON omits an empty struct
  * @param pointer whether the Go field is a pointer, so that absent and zero differ

@@ -2,7 +2,6 @@ package io.myriad.api.value;
 
 import java.math.BigInteger;
 import java.net.InetAddress;
-import java.util.regex.Pattern;
 
 /**
  * An IP address range in CIDR notation, such as {@code 10.0.0.0/8}.
@@ -12,15 +11,13 @@ import java.util.regex.Pattern;
  * @param bits the address length: 32 or 128
  */
 public record Cidr(BigInteger first, int prefix, int bits) {
-    private static final Pattern LEADING_ZEROS = Pattern.compile("(?<![0-9a-fA-F])0+(?=\\d)");
-
     /**
      * Parses a network. Host bits and leading zeros are ignored, as in the flags of upstream's components.
      *
      * @throws IllegalArgumentException if the text is not in CIDR notation
      */
     public static Cidr parse(String text) {
-        IpPrefix parsed = IpPrefix.tryParse(LEADING_ZEROS.matcher(text).replaceAll(""));
+        IpPrefix parsed = IpPrefix.tryParseLegacy(text);
         if (parsed == null) {
             throw new IllegalArgumentException("invalid CIDR: " + text);
         }
@@ -28,12 +25,12 @@ public record Cidr(BigInteger first, int prefix, int bits) {
     }
 
     /**
-     * The range that consists of one address.
+     * The range that consists of one address. Leading zeros are ignored.
      *
      * @throws IllegalArgumentException if the text is not an address
      */
     public static Cidr ofAddress(String text) {
-        return of(IpAddresses.parse(text));
+        return of(IpAddresses.parse(IpAddresses.withoutLeadingZeros(text)));
     }
 
     /** The range that consists of one address. */

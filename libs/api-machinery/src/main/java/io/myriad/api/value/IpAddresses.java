@@ -14,6 +14,7 @@ public final class IpAddresses {
     /** Excludes what only the JDK accepts: short IPv4 forms, leading zeros, brackets and zones. */
     private static final Pattern SYNTAX = Pattern
             .compile(OCTET + "(?:\\." + OCTET + "){3}|[0-9a-fA-F]*+:[0-9a-fA-F:.]*+");
+    private static final Pattern LEADING_ZEROS = Pattern.compile("(?<!\\p{XDigit})0+(?=\\p{XDigit})");
     private static final Pattern ZERO_GROUPS = Pattern.compile("\\b0(:0)+\\b");
 
     private IpAddresses() {}
@@ -25,6 +26,16 @@ public final class IpAddresses {
         } catch (IllegalArgumentException e) {
             return null;
         }
+    }
+
+    /** Like {@link #tryParse}, but ignores leading zeros, which older API fields may contain. They are not octal. */
+    public static @Nullable InetAddress tryParseLegacy(String text) {
+        InetAddress address = tryParse(text);
+        return address != null ? address : tryParse(withoutLeadingZeros(text));
+    }
+
+    static String withoutLeadingZeros(String text) {
+        return LEADING_ZEROS.matcher(text).replaceAll("");
     }
 
     /** Like {@link #tryParse}, but throws {@link IllegalArgumentException} if the text is not an address. */

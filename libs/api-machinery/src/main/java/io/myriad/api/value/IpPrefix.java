@@ -1,6 +1,7 @@
 package io.myriad.api.value;
 
 import java.math.BigInteger;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.regex.Pattern;
 
@@ -8,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A value in CIDR notation as it was written, such as {@code 10.9.8.7/24}. Unlike a {@link Cidr}, it keeps host bits. */
 public record IpPrefix(InetAddress address, int length) {
+    /** The number of bits before the IPv4 address in an IPv4-mapped IPv6 address. */
+    private static final int MAPPED_LENGTH = 96;
     private static final Pattern LENGTH = Pattern.compile("0|[1-9]\\d{0,2}");
 
     /** The value, or null if the text is not in CIDR notation or has leading zeros. */
@@ -19,6 +22,20 @@ public record IpPrefix(InetAddress address, int length) {
         }
         int length = Integer.parseInt(text.substring(slash + 1));
         return length > address.getAddress().length * Byte.SIZE ? null : new IpPrefix(address, length);
+    }
+
+    /** Like {@link #tryParse}, but ignores leading zeros, and reads the length of an IPv4-mapped address as IPv6's. */
+    public static @Nullable IpPrefix tryParseLegacy(String text) {
+        String plain = IpAddresses.withoutLeadingZeros(text);
+        int slash = plain.indexOf('/');
+        if (slash < 0 || plain.indexOf(':') < 0
+                || !(IpAddresses.tryParse(plain.substring(0, slash)) instanceof Inet4Address mapped)) {
+            return tryParse(plain);
+        }
+        IpPrefix zeros = tryParse("::" + plain.substring(slash));
+        return zeros == null || zeros.length < MAPPED_LENGTH
+                ? zeros
+                : new IpPrefix(mapped, zeros.length - MAPPED_LENGTH);
     }
 
     /** The network that the address belongs to. */

@@ -31,6 +31,11 @@ public final class CelEngine {
         this.evaluations = evaluations;
     }
 
+    /** Returns the features of the server whose schemas it compiles. */
+    public Features features() {
+        return features;
+    }
+
     /** Returns the evaluator for the rules of a resource's root schema. Rules are compiled on first use. */
     public RuleEvaluator evaluator(Structural schema) {
         return new Lazy(schema);

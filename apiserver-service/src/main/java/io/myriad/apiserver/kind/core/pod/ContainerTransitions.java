@@ -4,7 +4,9 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.validation.Check;
 
 /** Forbids a terminated container to leave that state, unless a restart rule or restart policy restarts it. */
@@ -15,7 +17,9 @@ final class ContainerTransitions {
     static void validate(Check status, JsonNode old) {
         JsonNode spec = old.path("spec");
         validate(status, old, "containerStatuses", (name, code) -> mayRestart(spec, "containers", name, code));
-        validate(status, old, "initContainerStatuses", (name, code) -> mayRestart(spec, "initContainers", name, code));
+        validate(status, old, "initContainerStatuses", (name, code) -> status.has(Feature.INIT_CONTAINER_RESTART_RULES)
+                ? mayRestart(spec, "initContainers", name, code)
+                : restartsWithoutRules(spec, name, code));
         validate(status, old, "ephemeralContainerStatuses", (name, code) -> false);
     }
 
@@ -39,10 +43,18 @@ final class ContainerTransitions {
                 .anyMatch(one -> one.path("name").stringValue("").equals(name) && restarts(spec, one, exitCode));
     }
 
-    private static boolean mayRestartAll(JsonNode spec) {
+    /** Whether a container has a rule that restarts all containers. */
+    static boolean mayRestartAll(JsonNode spec) {
         return Stream.of("initContainers", "containers").flatMap(list -> spec.path(list).valueStream())
                 .flatMap(container -> container.path("restartPolicyRules").valueStream())
                 .anyMatch(rule -> rule.path("action").stringValue("").equals("RestartAllContainers"));
+    }
+
+    /** Whether an init container is a sidecar, or the restart policy of its pod restarts it. */
+    private static boolean restartsWithoutRules(JsonNode spec, String name, int exitCode) {
+        return restarts(spec, MissingNode.getInstance(), exitCode)
+                || spec.path("initContainers").valueStream().anyMatch(
+                        one -> one.path("name").stringValue("").equals(name) && ContainerValidation.isSidecar(one));
     }
 
     private static boolean restarts(JsonNode spec, JsonNode container, int exitCode) {

@@ -3,6 +3,9 @@ package io.myriad.apiserver.kind.core.pod;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+
+import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
@@ -15,6 +18,8 @@ final class ContainerValidation {
     private static final List<String> PULL_POLICIES = List.of("Always", "IfNotPresent", "Never");
     private static final List<String> PROTOCOLS = List.of("TCP", "UDP", "SCTP");
 
+    private static final List<String> LISTS = List.of("containers", "initContainers", "ephemeralContainers");
+    private static final List<String> INIT = List.of("initContainers");
     private static final int RESTART_RULES_LIMIT = 20;
     private static final int EXIT_CODES_LIMIT = 255;
 
@@ -24,15 +29,21 @@ final class ContainerValidation {
      * @param volumes its volumes
      * @param claims the names of its resource claims
      * @param template whether it is a pod template
+     * @param old the stored spec, or a missing node
      */
-    record Context(MountValidation.Volumes volumes, Set<String> claims, boolean template) {}
+    record Context(MountValidation.Volumes volumes, Set<String> claims, boolean template, JsonNode old) {
+        /** Whether a container of the stored spec has a property, which all containers may then have (ratcheting). */
+        private boolean had(List<String> lists, Predicate<JsonNode> property) {
+            return lists.stream().flatMap(list -> old.path(list).valueStream()).anyMatch(property);
+        }
+    }
 
     private ContainerValidation() {}
 
     static void validate(Check spec, Context context) {
         Set<String> names = new HashSet<>();
         Set<String> hostPorts = new HashSet<>();
-        for (String list : new String[]{"containers", "initContainers", "ephemeralContainers"}) {
+        for (String list : LISTS) {
             Set<String> before = Set.copyOf(names);
             spec.at(list).items(container -> {
                 Check name = container.at("name").required().named(Names::dns1123Label);
@@ -44,15 +55,15 @@ final class ContainerValidation {
                 container(container, list, context, list.equals("containers") ? hostPorts : new HashSet<>());
                 EnvironmentValidation.validate(container, spec.at("volumes").value());
                 resizing(container.at("resizePolicy"), spec.at("restartPolicy").text());
-                securityContext(container.at("securityContext"), spec.at("hostUsers"));
+                securityContext(container.at("securityContext"), spec.at("hostUsers"), context);
                 if (list.equals("ephemeralContainers")) {
                     EphemeralContainers.validate(container, before);
                 } else {
-                    // The restart rules of init containers without a restartPolicy are not validated individually.
-                    restartRules(container, list.equals("containers") || container.at("restartPolicy").present());
+                    restartRules(container, list.equals("initContainers"), context);
                     boolean runsOnce = list.equals("initContainers") && !container.at("restartPolicy").is("Always");
                     ProbeValidation.validate(container, !runsOnce, spec.at("terminationGracePeriodSeconds").number());
-                    if (runsOnce) {
+                    if (runsOnce && spec.has(Feature.VALIDATED_INIT_CONTAINER_RESIZE_POLICY)
+                            && !context.had(INIT, ContainerValidation::restartsOnResize)) {
                         notRestarted(container.at("resizePolicy"));
                     }
                 }
@@ -75,6 +86,15 @@ final class ContainerValidation {
         ports(container.at("ports"), hostPorts);
         MountValidation.validate(container, context.volumes());
         ResourceValidation.container(container.at("resources"), context.claims());
+    }
+
+    static boolean isSidecar(JsonNode initContainer) {
+        return initContainer.path("restartPolicy").stringValue("").equals("Always");
+    }
+
+    private static boolean restartsOnResize(JsonNode initContainer) {
+        return !isSidecar(initContainer) && initContainer.path("resizePolicy").valueStream()
+                .anyMatch(policy -> policy.path("restartPolicy").stringValue("").equals("RestartContainer"));
     }
 
     private static void notRestarted(Check policies) {
@@ -105,19 +125,29 @@ final class ContainerValidation {
     }
 
     /** Validates a container's {@code restartPolicy} and {@code restartPolicyRules}. */
-    private static void restartRules(Check container, boolean each) {
+    private static void restartRules(Check container, boolean init, Context context) {
         Check policy = container.at("restartPolicy").oneOfWhenPresent("Always", "Never", "OnFailure");
         Check rules = container.at("restartPolicyRules");
-        if (!rules.empty() && !policy.present()) {
+        if (rules.empty()) {
+            return;
+        }
+        if (!policy.present() && (!init || container.has(Feature.INIT_CONTAINER_RESTART_RULES))) {
             policy.required("must specify restartPolicy when restart rules are used");
         }
-        if (!each) {
+        if (init && !policy.present()) {
+            return;
+        }
+        boolean restartsAll = container.has(Feature.RESTART_ALL_CONTAINERS_ON_CONTAINER_EXITS)
+                || ContainerTransitions.mayRestartAll(context.old())
+                || context.had(INIT, old -> isSidecar(old) && !old.path("restartPolicyRules").isEmpty());
+        if (init && isSidecar(container.value()) && !restartsAll) {
+            rules.forbidden("restartPolicyRules are not allowed for init containers with restart policy Always");
             return;
         }
         rules.fresh().tooMany(RESTART_RULES_LIMIT);
         rules.items(rule -> {
             rule.at("action")
-                    .oneOfAlways(rule.has(Feature.RESTART_ALL_CONTAINERS_ON_CONTAINER_EXITS)
+                    .oneOfAlways(restartsAll
                             ? new String[]{"Restart", "RestartAllContainers"}
                             : new String[]{"Restart"});
             Check codes = rule.at("exitCodes");
@@ -155,7 +185,7 @@ final class ContainerValidation {
         });
     }
 
-    private static void securityContext(Check context, Check hostUsers) {
+    private static void securityContext(Check context, Check hostUsers, Context pod) {
         if (!context.present()) {
             return;
         }
@@ -172,10 +202,15 @@ final class ContainerValidation {
         if (escalationRefused && context.at("privileged").isTrue()) {
             context.invalid("cannot set `allowPrivilegeEscalation` to false and `privileged` to true");
         }
-        boolean administrator = context.at("capabilities").at("add").value().valueStream()
-                .anyMatch(capability -> capability.stringValue("").equals("CAP_SYS_ADMIN"));
-        if (escalationRefused && administrator) {
+        if (escalationRefused && isUnescalatedAdministrator(context.value())
+                && !(context.has(Feature.STORED_SYS_ADMIN_CAPABILITY)
+                        && pod.had(LISTS, old -> isUnescalatedAdministrator(old.path("securityContext"))))) {
             context.invalid("cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN");
         }
+    }
+
+    private static boolean isUnescalatedAdministrator(JsonNode context) {
+        return !context.path("allowPrivilegeEscalation").booleanValue(false) && context.path("capabilities").path("add")
+                .valueStream().anyMatch(capability -> capability.stringValue("").equals("CAP_SYS_ADMIN"));
     }
 }

@@ -39,7 +39,7 @@ public final class EphemeralContainers {
             return List.of(FieldError.forbidden("", "static pods do not support ephemeral containers"));
         }
         List<FieldError> errors = new ArrayList<>();
-        Check spec = Check.of(pod, errors, features).at("spec");
+        Check spec = Check.ofUpdate(pod, old, errors, features).at("spec");
         PodSpecValidation.validate(spec, false);
         for (JsonNode before : old.path("spec").path(LIST)) {
             JsonNode now = spec.at(LIST).value().valueStream()

@@ -82,11 +82,11 @@ public final class PodResize {
             return List.of(FieldError.forbidden("", "windows pods cannot be resized"));
         }
         if (!features.isEnabled(Feature.IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING)
-                && old.path("spec").hasNonNull("resources")) {
+                && hasAmounts(old.path("spec"))) {
             return List.of(FieldError.forbidden("", "pods with pod-level resources cannot be resized"));
         }
         List<FieldError> errors = new ArrayList<>();
-        Check spec = Check.of(pod, errors, features).at("spec");
+        Check spec = Check.ofUpdate(pod, old, errors, features).at("spec");
         JsonNode before = old.path("spec");
         PodSpecValidation.validate(spec, false);
         String quality = old.path("status").path("qosClass").stringValue(QualityOfService.of(before, features));
@@ -154,7 +154,7 @@ public final class PodResize {
             return;
         }
         nothingRemoved(container.at("resources"), before.path("resources"), "resource");
-        boolean same = sameButAmounts(container.value(), before)
+        boolean same = sameButAmounts(compared(container, before), before)
                 && TreeComparison.same(container.at("resizePolicy").value(), before.path("resizePolicy"));
         if (!same && regular) {
             spec.fresh().forbidden(ONLY);
@@ -169,6 +169,20 @@ public final class PodResize {
                 }
             });
         }
+    }
+
+    /** Returns a resized container without the parts of its resources that older versions lose in the comparison. */
+    private static JsonNode compared(Check container, JsonNode before) {
+        JsonNode copy = container.value().deepCopy();
+        if (copy.path("resources") instanceof ObjectNode resources) {
+            if (!container.has(Feature.RESIZE_WITH_CLAIMS)) {
+                resources.remove("claims");
+            }
+            if (!container.has(Feature.RESIZE_OF_ABSENT_RESOURCES)) {
+                AMOUNTS.stream().filter(amounts -> !before.path("resources").has(amounts)).forEach(resources::remove);
+            }
+        }
+        return copy;
     }
 
     private static void nothingRemoved(Check resources, JsonNode before, String what) {

@@ -36,8 +36,8 @@ public final class PodSpecValidation {
     }
 
     /** @param claimed additional volumes that containers may mount, from {@code volumeClaimTemplates} */
-    static void validate(Check spec, boolean template, Set<String> claimed) {
-        Set<String> volumes = new HashSet<>(VolumeValidation.validate(spec.at("volumes")));
+    public static void validate(Check spec, boolean template, Set<String> claimed) {
+        Set<String> volumes = new HashSet<>(VolumeValidation.validate(spec.at("volumes"), template));
         volumes.addAll(claimed);
         Set<String> claims = resourceClaims(spec);
         Set<String> devices = new HashSet<>(claimed);
@@ -47,7 +47,7 @@ public final class PodSpecValidation {
             }
         });
         ContainerValidation.Context context = new ContainerValidation.Context(
-                new MountValidation.Volumes(volumes, devices), claims, template);
+                new MountValidation.Volumes(volumes, devices), claims, template, spec.old());
         if (spec.at("containers").empty()) {
             spec.at("containers").required();
         }
@@ -72,7 +72,7 @@ public final class PodSpecValidation {
         spec.at("hostname").named(Names::dns1123Label);
         spec.at("subdomain").named(Names::dns1123Label);
         spec.at("hostAliases").items(alias -> {
-            alias.at("ip").plain().matches(Addresses.legacy(alias, Addresses::unmappedProblems));
+            Addresses.address(alias.at("ip"), List.of());
             alias.at("hostnames").items(name -> name.matches(Names::dns1123Subdomain));
         });
         hostname(spec);
@@ -140,7 +140,7 @@ public final class PodSpecValidation {
         if (servers.size() > NAMESERVERS_LIMIT) {
             servers.invalid("must not have more than " + NAMESERVERS_LIMIT + " nameservers");
         }
-        servers.items(server -> server.matches(Addresses.legacy(server, Addresses::unmappedProblems)));
+        servers.items(server -> Addresses.address(server, List.of()));
         if (searches.size() > SEARCHES_LIMIT) {
             searches.invalid("must not have more than " + SEARCHES_LIMIT + " search paths");
         }
@@ -196,10 +196,10 @@ public final class PodSpecValidation {
             context.at(id).range(0, Integer.MAX_VALUE);
         }
         context.at("supplementalGroups").items(group -> group.range(0, Integer.MAX_VALUE));
-        context.at("seLinuxChangePolicy")
-                .oneOfWhenPresent(context.has(Feature.SELINUX_MOUNT)
-                        ? new String[]{"MountOption", "Recursive"}
-                        : new String[]{"Recursive"});
+        Check changePolicy = context.at("seLinuxChangePolicy");
+        changePolicy.oneOfWhenPresent(context.has(Feature.SELINUX_MOUNT) || changePolicy.old().isString()
+                ? new String[]{"MountOption", "Recursive"}
+                : new String[]{"Recursive"});
         context.at("supplementalGroupsPolicy").oneOfWhenPresent("Merge", "Strict");
         context.at("fsGroupChangePolicy").oneOfWhenPresent("OnRootMismatch", "Always");
         SysctlValidation.validate(context.at("sysctls"), spec);

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.FieldError;
-import io.myriad.api.value.IpAddresses;
 import io.myriad.api.value.Names;
 import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.validation.Addresses;
@@ -89,7 +88,8 @@ final class PodStatusValidation {
         Stream<String> claims = resources.path("claims").valueStream()
                 .map(claim -> claimed(claim.path("name"), claim.path("request")));
         Stream<String> extendedClaims = extended.path("requestMappings").valueStream()
-                .filter(mapping -> mapping.path("containerName").equals(container.path("name"))
+                .filter(mapping -> name.has(Feature.EXTENDED_CLAIM_HEALTH)
+                        && mapping.path("containerName").equals(container.path("name"))
                         && resources.path("requests").has(mapping.path("resourceName").stringValue("")))
                 .map(mapping -> claimed(extended.path("resourceClaimName"), mapping.path("requestName")));
         if (Stream.concat(claims, extendedClaims).noneMatch(name::is)) {
@@ -106,11 +106,10 @@ final class PodStatusValidation {
     private static void addresses(Check status, String one, String all) {
         Check addresses = status.at(all);
         // Upstream reports the error at the element, not at its ip field.
-        addresses.items(
-                ip -> ip.on(ip.at("ip").plain().value()).matches(Addresses.legacy(ip, Addresses::unmappedProblems)));
+        addresses.items(ip -> Addresses.address(ip.on(ip.at("ip").value()), Addresses.of(addresses.old())));
         if (addresses.size() > 1) {
-            List<String> texts = addresses.value().valueStream().map(ip -> ip.path("ip").stringValue("")).toList();
-            if (texts.stream().anyMatch(text -> IpAddresses.tryParse(text) == null)) {
+            List<String> texts = Addresses.of(addresses.value());
+            if (!texts.stream().allMatch(Addresses::isAddress)) {
                 addresses.fresh().add(FieldError.internal(addresses.path(), "failed to check for dual stack"));
             }
             if (texts.stream().map(Addresses::isV6).distinct().count() != texts.size()) {
@@ -159,7 +158,8 @@ final class PodStatusValidation {
         }
         // Upstream's error path has no list index.
         extended.at("requestName").on(mapping.at("requestName").value()).plain().matches(Names::dns1123Label);
-        if (!seen.add(mapping.at("containerName").text() + "/" + resource + "/" + mapping.at("requestName").text())) {
+        String request = mapping.has(Feature.SEVERAL_REQUEST_MAPPINGS) ? mapping.at("requestName").text() : "";
+        if (!seen.add(mapping.at("containerName").text() + "/" + resource + "/" + request)) {
             mapping.at("containerName").duplicate();
             mapping.at("resourceName").duplicate();
             mapping.at("requestName").duplicate();
@@ -171,7 +171,7 @@ final class PodStatusValidation {
         if (user.present() && windows) {
             user.forbidden("cannot be set for a windows pod");
         } else if (user.present()) {
-            user.at("uid").range(0, MAX_UID);
+            user.at("uid").range(0, user.has(Feature.UNSIGNED_CONTAINER_UID) ? MAX_UID : Integer.MAX_VALUE);
             user.at("gid").range(0, Integer.MAX_VALUE);
             user.at("supplementalGroups").items(group -> group.range(0, Integer.MAX_VALUE));
         }

@@ -19,11 +19,14 @@ import io.myriad.api.version.Feature;
 import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.Strategy;
+import io.myriad.apiserver.kind.validation.AddressWarnings;
 import io.myriad.apiserver.kind.validation.Check;
 
 /** The strategy of pods. */
 public final class PodStrategy implements Strategy {
     private static final long DEFAULT_GRACE_SECONDS = 30;
+    private static final List<String> CONTAINER_STATUSES = List.of("containerStatuses", "initContainerStatuses",
+            "ephemeralContainerStatuses");
 
     private final InstantSource clock;
     private final Features features;
@@ -44,7 +47,15 @@ public final class PodStrategy implements Strategy {
         }
         if (pod.path("status") instanceof ObjectNode status) {
             addresses(status);
+            amounts(status);
+            CONTAINER_STATUSES.forEach(list -> status.path(list).forEach(PodStrategy::amounts));
         }
+    }
+
+    /** Rounds the quantities in the status of a pod or container. */
+    private static void amounts(JsonNode status) {
+        Defaults.amounts(status, "allocatedResources");
+        Defaults.amounts(status.path("resources"), "limits", "requests");
     }
 
     @Override
@@ -170,9 +181,16 @@ public final class PodStrategy implements Strategy {
     }
 
     @Override
+    public List<String> statusWarnings(ObjectNode pod) {
+        List<String> texts = AddressWarnings.ofAddresses("status.podIPs", pod.path("status").path("podIPs"));
+        texts.addAll(AddressWarnings.ofAddresses("status.hostIPs", pod.path("status").path("hostIPs")));
+        return texts;
+    }
+
+    @Override
     public List<FieldError> validateUpdate(Target target, ObjectNode pod, ObjectNode old) {
         List<FieldError> errors = new ArrayList<>();
-        Check root = Check.of(pod, errors, features);
+        Check root = Check.ofUpdate(pod, old, errors, features);
         Check annotations = root.at("metadata").at("annotations");
         PodAnnotationValidation.unchanged(annotations, old.path("metadata").path("annotations"));
         PodAnnotationValidation.validate(annotations, pod.path("spec"));

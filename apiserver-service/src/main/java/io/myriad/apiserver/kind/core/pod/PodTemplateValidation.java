@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -74,13 +73,13 @@ public final class PodTemplateValidation {
 
     /** Validates the pod template of a controller that keeps pods running, such as a ReplicaSet. */
     public static void replacedPods(Check template) {
-        replacedPods(template, Set.of());
+        metadata(template);
+        PodSpecValidation.validate(template.at("spec"), true);
+        runsForever(template);
     }
 
-    /** @param claimed the volumes that each pod gets in addition to those of the template */
-    public static void replacedPods(Check template, Set<String> claimed) {
-        metadata(template);
-        PodSpecValidation.validate(template.at("spec"), true, claimed);
+    /** Requires that the pods of a template are always restarted, and have no deadline. */
+    public static void runsForever(Check template) {
         Check policy = template.at("spec").at("restartPolicy");
         if (!policy.empty() && !policy.is("Always") && List.of("OnFailure", "Never").contains(policy.text())) {
             policy.add(FieldError.notSupported(policy.path(), policy.text(), List.of("Always")));

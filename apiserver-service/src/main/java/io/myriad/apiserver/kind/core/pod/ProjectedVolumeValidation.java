@@ -2,7 +2,6 @@ package io.myriad.apiserver.kind.core.pod;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 import io.myriad.api.FieldError;
@@ -71,17 +70,6 @@ final class ProjectedVolumeValidation {
         }
     }
 
-    private static void annotationKey(Check annotations, String key) {
-        List<String> problems = Names.qualifiedName(key);
-        if (key.isEmpty()) {
-            annotations.add(FieldError.required(annotations.path(), ""));
-        } else if (!problems.isEmpty()) {
-            problems.forEach(problem -> annotations.fresh().invalidKey(key, problem));
-        } else if (key.indexOf('/') < 0) {
-            annotations.invalidKey(key, "must be a domain-prefixed key (such as \"acme.io/foo\")");
-        }
-    }
-
     /** Reports a file path that the volume already uses. */
     private static void claim(Check volume, Check path, Set<String> paths) {
         if (!path.empty() && !paths.add(path.text())) {
@@ -116,8 +104,7 @@ final class ProjectedVolumeValidation {
 
     private static void certificate(Check volume, Check part, Set<String> paths) {
         CertificateStrategies.signer(part.at("signerName"));
-        Check annotations = part.at("userAnnotations");
-        annotations.entries((key, value) -> annotationKey(annotations.fresh(), key.toLowerCase(Locale.ROOT)));
+        LabelValidation.userAnnotations(part.at("userAnnotations"));
         Check type = part.at("keyType");
         List<String> types = List.of("RSA3072", "RSA4096", "ECDSAP256", "ECDSAP384", "ECDSAP521", "ED25519");
         if (!types.contains(type.text())) {

@@ -6,6 +6,7 @@ import java.util.Set;
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
 import io.myriad.api.value.Quantity;
+import io.myriad.api.version.Feature;
 import io.myriad.apiserver.kind.core.volume.ClaimValidation;
 import io.myriad.apiserver.kind.core.volume.VolumeSourceValidation;
 import io.myriad.apiserver.kind.validation.Check;
@@ -21,7 +22,7 @@ final class VolumeValidation {
     private VolumeValidation() {}
 
     /** Checks a pod's volumes and returns their names. */
-    static Set<String> validate(Check volumes) {
+    static Set<String> validate(Check volumes, boolean template) {
         Set<String> names = new HashSet<>();
         volumes.items(volume -> {
             int errors = volume.errorCount();
@@ -33,6 +34,9 @@ final class VolumeValidation {
             if (kind != null) {
                 // Upstream's error path uses a different name for this source.
                 Check source = volume.at(kind.equals("gcePersistentDisk") ? "persistentDisk" : kind);
+                if (kind.equals("image") && needsReference(volumes, template)) {
+                    source.at("reference").required();
+                }
                 source(source.on(volume.at(kind).value()), kind, name.text());
             }
             if (volume.errorCount() == errors) {
@@ -40,6 +44,12 @@ final class VolumeValidation {
             }
         });
         return names;
+    }
+
+    /** Whether image volumes need a reference. Stored templates may lack it. */
+    private static boolean needsReference(Check volumes, boolean template) {
+        return (!template || volumes.has(Feature.REQUIRED_IMAGE_VOLUME_REFERENCE)) && volumes.old().valueStream()
+                .noneMatch(old -> old.has("image") && old.path("image").path("reference").stringValue("").isEmpty());
     }
 
     private static void source(Check source, String kind, String volumeName) {
@@ -72,10 +82,7 @@ final class VolumeValidation {
                     ClaimValidation.spec(template.at("spec"));
                 }
             }
-            case "image" -> {
-                source.at("reference").required();
-                source.at("pullPolicy").required().oneOf("Always", "IfNotPresent", "Never");
-            }
+            case "image" -> source.at("pullPolicy").required().oneOf("Always", "IfNotPresent", "Never");
             default -> VolumeSourceValidation.validate(source, kind, false, volumeName);
         }
     }

@@ -13,6 +13,7 @@ import io.myriad.api.FieldError;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.validation.Addresses;
 import io.myriad.apiserver.kind.validation.Check;
@@ -32,9 +33,11 @@ final class ServiceFamilies {
     private static final String ADDRESSES = "clusterIPs";
 
     private final List<String> configured;
+    private final Features features;
 
     /** @param configured the families of the cluster, the primary one first */
-    ServiceFamilies(List<String> configured) {
+    ServiceFamilies(List<String> configured, Features features) {
+        this.features = features;
         this.configured = List.copyOf(configured);
     }
 
@@ -130,9 +133,9 @@ final class ServiceFamilies {
         return spec.path(FAMILIES) instanceof ArrayNode present ? present : spec.putArray(FAMILIES);
     }
 
-    private static void require(ObjectNode service, Consumer<Check> rules) {
+    private void require(ObjectNode service, Consumer<Check> rules) {
         List<FieldError> errors = new ArrayList<>();
-        rules.accept(Check.of(service, errors).at("spec"));
+        rules.accept(Check.of(service, errors, features).at("spec"));
         if (!errors.isEmpty()) {
             throw new StatusException(
                     Status.invalid(SERVICE, service.path("metadata").path("name").stringValue(""), errors));

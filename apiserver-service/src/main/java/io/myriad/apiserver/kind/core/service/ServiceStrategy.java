@@ -30,7 +30,7 @@ public final class ServiceStrategy implements Strategy {
     /** @param families the IP families of the cluster, the primary one first */
     public ServiceStrategy(List<String> families, Features features) {
         this.features = features;
-        this.families = new ServiceFamilies(families);
+        this.families = new ServiceFamilies(families, features);
     }
 
     @Override
@@ -104,7 +104,7 @@ public final class ServiceStrategy implements Strategy {
             return ServiceValidation.validate(service, old, features);
         }
         List<FieldError> errors = new ArrayList<>();
-        ServiceValidation.balancerStatus(Check.of(service, errors, features).at("status").at("loadBalancer"),
+        ServiceValidation.balancerStatus(Check.ofUpdate(service, old, errors, features).at("status").at("loadBalancer"),
                 ServiceFields.hasType(service.path("spec"), "LoadBalancer"));
         return errors;
     }
@@ -147,6 +147,11 @@ public final class ServiceStrategy implements Strategy {
             texts.add("spec.trafficDistribution: \"PreferClose\" is deprecated; use \"PreferSameZone\"");
         }
         return texts;
+    }
+
+    @Override
+    public List<String> statusWarnings(ObjectNode service) {
+        return AddressWarnings.ofLoadBalancer(service);
     }
 
     @Override

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 import io.myriad.api.FieldError;
-import io.myriad.api.value.IpAddresses;
 import io.myriad.api.value.Names;
 import io.myriad.api.version.Features;
 import io.myriad.apiserver.kind.validation.Addresses;
@@ -34,10 +34,10 @@ public final class ServiceValidation {
     /** @param old the old Service, or null on a create */
     public static List<FieldError> validate(ObjectNode service, @Nullable ObjectNode old, Features features) {
         List<FieldError> errors = new ArrayList<>();
-        Check check = Check.of(service, errors, features);
+        Check check = Check.ofUpdate(service, old == null ? MissingNode.getInstance() : old, errors, features);
         Check spec = check.at("spec");
         if (!spec.at("type").is("ExternalName")) {
-            clusterAddresses(spec, old == null ? MissingNode.getInstance() : old.path("spec"));
+            clusterAddresses(spec, spec.old());
         }
         if (old != null) {
             changes(spec, old.path("spec"));
@@ -53,7 +53,8 @@ public final class ServiceValidation {
         affinity(spec);
         traffic(spec);
         loadBalancer(check, spec, old);
-        spec.at("externalIPs").items(Addresses::endpoint);
+        List<String> external = Addresses.of(spec.at("externalIPs").old());
+        spec.at("externalIPs").items(address -> Addresses.endpoint(Addresses.address(address, external)));
         return errors;
     }
 
@@ -71,11 +72,9 @@ public final class ServiceValidation {
         if (broken) {
             addresses.fresh().invalid("'None' must be the first and only value");
         }
-        List<JsonNode> before = old.path("clusterIPs").valueStream().toList();
+        List<String> before = Addresses.of(old.path("clusterIPs"));
         for (int i = headless ? 1 : 0; i < addresses.size(); i++) {
-            // Ratcheting: addresses that the old Service had are not validated again.
-            broken |= !before.contains(addresses.item(i).value())
-                    && !addresses.item(i).matches(Addresses::unmappedProblems).passed();
+            broken |= !Addresses.address(addresses.item(i), before).passed();
         }
         if (addresses.size() > FAMILIES) {
             addresses.fresh().invalid("may only hold up to 2 values");
@@ -246,15 +245,12 @@ public final class ServiceValidation {
                 ? List.of()
                 : old.path("spec").path("loadBalancerSourceRanges").valueStream()
                         .map(range -> range.stringValue("").strip()).toList();
-        ranges.items(range -> range.matches(text -> before.contains(text.strip())
-                ? List.of()
-                : Addresses.legacy(range, Addresses::subnetProblems).apply(text.strip())));
+        ranges.items(range -> Addresses.subnet(range.on(StringNode.valueOf(range.text().strip())), before));
         boolean changed = old == null || !annotation.value().equals(old.path("metadata").path("annotations")
                 .path(SOURCE_RANGES));
         if (ranges.empty() && changed && !annotation.text().isBlank()) {
             for (String range : annotation.text().split(",")) {
-                Addresses.legacy(annotation, Addresses::subnetProblems).apply(range.strip())
-                        .forEach(message -> annotation.fresh().invalid(message));
+                Addresses.subnet(annotation.on(StringNode.valueOf(range.strip())), List.of());
             }
         }
         Check allocate = spec.at("allocateLoadBalancerNodePorts");
@@ -277,7 +273,7 @@ public final class ServiceValidation {
             return;
         }
         ingress.items(point -> {
-            Addresses.ip(point.at("ip"));
+            balancerAddress(point, ingress);
             Check mode = point.at("ipMode");
             if (mode.present() && point.at("ip").empty()) {
                 mode.forbidden("may not be specified when `ip` is not set");
@@ -288,9 +284,16 @@ public final class ServiceValidation {
         });
     }
 
+    /** Validates the {@code ip} of an element of {@code status.loadBalancer.ingress}. */
+    public static void balancerAddress(Check point, Check ingress) {
+        if (!point.at("ip").empty()) {
+            Addresses.address(point.at("ip"), Addresses.of(ingress.old()));
+        }
+    }
+
     public static void hostName(Check name) {
         name.named(Names::dns1123Subdomain);
-        if (IpAddresses.tryParse(name.text()) != null) {
+        if (Addresses.isAddress(name.text())) {
             name.fresh().invalid("must be a DNS name, not an IP address");
         }
     }
