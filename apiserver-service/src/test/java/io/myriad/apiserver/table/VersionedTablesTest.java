@@ -3,7 +3,6 @@ package io.myriad.apiserver.table;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -20,9 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Compares the tables of each version with those that {@code tests/upstream/tables} has recorded from its kube-apiserver. */
 class VersionedTablesTest {
-    /** The versions that have a recording. */
-    static final List<KubernetesVersion> VERSIONS = Stream.of("1.34", "1.35", "1.37")
-            .map(version -> KubernetesVersion.parse(version, "version")).toList();
+    static final List<KubernetesVersion> VERSIONS = KubernetesVersion.SUPPORTED;
 
     @ParameterizedTest
     @FieldSource("VERSIONS")
