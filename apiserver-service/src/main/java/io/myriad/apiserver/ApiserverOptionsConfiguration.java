@@ -1,5 +1,6 @@
 package io.myriad.apiserver;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
+import io.myriad.api.version.Feature;
 import io.myriad.api.version.Features;
 import io.myriad.apiserver.ApiserverOptions.EndpointReconciler;
 import io.myriad.apiserver.allocation.AddressRange;
@@ -26,6 +29,7 @@ import io.myriad.apiserver.properties.ProxyProperties;
 import io.myriad.apiserver.properties.ServingProperties;
 import io.myriad.apiserver.properties.StoreProperties;
 import io.myriad.apiserver.proxy.KubeletClientConfig;
+import io.myriad.certificates.PemKeys;
 import io.myriad.flags.FlagValues;
 import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
@@ -60,7 +64,10 @@ final class ApiserverOptionsConfiguration {
             ApiserverOptions.Authentication authentication, ApiserverOptions.Authorization authorization,
             AuditOptions audit,
             Flags flags) {
-
+        Features features = Features.ofFlags(api.emulatedVersion(), api.featureGates());
+        require(!features.isEnabled(Feature.SEPARATE_FRONT_PROXY_AUTHORITY) || !everyClientIsAProxy(authentication),
+                "--requestheader-allowed-names", "must be set if --requestheader-client-ca-file and --client-ca-file"
+                        + " share a certificate, or every client could name any user in its headers");
         return new ApiserverOptions(store(store), serving(serving), authentication,
                 authorization,
                 new ApiserverOptions.Admission(admission.enableAdmissionPlugins(), admission.disableAdmissionPlugins(),
@@ -72,12 +79,23 @@ final class ApiserverOptionsConfiguration {
                                 ? EndpointReconciler.LEASE
                                 : EndpointReconciler.NONE,
                         api.bootstrapObjects()),
-                Features.ofFlags(api.emulatedVersion(), api.featureGates()), api.v(), audit,
+                features, api.v(), audit,
                 new KubeletClientConfig(proxy.kubeletCertificateAuthority(), proxy.kubeletClientCertificate(),
                         proxy.kubeletClientKey(), proxy.kubeletTimeout(), proxy.kubeletPreferredAddressTypes()),
                 new ApiserverOptions.Aggregation(proxy.proxyClientCertFile(), proxy.proxyClientKeyFile(),
                         proxy.simulatedMetrics()),
                 flags::shown);
+    }
+
+    private static boolean everyClientIsAProxy(ApiserverOptions.Authentication authentication) {
+        ApiserverOptions.FrontProxy proxy = authentication.frontProxy();
+        Path clients = authentication.clientCaFile();
+        try {
+            return proxy != null && clients != null && proxy.allowedNames().isEmpty() && !Collections
+                    .disjoint(PemKeys.readCertificates(clients), PemKeys.readCertificates(proxy.clientCaFile()));
+        } catch (IOException e) {
+            return false; // The server reports an unusable file when it loads its certificates.
+        }
     }
 
     private static ApiserverOptions.Store store(StoreProperties store) {

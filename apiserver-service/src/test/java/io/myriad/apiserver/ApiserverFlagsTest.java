@@ -3,15 +3,19 @@ package io.myriad.apiserver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.myriad.apiserver.audit.AuditOptions;
 import io.myriad.apiserver.proxy.KubeletClientConfig;
+import io.myriad.certificates.CertificateAuthority;
 import io.myriad.testing.PinnedFlags;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,6 +41,20 @@ class ApiserverFlagsTest {
         PinnedFlags.verify(ApiserverFlagsTest.class, flags -> TestOptions
                 .parse(Stream.concat(Stream.of("--etcd-servers=http://127.0.0.1:1", "--advertise-address=192.0.2.1"),
                         Stream.of(flags)).toArray(String[]::new)));
+    }
+
+    @Test
+    void aFrontProxyWithTheClientsAuthorityNeedsAllowedNames(@TempDir Path directory) throws IOException {
+        Path shared = directory.resolve("ca.crt");
+        CertificateAuthority.create("ca", InstantSource.system()).credential().write(shared,
+                directory.resolve("ca.key"));
+        Function<String, ApiserverOptions> with = flag -> TestOptions.parse("--etcd-servers=http://127.0.0.1:1",
+                "--client-ca-file=" + shared, "--requestheader-client-ca-file=" + shared,
+                "--requestheader-username-headers=X-Remote-User", flag);
+
+        assertThatThrownBy(() -> with.apply("--emulated-version=1.35")).hasMessageContaining("share a certificate");
+        assertThat(with.apply("--emulated-version=1.34").authentication().frontProxy()).isNotNull();
+        assertThat(with.apply("--requestheader-allowed-names=proxy").authentication().frontProxy()).isNotNull();
     }
 
     @Test

@@ -64,6 +64,7 @@ public enum Feature {
     KERNEL_ARCHITECTURE("KernelArchitecture"),
     EFFECTIVE_STORAGE_CLASS_MARK("EffectiveStorageClassMark"),
     DEFINITION_COLUMNS("DefinitionColumns"),
+    SEPARATE_FRONT_PROXY_AUTHORITY("SeparateFrontProxyAuthority"),
     NAMED_AUTHORIZER_REASONS("NamedAuthorizerReasons"),
     INIT_CONTAINER_RESTART_RULES("InitContainerRestartRules"),
     SEVERAL_REQUEST_MAPPINGS("SeveralRequestMappings"),
