@@ -118,7 +118,8 @@ final class Transport implements AutoCloseable {
             ServerConnection connection = network.connect(server, identity, () -> servers.onGoAway(server));
             return options.route().isComponent()
                     ? new BatchingConnection(connection, executor, flush -> ClientTimer
-                            .after(TimeUnit.MILLISECONDS.toNanos(BatchingConnection.MAX_DELAY_MILLIS), flush))
+                            .after(TimeUnit.MILLISECONDS.toNanos(BatchingConnection.MAX_DELAY_MILLIS), flush),
+                            this::nanoTime)
                     : connection;
         } catch (SSLException e) {
             throw new TransportException("cannot use the client's certificate: " + e.getMessage(), false, e);

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +21,13 @@ import io.myriad.api.codec.MalformedException;
 final class BatchCall implements HttpReceiver {
     private final List<QueuedWrite> writes;
     private final Executor threads;
-    private final Consumer<Boolean> onRejected;
+    private final IntConsumer onRejected;
     private final BatchedResult.Decoder decoder = new BatchedResult.Decoder();
     private final BitSet answered = new BitSet();
     private boolean reading;
 
-    /** @param onRejected called if no write was processed, with whether the reason is temporary */
-    BatchCall(List<QueuedWrite> writes, Executor threads, Consumer<Boolean> onRejected) {
+    /** @param onRejected called if no write was processed, with the status code */
+    BatchCall(List<QueuedWrite> writes, Executor threads, IntConsumer onRejected) {
         this.writes = writes;
         this.threads = threads;
         this.onRejected = onRejected;
@@ -56,7 +56,7 @@ final class BatchCall implements HttpReceiver {
             reading = true;
         } else if (status >= 300 && status < 500) {
             answered.set(0, writes.size());
-            onRejected.accept(status == 401 || status == 408 || status == 429);
+            onRejected.accept(status);
         } else {
             failed(new IOException("unexpected response to a batch: status " + status));
         }

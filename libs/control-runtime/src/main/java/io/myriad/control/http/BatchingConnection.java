@@ -1,12 +1,17 @@
 package io.myriad.control.http;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import io.myriad.api.batch.Batch;
 
@@ -19,10 +24,16 @@ public final class BatchingConnection implements ServerConnection {
     public static final long MAX_DELAY_MILLIS = 10;
     /** The number of in-flight writes from which further ones are batched. */
     static final int MIN_IN_FLIGHT = 4;
+    /** How long batches are not used after one was rejected. The server or its proxy may be reconfigured meanwhile. */
+    static final Duration REJECTED_PAUSE = Duration.ofMinutes(10);
+    /** The status codes that say nothing about the support for batches. */
+    private static final Set<Integer> TEMPORARY = Set.of(401, 408, 429);
+    private static final Logger log = LoggerFactory.getLogger(BatchingConnection.class);
 
     private final ServerConnection connection;
     private final Executor threads;
     private final Executor later;
+    private final LongSupplier nanoTime;
     /** The queued writes, by the headers that a batch shares. */
     private final Map<List<String>, List<QueuedWrite>> queues = new HashMap<>();
     private int queued;
@@ -30,24 +41,28 @@ public final class BatchingConnection implements ServerConnection {
     private int pending;
     private boolean flushScheduled;
     private volatile boolean announced;
-    private volatile boolean rejected;
+    private volatile long batchFromNanos;
 
     /**
      * @param threads runs receivers, which may block
      * @param later runs a task after {@link #MAX_DELAY_MILLIS}
      */
-    public BatchingConnection(ServerConnection connection, Executor threads, Executor later) {
+    public BatchingConnection(ServerConnection connection, Executor threads, Executor later, LongSupplier nanoTime) {
         this.connection = connection;
         this.threads = threads;
         this.later = later;
+        this.nanoTime = nanoTime;
+        this.batchFromNanos = nanoTime.getAsLong();
     }
 
     @Override
-    public boolean isBatching() { return announced && !rejected; }
+    public boolean isBatching() { return announced && !isPaused(); }
+
+    private boolean isPaused() { return nanoTime.getAsLong() - batchFromNanos < 0; }
 
     @Override
     public HttpCall send(HttpRequest request, HttpReceiver receiver) {
-        if (rejected || !Batch.allows(request.method(), request.target(), request.body().length)) {
+        if (isPaused() || !Batch.allows(request.method(), request.target(), request.body().length)) {
             return connection.send(request, receiver);
         }
         QueuedWrite write = new QueuedWrite(request, receiver, this::ended);
@@ -102,7 +117,7 @@ public final class BatchingConnection implements ServerConnection {
     private void start(List<QueuedWrite> writes) {
         List<QueuedWrite> wanted = writes.stream().filter(QueuedWrite::isPending).toList();
         if (wanted.size() > 1 && isBatching()) {
-            new BatchCall(wanted, threads, temporary -> resend(wanted, temporary)).send(connection);
+            new BatchCall(wanted, threads, status -> resend(wanted, status)).send(connection);
         } else {
             wanted.forEach(this::sendAlone);
         }
@@ -112,10 +127,13 @@ public final class BatchingConnection implements ServerConnection {
         write.sendAlone(connection, announced ? null : () -> announced = true);
     }
 
-    /** Sends the writes of a rejected batch one by one. Behind a proxy that forwards no batches, so are all later ones. */
-    private void resend(List<QueuedWrite> writes, boolean temporary) {
-        if (!temporary) {
-            rejected = true;
+    /** Sends the writes of a rejected batch one by one, and for a while all others if a proxy may forward no batches. */
+    private void resend(List<QueuedWrite> writes, int status) {
+        if (!TEMPORARY.contains(status) && !isPaused()) {
+            batchFromNanos = nanoTime.getAsLong() + REJECTED_PAUSE.toNanos();
+            log.warn("POST {} was rejected with status {}, sending writes one by one for {} minutes", Batch.PATH,
+                    status,
+                    REJECTED_PAUSE.toMinutes());
         }
         writes.stream().filter(QueuedWrite::isPending).forEach(this::sendAlone);
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,7 @@ class BatchingConnectionTest {
     }
 
     private final List<Sent> sent = new ArrayList<>();
+    private final AtomicLong nanos = new AtomicLong();
     private final List<Runnable> timers = new ArrayList<>();
     private final List<String> outcomes = new ArrayList<>();
     private final BatchingConnection connection = new BatchingConnection(new ServerConnection() {
@@ -55,7 +57,7 @@ class BatchingConnectionTest {
 
         @Override
         public void close() {}
-    }, Runnable::run, timers::add);
+    }, Runnable::run, timers::add, nanos::get);
 
     private HttpCall write(String name) {
         return write(name, "Bearer one");
@@ -171,6 +173,21 @@ class BatchingConnectionTest {
 
         assertThat(outcomes).containsExactly("a: 200", "b: 200");
         assertThat(connection.isBatching()).isEqualTo(batchesAgain);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400", "403", "404"})
+    void batchesAreTriedAgainAfterAPause(int status) {
+        batchOf("a", "b").respond(status, Map.of());
+        nanos.addAndGet(BatchingConnection.REJECTED_PAUSE.toNanos() - 1);
+        write("c");
+        assertThat(sent).hasSize(3).allMatch(one -> one.request.target().startsWith(PODS));
+
+        nanos.incrementAndGet();
+        write("d");
+        write("e");
+        timers.getLast().run();
+        assertThat(sent.getLast().names()).containsExactly("d", "e");
     }
 
     @Test
