@@ -25,6 +25,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.value.ResourceVersions;
+import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.TransportException;
@@ -319,8 +320,9 @@ final class StagePlayer implements AutoCloseable {
             result = writer.play(stage, ApiPath.of(resource).in(tracked.key.namespace()).named(tracked.key.name()),
                     object, functions(tracked, object));
         } catch (StatusException e) {
-            retry = e.status().code() == 429 || e.status().code() == 503 || e.status().code() == 504;
-            if (!retry && e.status().reason() != StatusReason.NOT_FOUND) {
+            retry = e.status().code() == 429 || e.status().code() == 503 || ApiClient.mayBeApplied(e);
+            // Status 500 is retried for a lost store, and reported since a failing webhook causes it too.
+            if ((!retry || e.status().code() == 500) && e.status().reason() != StatusReason.NOT_FOUND) {
                 failed("play stage " + stage.name(), object, e);
             }
         } catch (TransportException e) {

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -32,6 +33,9 @@ import io.myriad.api.schema.Schema;
  * lost its lease without noticing writes nothing.
  */
 public final class ApiClient implements AutoCloseable {
+
+    /** The status codes with which an API server or a proxy reports that it lost track of a write. */
+    private static final Set<Integer> UNKNOWN_OUTCOMES = Set.of(500, 502, 504);
     private static final String PARTIAL = ";as=PartialObjectMetadata;g=meta.k8s.io;v=v1";
     private static final String PARTIAL_LIST = ";as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
 
@@ -118,6 +122,16 @@ public final class ApiClient implements AutoCloseable {
 
     public ObjectNode get(ApiPath path) {
         return send(ApiRequest.of("GET", path.text()).withAccept(accept(path, ""))).tree();
+    }
+
+    /** Whether a write that failed in this way may have been applied nevertheless, or may still be. */
+    public static boolean mayBeApplied(@Nullable Throwable failure) {
+        return switch (failure) {
+            case CancellationException _ -> true;
+            case TransportException broken -> broken.mayHaveBeenSent();
+            case StatusException failed -> UNKNOWN_OUTCOMES.contains(failed.status().code());
+            case null, default -> false;
+        };
     }
 
     /** Gets an object, or returns null if it does not exist. */

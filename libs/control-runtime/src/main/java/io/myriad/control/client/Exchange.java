@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
 import io.myriad.api.wait.Backoff;
 import io.myriad.control.http.Authority;
 
@@ -167,7 +168,8 @@ final class Exchange implements ConcurrencyLimit.Request {
         StatusException why = StatusReader.read(response.status(), response.body());
         long retryAfterSeconds = response.retryAfterSeconds();
         long delay = -1;
-        if (response.overloaded()) {
+        // A write that has timed out may have been applied, whatever the server or a proxy advises.
+        if (response.overloaded() && (request.idempotent() || response.status() != StatusReason.TIMEOUT.code())) {
             // All clients get the same Retry-After, so add up to 25 % of jitter.
             long asked = TimeUnit.SECONDS.toNanos(Math.max(0, retryAfterSeconds));
             delay = Math.max(backoffNanos(), asked + (asked == 0 ? 0 : transport.random.nextLong(asked / 4 + 1)));

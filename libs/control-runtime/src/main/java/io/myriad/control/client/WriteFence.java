@@ -4,7 +4,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -46,8 +45,8 @@ public final class WriteFence {
      * Stops admitting writes.
      *
      * @param graceMillis how long in-flight writes may take before they are cancelled
-     * @return completes when no write is in flight; fails with {@link TransportException} if one was cancelled or got
-     *         no response, so that the server may still execute it
+     * @return completes when no write is in flight; fails with {@link TransportException} if one was cancelled or its
+     *         outcome is unknown, so that the server may still execute it
      */
     public CompletableFuture<Void> close(long graceMillis) {
         CompletableFuture<Void> drained;
@@ -142,8 +141,7 @@ public final class WriteFence {
         try {
             inFlight.remove(write);
             Throwable cause = Futures.unwrap(error);
-            outcomeUnknown |= cause instanceof CancellationException
-                    || cause instanceof TransportException broken && broken.mayHaveBeenSent();
+            outcomeUnknown |= ApiClient.mayBeApplied(cause);
             if (closing != null && inFlight.isEmpty()) {
                 drained = closing;
                 closing = null;

@@ -60,6 +60,15 @@ class ApiClientTest {
     }
 
     @Test
+    void aWriteThatTimedOutIsNotRepeatedDespiteRetryAfter() throws Exception {
+        CompletableFuture<ObjectNode> answer = client.createAsync(MAPS, object());
+        server.next().refuse(504, "Timeout", "Retry-After", "0");
+        assertThatThrownBy(() -> ApiClient.await(answer)).isInstanceOf(StatusException.class)
+                .matches(ApiClient::mayBeApplied);
+        assertThat(server.idle()).isTrue();
+    }
+
+    @Test
     void notForEver() throws Exception {
         CompletableFuture<ApiResponse> answer = get();
         for (int i = 0; i <= 3; i++) {

@@ -14,6 +14,8 @@ import com.sun.net.httpserver.HttpServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
 import io.myriad.control.http.Route;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -86,6 +88,15 @@ class WriteFenceTest {
         CompletableFuture<String> write = write();
         CompletableFuture<Void> drained = fence.close(LONG_MILLIS);
         write.completeExceptionally(new TransportException("connection reset", true, null));
+        assertThat(drained).isCompletedExceptionally();
+    }
+
+    @Test
+    void saysWhenTheServerLostTrackOfAWrite() {
+        fence.open();
+        CompletableFuture<String> write = write();
+        CompletableFuture<Void> drained = fence.close(LONG_MILLIS);
+        write.completeExceptionally(new StatusException(Status.internal("connection to the store lost")));
         assertThat(drained).isCompletedExceptionally();
     }
 
