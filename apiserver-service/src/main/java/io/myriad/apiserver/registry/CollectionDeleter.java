@@ -76,6 +76,7 @@ final class CollectionDeleter {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted before all objects were deleted", e);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof StatusException refused
                     ? refused

@@ -42,8 +42,13 @@ public final class CircuitBreaker implements KeyValueStore {
     }
 
     private synchronized void leave(@Nullable StatusException result) {
-        boolean away = result != null && (result.status().code() == 503 || result.status().code() == 504);
-        failure = away ? result : null;
+        if (result instanceof WriteFailedException) {
+            // The calls that fail fast are not sent, so their outcome is known.
+            failure = StorageStatus.unavailable(result.status().message());
+        } else {
+            boolean away = result != null && (result.status().code() == 503 || result.status().code() == 504);
+            failure = away ? result : null;
+        }
         failedNanos = nanoTime.getAsLong();
         trying = false;
     }

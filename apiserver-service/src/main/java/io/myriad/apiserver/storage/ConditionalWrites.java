@@ -6,6 +6,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.common.util.concurrent.SettableFuture;
@@ -24,7 +25,7 @@ import io.myriad.store.api.TxnResponse;
  *
  * <p>If the connection to a member is lost during a write, its outcome is unknown. Updates and deletes are then
  * retried on another member: revisions are unique, so at most one of the two attempts can succeed, however late the
- * first one is applied. If the second one fails, the caller is told that the outcome is unknown. Creates are not
+ * first one is applied. If the second one fails, the caller gets the failure of the first. Creates are not
  * retried, because the key could have been created and deleted by someone else in between.
  */
 final class ConditionalWrites {
@@ -32,11 +33,13 @@ final class ConditionalWrites {
 
     private final StoreLeader leader;
     private final WriteGroups<TxnSender.Txn> groups;
+    private final BooleanSupplier connected;
     private final long timeoutMillis;
     private final Map<SentCall, ListenableFuture<TxnResponse>> unanswered = new ConcurrentHashMap<>();
 
     /** @param timeoutMillis the timeout for a write, including retries */
-    ConditionalWrites(TxnSender sender, StoreLeader leader, long timeoutMillis) {
+    ConditionalWrites(TxnSender sender, StoreLeader leader, BooleanSupplier connected, long timeoutMillis) {
+        this.connected = connected;
         this.leader = leader;
         this.groups = WriteGroups.ofVirtualThreads(sender::send);
         this.timeoutMillis = timeoutMillis;
@@ -53,28 +56,28 @@ final class ConditionalWrites {
                 .addCompare(lastWrittenAt(ByteString.copyFromUtf8(key), expectedRevision)).addSuccess(operation)
                 .build();
         long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-        boolean unsure = false;
+        StatusRuntimeException loss = null;
         while (true) {
             try {
                 TxnResponse response = send(transaction, deadlineNanos);
                 if (response.getSucceeded()) {
                     return response.getHeader().getRevision();
                 }
-                if (!unsure) {
+                if (loss == null) {
                     return 0;
                 }
             } catch (StatusRuntimeException e) {
                 if (expectedRevision != 0 && isLoss(e)
                         && deadlineNanos - System.nanoTime() > TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS)) {
-                    unsure = true;
+                    loss = e;
                     pause();
                     continue;
                 }
-                if (!unsure) {
+                if (loss == null) {
                     throw e;
                 }
             }
-            throw new StatusRuntimeException(EtcdErrors.OUTCOME_UNKNOWN);
+            throw loss;
         }
     }
 
@@ -104,6 +107,10 @@ final class ConditionalWrites {
             leader.observeTerm(response.getHeader().getRaftTerm());
             return response;
         } catch (CancellationException e) {
+            // A call to a store in this process has no recipient, even if it was sent.
+            if (!call.hasRecipient() && !connected.getAsBoolean()) {
+                throw new StatusRuntimeException(EtcdErrors.NOT_SENT);
+            }
             throw new StatusRuntimeException(call.isExpired()
                     ? Status.DEADLINE_EXCEEDED
                     : Status.UNAVAILABLE.withDescription("a member of the store stopped responding"));

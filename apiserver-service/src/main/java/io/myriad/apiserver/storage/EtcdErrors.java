@@ -11,9 +11,11 @@ import io.myriad.api.StatusReason;
 
 /** Maps errors of the store to API errors, by the messages of etcd v3. */
 final class EtcdErrors {
-    /** The status of a write whose retry did not reveal whether the first attempt was applied. */
-    static final io.grpc.Status OUTCOME_UNKNOWN = io.grpc.Status.DEADLINE_EXCEEDED
-            .withDescription("lost the connection to a member, outcome unknown");
+    /** The status of a write that timed out while it waited for a connection. */
+    static final io.grpc.Status NOT_SENT = io.grpc.Status.DEADLINE_EXCEEDED.withDescription("no member is connected");
+    /** kube-apiserver's message for a connection that breaks during a write. */
+    private static final String CONNECTION_LOST = "rpc error: code = Unavailable desc = error reading from server: EOF";
+    private static final String ETCD_PREFIX = "etcdserver: ";
     private static final int RETRY_AFTER_SECONDS = 1;
 
     private EtcdErrors() {}
@@ -39,6 +41,23 @@ final class EtcdErrors {
                 && (text.contains("maximum size") || text.contains("response is too large"));
     }
 
+    /** Converts the gRPC failure of a write, which may have been applied unless the store has rejected it. */
+    static StatusException translateWrite(String operation, StatusRuntimeException failure, long timeoutMillis) {
+        Code code = failure.getStatus().getCode();
+        if (!isRetryable(failure) && code != Code.DEADLINE_EXCEEDED && code != Code.CANCELLED && code != Code.ABORTED) {
+            return translate(operation, failure, timeoutMillis);
+        }
+        String text = text(failure);
+        if (text.equals(NOT_SENT.getDescription())) {
+            return StorageStatus.unavailable(text);
+        }
+        if (text.startsWith(ETCD_PREFIX)) {
+            return StorageStatus.unknownOutcome(text);
+        }
+        return StorageStatus
+                .unknownOutcome(code == Code.DEADLINE_EXCEEDED ? "context deadline exceeded" : CONNECTION_LOST);
+    }
+
     /** Converts a gRPC failure to an API error. */
     static StatusException translate(String operation, StatusRuntimeException failure, long timeoutMillis) {
         String text = text(failure);
@@ -46,9 +65,7 @@ final class EtcdErrors {
             return StorageStatus.unavailable(text);
         }
         return switch (failure.getStatus().getCode()) {
-            case DEADLINE_EXCEEDED -> text.equals(OUTCOME_UNKNOWN.getDescription())
-                    ? StorageStatus.unknownOutcome(operation)
-                    : StorageStatus.timeout(operation, timeoutMillis);
+            case DEADLINE_EXCEEDED -> StorageStatus.timeout(operation, timeoutMillis);
             case INVALID_ARGUMENT -> text.contains("too large")
                     ? requestTooLarge(text)
                     : new StatusException(Status.internal(operation + ": " + text));

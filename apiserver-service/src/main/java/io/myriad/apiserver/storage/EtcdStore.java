@@ -81,7 +81,8 @@ public final class EtcdStore implements KeyValueStore {
         this.keyValues = KVGrpc.newBlockingStub(channel).withWaitForReady();
         this.maintenance = MaintenanceGrpc.newBlockingStub(channel).withWaitForReady();
         this.writes = new ConditionalWrites(new TxnSender(channel, System::nanoTime),
-                new StoreLeader(MaintenanceGrpc.newStub(channel).withWaitForReady()), timeoutMillis);
+                new StoreLeader(MaintenanceGrpc.newStub(channel).withWaitForReady()),
+                () -> channel.getState(false) == ConnectivityState.READY, timeoutMillis);
         this.watches = WatchGrpc.newStub(channel).withWaitForReady();
         LeaseGrpc.LeaseBlockingStub leaseStub = LeaseGrpc.newBlockingStub(channel).withWaitForReady();
         // Lease grants are safe to retry, because an unused lease simply expires.
@@ -177,7 +178,7 @@ public final class EtcdStore implements KeyValueStore {
             return writes.write(key, expectedRevision, leased);
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Code.NOT_FOUND) {
-                throw EtcdErrors.translate("put", e, timeoutMillis);
+                throw EtcdErrors.translateWrite("put", e, timeoutMillis);
             }
             // The lease was not found, so nothing was written. Retry with a new lease.
             leases.forget(ttlSeconds);
@@ -196,7 +197,7 @@ public final class EtcdStore implements KeyValueStore {
         try {
             return writes.write(key, expectedRevision, then);
         } catch (StatusRuntimeException e) {
-            throw EtcdErrors.translate(operation, e, timeoutMillis);
+            throw EtcdErrors.translateWrite(operation, e, timeoutMillis);
         }
     }
 

@@ -52,6 +52,11 @@ final class SentCall {
         carried.forEach(write -> write.sentTo(member));
     }
 
+    /** Whether a member has been chosen for the call, which happens only once one is connected. */
+    boolean hasRecipient() {
+        return recipient != null;
+    }
+
     /** Records the ID of the member that responded. */
     void answeredBy(long memberId) {
         Recipient member = recipient;

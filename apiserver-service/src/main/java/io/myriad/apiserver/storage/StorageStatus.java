@@ -95,19 +95,27 @@ public final class StorageStatus {
                 "insufficient storage: " + reason, null));
     }
 
-    /** 504: the store did not respond in time; a write may or may not have happened. */
+    /** 504: the store did not respond to a read in time. */
     public static StatusException timeout(String operation, long afterMillis) {
         return new StatusException(new Status(StatusReason.TIMEOUT.code(), StatusReason.TIMEOUT,
                 "store request " + operation + " timed out after " + afterMillis + " ms",
                 retryAfter(1)));
     }
 
-    /** 504: the outcome of a write is unknown, and a retry would not reveal it. */
-    static StatusException unknownOutcome(String operation) {
-        return new StatusException(new Status(StatusReason.TIMEOUT.code(), StatusReason.TIMEOUT,
-                "lost the connection to the store during " + operation
-                        + ", outcome unknown: read the object before retrying",
-                retryAfter(1)));
+    /** Removes Retry-After from the {@link #timeout} of a read for a write request, which may have written before it. */
+    public static Status forWriteRequest(Status status) {
+        return status.reason() == StatusReason.TIMEOUT && retryAfter(1).equals(status.details())
+                ? Status.of(status.reason(), status.message())
+                : status;
+    }
+
+    /**
+     * 500: the outcome of a write is unknown. As in kube-apiserver it has no reason and no Retry-After, which would make
+     * clients repeat the write.
+     */
+    static WriteFailedException unknownOutcome(String message) {
+        return new WriteFailedException(
+                new Status(StatusReason.INTERNAL_ERROR.code(), StatusReason.UNKNOWN, message, null));
     }
 
     static Status.Details retryAfter(int seconds) {

@@ -61,7 +61,17 @@ final class GoldenServer implements AutoCloseable {
         return start("10.0.0.0/16");
     }
 
+    /** Returns the URL at which the API server reaches the store. */
+    interface StoreRoute {
+        String url(int storePort) throws IOException;
+    }
+
     static GoldenServer start(String serviceRanges, String... flags) throws IOException, GeneralSecurityException {
+        return start(storePort -> "http://127.0.0.1:" + storePort, serviceRanges, flags);
+    }
+
+    static GoldenServer start(StoreRoute route, String serviceRanges, String... flags)
+            throws IOException, GeneralSecurityException {
         Path directory = Files.createTempDirectory("golden");
         CertificateAuthority authority = CertificateAuthority.create("golden-ca", InstantSource.system());
         Pem.writePublic(directory.resolve("ca.crt"), Pem.encode(authority.credential().certificate()));
@@ -80,9 +90,10 @@ final class GoldenServer implements AutoCloseable {
                 directory.resolve("store").toString(), "--listen-client-urls", storeUrl, "--advertise-client-urls",
                 storeUrl, "--listen-peer-urls", peerUrl, "--initial-advertise-peer-urls", peerUrl, "--initial-cluster",
                 "golden=" + peerUrl, "--management-port", "0");
+        String routedUrl = route.url(storePort);
         Function<String[], ConfigurableApplicationContext> launcher = own -> ApiserverApplication.start(Stream.concat(
                 withAuthorizers(own),
-                Stream.of("--etcd-servers", storeUrl,
+                Stream.of("--etcd-servers", routedUrl,
                         "--bind-address", "127.0.0.1", "--secure-port", Integer.toString(port), "--advertise-address",
                         "127.0.0.1", "--endpoint-reconciler-type", "none", "--tls-cert-file",
                         directory.resolve("apiserver.crt").toString(), "--tls-private-key-file",

@@ -34,6 +34,14 @@ class CircuitBreakerTest {
     }
 
     @Test
+    void afterALostWriteOtherCallsFailWithoutBeingSent() {
+        store.fail(StorageStatus.unknownOutcome("test"));
+        assertThatThrownBy(() -> breaker.create("a", new byte[0], 0)).isInstanceOf(WriteFailedException.class);
+        store.fail(null);
+        assertAway();
+    }
+
+    @Test
     void anAnswerIsNoFailure() throws Exception {
         store.fail(StorageStatus.insufficientStorage("test"));
         assertThatThrownBy(() -> breaker.create("a", new byte[0], 0)).isInstanceOf(StatusException.class);

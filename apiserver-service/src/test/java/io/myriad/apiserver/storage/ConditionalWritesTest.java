@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.store.api.KVGrpc;
@@ -30,6 +31,7 @@ import io.myriad.store.api.RangeResponse;
 import io.myriad.store.api.ResponseHeader;
 import io.myriad.store.api.TxnRequest;
 import io.myriad.store.api.TxnResponse;
+import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -137,7 +139,8 @@ class ConditionalWritesTest {
 
     private void assertUnknown(Future<Long> write) {
         assertThatThrownBy(write::get).cause().isInstanceOfSatisfying(StatusException.class,
-                failure -> assertThat(failure.status().reason()).isEqualTo(StatusReason.TIMEOUT));
+                failure -> assertThat(failure.status()).isEqualTo(new Status(500, StatusReason.UNKNOWN,
+                        "rpc error: code = Unavailable desc = error reading from server: EOF", null)));
         assertThat(writes).isOne();
     }
 
@@ -187,9 +190,11 @@ class ConditionalWritesTest {
     @Test
     void waitsNoLongerThanItMay() throws IOException {
         try (EtcdStore hurried = connect(500)) {
+            Await.until("a member is connected", () -> hurried.get("/x") == null);
             assertThatThrownBy(() -> hurried.replace("/a", FIRST, new byte[1], 0)).isInstanceOfSatisfying(
                     StatusException.class,
-                    timeout -> assertThat(timeout.status().reason()).isEqualTo(StatusReason.TIMEOUT));
+                    timeout -> assertThat(timeout.status())
+                            .isEqualTo(new Status(500, StatusReason.UNKNOWN, "context deadline exceeded", null)));
         }
         assertThat(lost).isCompleted();
     }
