@@ -30,6 +30,7 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.model.ClusterInformers;
 import io.myriad.store.StoreApplication;
 import io.myriad.testing.FreePorts;
+import io.myriad.testing.StoreRelay;
 
 /**
  * A store and an API server in this process, and all controllers against them. The controllers' time can be moved ahead; it
@@ -46,6 +47,8 @@ public final class ControlPlane implements AutoCloseable {
     public final ApiClient client;
     public final ClusterInformers informers;
     final String authority;
+    /** Carries the API server's connections to the store. */
+    final StoreRelay relay;
 
     public ControlPlane(Path directory, String... flags) throws Exception {
         CertificateAuthority made = CertificateAuthority.create("test-ca", InstantSource.system());
@@ -58,14 +61,16 @@ public final class ControlPlane implements AutoCloseable {
         KeyPair accounts = KeyPairs.generate();
         Pem.writeSecret(directory.resolve("sa.key"), Pem.encode(accounts.getPrivate()));
         Pem.writePublic(directory.resolve("sa.pub"), Pem.encode(accounts.getPublic()));
-        String storeUrl = "http://127.0.0.1:" + FreePorts.one();
+        int storePort = FreePorts.one();
+        String storeUrl = "http://127.0.0.1:" + storePort;
         String peerUrl = "http://127.0.0.1:" + FreePorts.one();
         int port = FreePorts.one();
         store = StoreApplication.start("--name", "s", "--data-dir", directory.resolve("store").toString(),
                 "--listen-client-urls", storeUrl, "--advertise-client-urls", storeUrl, "--listen-peer-urls", peerUrl,
                 "--initial-advertise-peer-urls", peerUrl, "--initial-cluster", "s=" + peerUrl, "--management-port", "0",
                 "--log-level", "error");
-        apiserver = ApiserverApplication.start("--etcd-servers", storeUrl, "--bind-address", "127.0.0.1",
+        relay = new StoreRelay(storePort);
+        apiserver = ApiserverApplication.start("--etcd-servers", relay.url(), "--bind-address", "127.0.0.1",
                 "--secure-port",
                 Integer.toString(port), "--advertise-address", "127.0.0.1", "--tls-cert-file",
                 directory.resolve("apiserver.crt").toString(), "--tls-private-key-file",
@@ -129,6 +134,7 @@ public final class ControlPlane implements AutoCloseable {
         factory.close();
         client.close();
         apiserver.close();
+        relay.close();
         store.close();
     }
 }

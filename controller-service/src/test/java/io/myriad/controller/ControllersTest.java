@@ -3,14 +3,24 @@ package io.myriad.controller;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Resources;
+import io.myriad.control.informer.InformerHandler;
+import io.myriad.control.informer.ObjectKey;
+import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.Samples;
 import io.myriad.testing.Await;
 
@@ -300,5 +310,45 @@ class ControllersTest extends ControllersFixture {
         delete(Resources.CONFIG_MAPS, ns, "one", "Foreground");
         Await.until("both are gone",
                 () -> gone(Resources.CONFIG_MAPS, ns, "one") && gone(Resources.CONFIG_MAPS, ns, "two"));
+    }
+
+    // ---- unknown outcomes ---------------------------------------------------------------------------------------
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ReplicaSet", "Job", "DaemonSet", "StatefulSet"})
+    void aPodWhoseCreationFailedAfterItWasStoredIsNotCreatedAgain(String kind) {
+        String ns = namespace("lost-" + kind.toLowerCase(Locale.ROOT));
+        create(Resources.NODES, "", "{'apiVersion':'v1','kind':'Node','metadata':{'name':'" + ns
+                + "','labels':{'test':'" + ns + "'}}}");
+        boolean job = kind.equals("Job");
+        GroupVersionResource resource = new GroupVersionResource(job ? "batch" : "apps", "v1",
+                kind.toLowerCase(Locale.ROOT) + "s");
+        Set<String> created = ConcurrentHashMap.newKeySet();
+        plane.informers.pods().addHandler(new InformerHandler<>() {
+            @Override
+            public void added(ObjectKey key, Pod pod, boolean initial) {
+                if (key.namespace().equals(ns)) {
+                    created.add(pod.meta().uid());
+                }
+            }
+
+        });
+        CompletableFuture<Void> lost = plane.relay.loseResponseTo("/pods/" + ns + "/");
+
+        create(resource, ns, "{'apiVersion':'" + resource.group() + "/v1','kind':'" + kind + "'," + meta("web")
+                + ",'spec':{" + (job ? "" : "'selector':{'matchLabels':{'app':'web'}},")
+                + "'template':{'metadata':{'labels':{'app':'web'}},'spec':{'nodeSelector':{'test':'" + ns
+                + "'},'tolerations':[{'operator':'Exists'}],'restartPolicy':'" + (job ? "Never" : "Always")
+                + "','containers':[{'name':'c','image':'i'}]}}}}");
+
+        Await.until("the pod is counted", () -> {
+            JsonNode status = get(resource, ns, "web").path("status");
+            return Stream.of("replicas", "active", "currentNumberScheduled")
+                    .anyMatch(count -> status.path(count).asInt(0) == 1)
+                    && list(Resources.PODS, ns, "").size() == 1 && !created.isEmpty();
+        });
+        assertThat(lost).isCompleted();
+        assertThat(created).hasSize(1);
+        delete(Resources.NODES, "", ns, null);
     }
 }

@@ -198,8 +198,9 @@ public final class DaemonSetController implements LoopController {
         try {
             if (!plan.create().isEmpty()) {
                 ObjectNode template = DaemonPods.template(owner, situation.set(), situation.hash());
-                writer.create(owner, plan.create().stream().limit(BURST_MAX)
-                        .map(node -> DaemonPods.on(template, node)).toList(), made -> writes.wrote(key, pods, made));
+                writer.createWithGeneratedNames(owner, plan.create().stream().limit(BURST_MAX)
+                        .map(node -> DaemonPods.on(template, node)).toList(), made -> writes.wrote(key, pods, made),
+                        lookup -> writes.mayHaveWritten(key, pods, lookup));
             }
         } catch (StatusException | TransportException e) {
             failure = e;

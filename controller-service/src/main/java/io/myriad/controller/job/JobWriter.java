@@ -46,10 +46,10 @@ record JobWriter(ControllerContext context, PodWriter pods, EventRecorder record
     }
 
     void create(CachedObject job, List<ObjectNode> made, Runnable created) {
-        pods.create(job.reference(), made, pod -> {
+        pods.createWithGeneratedNames(job.reference(), made, pod -> {
             writes.wrote(job.meta().key(), context.informers().pods(), pod);
             created.run();
-        });
+        }, lookup -> writes.mayHaveWritten(job.meta().key(), context.informers().pods(), lookup));
     }
 
     void delete(CachedObject job, List<Pod> surplus, JobExpectations memory) {

@@ -1,8 +1,10 @@
 package io.myriad.controller.loop;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -14,6 +16,19 @@ import io.myriad.control.informer.Informer;
  */
 public final class ConsistencyStore<K> {
     private final Map<K, Map<Informer<?>, Informer.Write>> writes = new ConcurrentHashMap<>();
+
+    private record Doubt(Informer<?> informer, Supplier<List<ObjectNode>> lookup) {}
+
+    private final Map<K, Doubt> doubts = new ConcurrentHashMap<>();
+
+    /**
+     * Records a write whose outcome is unknown.
+     *
+     * @param lookup reads the objects that it may have written from the API server
+     */
+    public void mayHaveWritten(K key, Informer<?> informer, Supplier<List<ObjectNode>> lookup) {
+        doubts.put(key, new Doubt(informer, lookup));
+    }
 
     /** Records a write for a key. {@code answer} is the returned object, which the given informer watches. */
     public void wrote(K key, Informer<?> informer, ObjectNode answer) {
@@ -30,8 +45,16 @@ public final class ConsistencyStore<K> {
         });
     }
 
-    /** Whether the informers have observed all writes for a key. Drops the observed ones. */
+    /**
+     * Whether the informers have observed all writes for a key. Drops the observed ones. After a write whose outcome is
+     * unknown it asks the API server, and throws if that fails.
+     */
     public boolean seen(K key) {
+        Doubt doubt = doubts.get(key);
+        if (doubt != null) {
+            doubt.lookup.get().forEach(object -> wrote(key, doubt.informer, object));
+            doubts.remove(key);
+        }
         Map<Informer<?>, Informer.Write> left = writes.computeIfPresent(key, (any, versions) -> {
             versions.entrySet().removeIf(entry -> entry.getKey().hasCached(entry.getValue()));
             return versions.isEmpty() ? null : versions;
@@ -42,5 +65,6 @@ public final class ConsistencyStore<K> {
     /** Drops the writes recorded for a deleted key. */
     public void forget(K key) {
         writes.remove(key);
+        doubts.remove(key);
     }
 }

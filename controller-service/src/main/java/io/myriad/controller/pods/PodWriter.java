@@ -7,6 +7,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -17,10 +18,12 @@ import io.myriad.api.StatusReason;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Names;
 import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
+import io.myriad.control.client.Selection;
 import io.myriad.control.client.TransportException;
 import io.myriad.control.events.Event;
 import io.myriad.control.events.EventRecorder;
@@ -74,11 +77,40 @@ public final class PodWriter {
      * Creates pods in slow-start batches: one pod first, then twice as many each time until one fails. A systematic
      * failure, such as a quota or a webhook, thus costs one request rather than hundreds.
      *
+     * @param pods pods with generated names, of which a repeated request would create a second one
      * @param created called for each created pod
-     * @throws StatusException for the first rejected pod, unless the namespace is terminating
+     * @param inDoubt called if a pod may have been created although its request failed, with a lookup of such pods
+     * @throws StatusException for a rejected pod, unless the namespace is terminating
      */
-    public void create(ObjectReference owner, List<ObjectNode> pods, Consumer<ObjectNode> created) {
-        create(owner, pods, any -> CompletableFuture.completedFuture(null), created);
+    public void createWithGeneratedNames(ObjectReference owner, List<ObjectNode> pods, Consumer<ObjectNode> created,
+            Consumer<Supplier<List<ObjectNode>>> inDoubt) {
+        try {
+            create(owner, pods, any -> CompletableFuture.completedFuture(null), created);
+        } catch (StatusException | TransportException e) {
+            if (ApiClient.mayBeApplied(e)) {
+                String labels = commonLabels(pods);
+                inDoubt.accept(() -> owned(owner, labels));
+            }
+            throw e;
+        }
+    }
+
+    /** Returns a selector of the labels that all pods have. */
+    private static String commonLabels(List<ObjectNode> pods) {
+        return pods.getFirst().path("metadata").path("labels").propertyStream()
+                .filter(label -> pods.stream()
+                        .allMatch(pod -> pod.path("metadata").path("labels").path(label.getKey())
+                                .equals(label.getValue())))
+                .map(label -> label.getKey() + "=" + label.getValue().asString()).collect(Collectors.joining(","));
+    }
+
+    /** Reads the metadata of an owner's pods from the API server. */
+    private List<ObjectNode> owned(ObjectReference owner, String labels) {
+        return client.list(ApiPath.of(Resources.PODS).in(owner.namespace()), new Selection(labels, "", true), 0, "")
+                .items().stream().map(ApiObject::tree)
+                .filter(pod -> pod.path("metadata").path("ownerReferences").valueStream()
+                        .anyMatch(reference -> reference.path("uid").asString("").equals(owner.uid())))
+                .toList();
     }
 
     /**
@@ -108,7 +140,8 @@ public final class PodWriter {
                 } catch (StatusException | TransportException e) {
                     if (!ApiErrors.isNamespaceTerminating(e)) {
                         createFailed(owner, name(pods.get(done + i)), e);
-                        failure = failure == null ? e : failure;
+                        // A rejection must not hide that another pod may exist.
+                        failure = failure == null || ApiClient.mayBeApplied(e) ? e : failure;
                     }
                 }
             }

@@ -185,10 +185,10 @@ public final class ReplicaSetController implements LoopController {
         private void carryOut(ReplicaSetPlan plan) {
             if (plan.create() > 0) {
                 ObjectNode pod = PodWriter.fromTemplate(workload.reference(), tree.path("spec").path("template"));
-                writer.create(workload.reference(), Collections.nCopies(plan.create(), pod), made -> {
+                writer.createWithGeneratedNames(workload.reference(), Collections.nCopies(plan.create(), pod), made -> {
                     writes.wrote(key, pods, made);
                     reportProgress();
-                });
+                }, lookup -> writes.mayHaveWritten(key, pods, lookup));
             } else {
                 writer.delete(workload.reference(), plan.delete(), pod -> deleted.add(key, pod));
             }
