@@ -80,6 +80,7 @@ import io.myriad.apiserver.http.overload.WriteOrder;
 import io.myriad.apiserver.http.proxy.PodStreams;
 import io.myriad.apiserver.http.proxy.ProxyEndpoint;
 import io.myriad.apiserver.http.proxy.ReverseProxy;
+import io.myriad.apiserver.http.stream.ResponseBudget;
 import io.myriad.apiserver.http.transport.HttpListener;
 import io.myriad.apiserver.http.transport.RejectionCounter;
 import io.myriad.apiserver.http.watch.WatchRegistry;
@@ -113,6 +114,9 @@ public final class ApiServer implements AutoCloseable {
     /** The bodies of queued requests may use 1/n of the memory for large requests. */
     private static final int QUEUED_BODIES_DIVISOR = 4;
     private static final Duration LARGE_REQUEST_WAIT = Duration.ofSeconds(15);
+    /** Unread responses may use 1/n of the direct memory, but no more than request bodies may use of the heap. */
+    private static final int RESPONSES_DIVISOR = 4;
+    private static final long MIN_RESPONSE_BYTES = 32 << 20;
 
     /**
      * The serving settings.
@@ -191,6 +195,8 @@ public final class ApiServer implements AutoCloseable {
     private final RequestDeadlines deadlines;
     private final WatchRegistry watches = new WatchRegistry();
     private final OverloadGuard overload = new OverloadGuard();
+    private final ResponseBudget responses = new ResponseBudget(Math.max(MIN_RESPONSE_BYTES,
+            Math.min(HeapShare.API_BODIES.bytes(), PlatformDependent.maxDirectMemory() / RESPONSES_DIVISOR)));
     private final TopClients clients = new TopClients(System.nanoTime());
     private final CallHandler handler;
     private final InstantSource clock;
@@ -264,11 +270,12 @@ public final class ApiServer implements AutoCloseable {
                 Carriers::backlog,
                 WriteGate.MAX_WAIT, content.metrics());
         ApiFrontend chain = new ApiFrontend(guards, interceptor, gate, limits,
-                new LargeRequests(HeapShare.API_REQUESTS.bytes() - waitingBytes, LARGE_REQUEST_WAIT), router, results,
+                new LargeRequests(HeapShare.API_REQUESTS.bytes() - waitingBytes, LARGE_REQUEST_WAIT), responses, router,
+                results,
                 metrics,
                 settings.goAwayChance(), verbosity, deadlines,
                 access.audit() == null ? null : new RequestAuditor(access.audit(), content.schema()), random);
-        this.handler = new BatchHandler(chain, results, Thread::startVirtualThread, meters);
+        this.handler = new BatchHandler(chain, Thread::startVirtualThread, meters);
     }
 
     /** Returns the costs of the largest clients. */
@@ -336,6 +343,7 @@ public final class ApiServer implements AutoCloseable {
         Gauge.builder("myriad_http_connections", started, HttpListener::connectionCount).register(meters);
         Gauge.builder("myriad_http_handshakes", started, HttpListener::handshakeCount).register(meters);
         Gauge.builder("myriad_http_unfinished_body_bytes", started, HttpListener::unfinishedBodyBytes).register(meters);
+        Gauge.builder("myriad_http_unread_response_bytes", responses, ResponseBudget::held).register(meters);
         Gauge.builder("myriad_tls_native_library", () -> HttpTls.isNative() ? 1 : 0).register(meters);
         for (RejectionCounter.Reason reason : RejectionCounter.Reason.values()) {
             FunctionCounter.builder("myriad_http_refusals_total", started.rejections(), all -> all.count(reason))

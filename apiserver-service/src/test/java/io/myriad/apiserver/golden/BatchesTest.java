@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -46,7 +48,9 @@ class BatchesTest {
             apiVersion: audit.k8s.io/v1
             kind: Policy
             omitStages: [RequestReceived]
-            rules: [{level: Metadata, namespaces: [kube-node-lease, kube-public]}]
+            rules:
+            - {level: Metadata, namespaces: [kube-node-lease, kube-public]}
+            - {level: Metadata, nonResourceURLs: [/myriad.io/batch]}
             """;
 
     @TempDir
@@ -125,6 +129,22 @@ class BatchesTest {
 
         assertThat(answer.code()).isEqualTo(400);
         assertThat(server.client().send("GET", EVENTS + "/beside-invalid", Map.of(), null).code()).isEqualTo(404);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400,10,", "401,10,wrong", "401,100000,wrong", "413,4000000,"})
+    void aRejectedBatchIsAudited(int code, int bytes, String token) throws Exception {
+        String id = code + "-" + bytes;
+        Map<String, String> headers = new HashMap<>(Map.of("Content-Type", Batch.MEDIA_TYPE, "Audit-Id", id));
+        if (token != null) {
+            headers.put("Authorization", "Bearer " + token);
+        }
+
+        assertThat(server.stranger().send("POST", Batch.PATH, headers, new byte[bytes]).code()).isEqualTo(code);
+
+        Await.until("the batch is audited", () -> Files.readAllLines(directory.resolve("audit.log")).stream()
+                .map(JsonMapper.shared()::readTree).anyMatch(event -> event.path("auditID").asString().equals(id)
+                        && event.at("/responseStatus/code").asInt() == code));
     }
 
     @Test

@@ -38,7 +38,7 @@ final class RecordingBackend implements AutoCloseable {
     private final AtomicInteger abandoned = new AtomicInteger();
 
     RecordingBackend() throws IOException, GeneralSecurityException {
-        socket = tls().getServerSocketFactory().createServerSocket(0, 10, InetAddress.getLoopbackAddress());
+        socket = tls().getServerSocketFactory().createServerSocket(0, 1000, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::accept);
     }
 
@@ -101,6 +101,7 @@ final class RecordingBackend implements AutoCloseable {
         try {
             while (true) {
                 Socket client = socket.accept();
+                client.setSendBufferSize(64 << 10);
                 connections.incrementAndGet();
                 Thread.ofVirtual().start(() -> serve(client));
             }
@@ -132,6 +133,15 @@ final class RecordingBackend implements AutoCloseable {
                 abandoned.incrementAndGet();
             }
             return false;
+        }
+        if (request.contains("endless")) {
+            write(out, values(head, "Upgrade").isEmpty()
+                    ? "HTTP/1.1 200 OK\r\nConnection: close\r\n\r\n"
+                    : "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\n\r\n");
+            byte[] piece = new byte[64 << 10];
+            while (true) {
+                out.write(piece);
+            }
         }
         if (request.contains("truncated")) {
             write(out, "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\na\r\n");

@@ -17,7 +17,6 @@ import io.myriad.api.codec.MalformedException;
 import io.myriad.apiserver.http.call.CallHandler;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.QueryParameters;
-import io.myriad.apiserver.http.encoding.ResultWriter;
 
 /**
  * Splits a batch into its writes. Each runs concurrently as a request of its own through the whole filter chain:
@@ -25,15 +24,13 @@ import io.myriad.apiserver.http.encoding.ResultWriter;
  */
 public final class BatchHandler implements CallHandler {
     private final CallHandler chain;
-    private final ResultWriter results;
     private final Executor threads;
     private final DistributionSummary sizes;
 
     /** @param threads runs each write on a thread that may block */
-    public BatchHandler(CallHandler chain, ResultWriter results, Executor threads, MeterRegistry registry) {
+    public BatchHandler(CallHandler chain, Executor threads, MeterRegistry registry) {
         this.sizes = registry.summary("myriad_batch_writes");
         this.chain = chain;
-        this.results = results;
         this.threads = threads;
     }
 
@@ -45,6 +42,11 @@ public final class BatchHandler implements CallHandler {
     @Override
     public String caller(HttpCall head) {
         return chain.caller(head);
+    }
+
+    @Override
+    public void reject(HttpCall call, Status status) {
+        chain.reject(call, status);
     }
 
     @Override
@@ -69,7 +71,7 @@ public final class BatchHandler implements CallHandler {
             chain.handle(batch); // which audits and counts the rejection
             return;
         } catch (MalformedException e) {
-            results.writeFailure(batch, Status.badRequest("invalid batch: " + e.getMessage()));
+            chain.reject(batch, Status.badRequest("invalid batch: " + e.getMessage()));
             return;
         }
         sizes.record(writes.size());

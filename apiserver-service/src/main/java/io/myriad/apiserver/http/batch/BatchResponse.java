@@ -1,10 +1,12 @@
 package io.myriad.apiserver.http.batch;
 
-import java.io.OutputStream;
 import java.net.SocketAddress;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 import io.netty.buffer.Unpooled;
@@ -14,18 +16,30 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.myriad.api.batch.Batch;
 import io.myriad.api.batch.BatchedResult;
 import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.apiserver.http.stream.NettyStream;
 import io.myriad.apiserver.http.stream.ResponseStream;
 import io.myriad.apiserver.http.stream.ResponseWriter;
 
-/** Collects the results of a batch's writes, and sends them together. Thread-safe. */
+/**
+ * Collects the results of a batch's writes, and sends them together. Each result is charged to its user until it has been
+ * sent, so a large one is not encoded before the client has read enough of the others. Thread-safe.
+ */
 final class BatchResponse {
     /** The longest time that a result waits for the other writes of its batch, which a webhook may delay. */
     private static final long FLUSH_MILLIS = 20;
 
+    /** Results are sent in parts of at most this size, except for a larger result, which is sent alone. */
+    private static final int MAX_PART_BYTES = 1 << 20;
+    private static final int MAX_PARTS_IN_FLIGHT = 2;
+
+    /** @param release releases the memory that is charged for the result */
+    private record Unsent(BatchedResult result, Runnable release) {}
+
+    private record Part(byte[] bytes, Runnable release) {}
+
     private final HttpCall batch;
     private final CountDownLatch running;
-    private List<BatchedResult> unsent = new ArrayList<>();
+    private final Queue<Unsent> unsent = new ArrayDeque<>();
+    private long unsentBytes;
 
     BatchResponse(HttpCall batch, int writes) {
         this.batch = batch;
@@ -46,8 +60,10 @@ final class BatchResponse {
     void send() {
         batch.responseHeaders().set(HttpHeaderNames.CONTENT_TYPE, Batch.MEDIA_TYPE);
         try {
-            if (awaitAll()) {
-                batch.respond(200, take());
+            if (awaitAll() && unsentBytes() <= MAX_PART_BYTES) {
+                Part all = take();
+                batch.whenSent(all.release);
+                batch.respond(200, all.bytes);
             } else {
                 stream(batch.stream(200, -1));
             }
@@ -57,36 +73,68 @@ final class BatchResponse {
     }
 
     private void stream(ResponseStream stream) throws InterruptedException {
-        do {
-            byte[] results = take();
-            if (results.length > 0) {
-                stream.write(Unpooled.wrappedBuffer(results));
-                stream.flush();
+        Semaphore parts = new Semaphore(MAX_PARTS_IN_FLIGHT);
+        // After a disconnect, the remaining results are written without waiting, which releases them.
+        stream.onClosed(() -> parts.release(Batch.MAX_WRITES));
+        boolean complete = running.getCount() == 0;
+        while (true) {
+            while (hasUnsent()) {
+                parts.acquire();
+                Part part = take();
+                Runnable release = part.release;
+                stream.write(Unpooled.wrappedBuffer(part.bytes), stream.closeIfUnread(() -> {
+                    release.run();
+                    parts.release();
+                }));
+                if (!complete || hasUnsent()) {
+                    stream.flush();
+                }
             }
-        } while (!awaitAll());
-        stream.write(Unpooled.wrappedBuffer(take()));
-        stream.end();
+            if (complete) {
+                stream.end();
+                return;
+            }
+            complete = awaitAll();
+        }
     }
 
     private boolean awaitAll() throws InterruptedException {
         return running.await(FLUSH_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private synchronized void add(BatchedResult result) {
-        unsent.add(result);
+    private synchronized void add(Unsent one) {
+        unsent.add(one);
+        unsentBytes += one.result.body().length;
     }
 
-    private byte[] take() {
-        List<BatchedResult> results;
+    private synchronized boolean hasUnsent() {
+        return !unsent.isEmpty();
+    }
+
+    private synchronized long unsentBytes() {
+        return unsentBytes;
+    }
+
+    private Part take() {
+        List<BatchedResult> results = new ArrayList<>();
+        List<Runnable> releases = new ArrayList<>();
         synchronized (this) {
-            results = unsent;
-            unsent = new ArrayList<>();
+            long bytes = 0;
+            while (!unsent.isEmpty()
+                    && (results.isEmpty() || bytes + unsent.element().result.body().length <= MAX_PART_BYTES)) {
+                Unsent next = unsent.remove();
+                bytes += next.result.body().length;
+                results.add(next.result);
+                releases.add(next.release);
+            }
+            unsentBytes -= bytes;
         }
-        return BatchedResult.encode(results);
+        return new Part(BatchedResult.encode(results), () -> releases.forEach(Runnable::run));
     }
 
     private final class ItemWriter implements ResponseWriter {
         private final int index;
+        private Runnable release = () -> {};
 
         ItemWriter(int index) {
             this.index = index;
@@ -103,33 +151,17 @@ final class BatchResponse {
         }
 
         @Override
+        public boolean isAbandoned() { return batch.isAbandoned(); }
+
+        @Override
+        public void whenSent(Runnable action) {
+            release = action;
+        }
+
+        @Override
         public void respond(int code, HttpHeaders headers, byte[] answer, boolean withoutBody) {
-            add(new BatchedResult(index, code, headers.get(HttpHeaderNames.CONTENT_TYPE, ""),
-                    headers.get(HttpHeaderNames.RETRY_AFTER, ""), answer));
-        }
-
-        @Override
-        public ResponseStream stream(int code, HttpHeaders headers, long contentLength) {
-            throw notStreamed();
-        }
-
-        @Override
-        public ResponseStream webSocket(HttpHeaders headers, NettyStream.Form form) {
-            throw notStreamed();
-        }
-
-        @Override
-        public ResponseStream duplexWebSocket(HttpHeaders headers, OutputStream messages) {
-            throw notStreamed();
-        }
-
-        @Override
-        public ResponseStream tunnel(HttpHeaders headers, OutputStream server) {
-            throw notStreamed();
-        }
-
-        private static IllegalStateException notStreamed() {
-            return new IllegalStateException("the response to a batched write cannot be streamed");
+            add(new Unsent(new BatchedResult(index, code, headers.get(HttpHeaderNames.CONTENT_TYPE, ""),
+                    headers.get(HttpHeaderNames.RETRY_AFTER, ""), answer), release));
         }
     }
 }

@@ -35,6 +35,11 @@ public final class AuditedResponse {
         return record;
     }
 
+    /** Returns how much of a streamed response of this size is buffered for the audit log. */
+    public long bufferedBytes(long size) {
+        return record.wantsResponse() ? Math.min(size, MAX_BUFFERED_BYTES) : 0;
+    }
+
     /** Records a buffered response. */
     void whole(int code, byte[] body) {
         boolean mayBeStatus = code >= 400 || call.method().equals("DELETE");
@@ -136,6 +141,11 @@ public final class AuditedResponse {
         public void write(ByteBuf data, Runnable sent) {
             gather(data);
             stream.write(data, sent);
+        }
+
+        @Override
+        public Runnable closeIfUnread(Runnable sent) {
+            return stream.closeIfUnread(sent);
         }
 
         @Override

@@ -2,6 +2,8 @@ package io.myriad.apiserver.http.call;
 
 import io.netty.channel.Channel;
 
+import io.myriad.api.Status;
+
 /** Handles requests, each on its own virtual thread. May block. */
 public interface CallHandler {
     /** Whether to serve a new connection. Called on its event loop. */
@@ -11,6 +13,11 @@ public interface CallHandler {
 
     /** Handles the request, responding now or later. An exception results in a 500 response. */
     void handle(HttpCall call);
+
+    /** Responds to a request with a failure instead of serving it. It is authenticated and audited like any other. */
+    default void reject(HttpCall call, Status status) {
+        call.respond(status.code(), new byte[0]);
+    }
 
     /**
      * Authenticates a request before its large body is read, so that the body's memory is charged to the user. Called

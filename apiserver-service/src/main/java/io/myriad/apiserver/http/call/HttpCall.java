@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.apiserver.flowcontrol.Flow;
 import io.myriad.apiserver.http.stream.ClientInput;
 import io.myriad.apiserver.http.stream.NettyStream;
+import io.myriad.apiserver.http.stream.ResponseBudget;
+import io.myriad.apiserver.http.stream.ResponseMemory;
 import io.myriad.apiserver.http.stream.ResponseStream;
 import io.myriad.apiserver.http.stream.ResponseWriter;
 
@@ -38,6 +40,8 @@ public final class HttpCall {
     private volatile int status;
     private volatile long sentBytes;
     private Flow.@Nullable Seats seats;
+    private @Nullable Runnable bodyRelease;
+    private ResponseMemory memory = ResponseMemory.UNLIMITED;
     private RequestDeadlines.@Nullable Deadline deadline;
     private @Nullable ClientInput upload;
     private volatile @Nullable ClientAccount account;
@@ -104,6 +108,9 @@ public final class HttpCall {
         responseWriter.onAbandoned(action);
     }
 
+    /** Whether the client has disconnected. */
+    public boolean isAbandoned() { return responseWriter.isAbandoned(); }
+
     /** Returns the client's certificate chain as presented, leaf first; not verified yet. */
     public List<X509Certificate> peerCertificates() {
         return peerCertificates;
@@ -164,12 +171,38 @@ public final class HttpCall {
         return taken;
     }
 
-    /** Releases the request's seats, unless they have already been released or transferred. */
+    /** Attaches the action that releases the memory for processing the body, which is held as long as the seats. */
+    public void bodyMemory(Runnable release) {
+        bodyRelease = release;
+    }
+
+    /** Releases the request's seats, unless they have already been released or transferred, and its body's memory. */
     public void releaseSeats() {
         Flow.Seats taken = takeSeats();
         if (taken != null) {
             taken.close();
         }
+        Runnable release = bodyRelease;
+        if (release != null) {
+            bodyRelease = null;
+            release.run();
+        }
+    }
+
+    /** Charges the response to a user, unless the client runs in this JVM. */
+    public void chargeResponse(ResponseBudget budget, String user) {
+        if (!isInProcess()) {
+            memory = new ResponseMemory(budget, user, this::releaseSeats, this::isAbandoned);
+        }
+    }
+
+    public ResponseMemory memory() {
+        return memory;
+    }
+
+    /** Runs an action once the response, which has not started yet and is charged to no user, is sent or dropped. */
+    public void whenSent(Runnable action) {
+        responseWriter.whenSent(action);
     }
 
     /** Sets the account that the request's costs are charged to. */
@@ -225,8 +258,9 @@ public final class HttpCall {
         responseWriter.closeConnectionGracefully();
     }
 
-    /** Sends a response with a complete body. */
+    /** Sends a response with a complete body. A large one waits until its user has room for it. */
     public void respond(int code, byte[] answer) {
+        memory.reserve(answer.length);
         begin(code);
         sentBytes = answer.length;
         responseWriter.respond(code, responseHeaders, answer, method.equals("HEAD"));
@@ -292,5 +326,9 @@ public final class HttpCall {
             statusListener.accept(code);
         }
         warnings.writeTo(responseHeaders);
+        Runnable release = memory.releaser();
+        if (release != null) {
+            responseWriter.whenSent(release);
+        }
     }
 }

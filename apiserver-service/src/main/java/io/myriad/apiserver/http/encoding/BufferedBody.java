@@ -25,6 +25,7 @@ public final class BufferedBody {
 
     /** Responds with the body unchanged, compressed if it is large and the client accepts gzip. */
     public static void send(HttpCall call, int code, byte[] body) {
+        call.memory().expect(body.length);
         if (body.length > Gzip.THRESHOLD_BYTES && Gzip.accepted(call)) {
             call.responseHeaders().set("Content-Encoding", "gzip").add("Vary", "Accept-Encoding");
             call.respond(code, Gzip.compress(body));

@@ -21,6 +21,8 @@ import io.myriad.api.codec.output.ConvertingSink;
 final class JsonItems<T> {
     /** The block size in stored bytes, which takes about half a millisecond to encode. */
     private static final int BLOCK_BYTES = 128 << 10;
+    /** Fewer blocks are encoded ahead if their items are large. */
+    private static final long MAX_AHEAD_BYTES = 2L * ParallelEncoder.MAX_PENDING * BLOCK_BYTES;
     private static final int FIRST_BYTES = 4 << 10;
 
     private final Iterator<T> items;
@@ -28,6 +30,9 @@ final class JsonItems<T> {
     private final BiConsumer<T, ByteArraySink> encoder;
     private final ByteSink out;
     private final Queue<ByteArraySink> spare = new ArrayDeque<>();
+    /** The stored sizes of the blocks that are encoded ahead, and their sum. */
+    private final Queue<Long> aheadSizes = new ArrayDeque<>();
+    private long aheadBytes;
     private boolean begun;
 
     private JsonItems(Iterator<T> items, ToIntFunction<T> size, BiConsumer<T, ByteArraySink> encoder, ByteSink out) {
@@ -50,10 +55,11 @@ final class JsonItems<T> {
     private void write() {
         ParallelEncoder<ByteArraySink> ahead = new ParallelEncoder<>();
         while (items.hasNext() || !ahead.isEmpty()) {
-            while (items.hasNext() && !ahead.isFull()) {
+            while (items.hasNext() && !ahead.isFull() && aheadBytes < MAX_AHEAD_BYTES) {
                 addBlock(ahead);
             }
             ByteArraySink encoded = ahead.next();
+            aheadBytes -= aheadSizes.remove();
             if (out instanceof ConvertingSink converting) {
                 converting.writeElements(encoded.array(), 0, encoded.size());
             } else {
@@ -65,11 +71,14 @@ final class JsonItems<T> {
 
     private void addBlock(ParallelEncoder<ByteArraySink> ahead) {
         List<T> block = new ArrayList<>();
-        for (long bytes = 0; items.hasNext() && bytes < BLOCK_BYTES;) {
+        long bytes = 0;
+        while (items.hasNext() && bytes < BLOCK_BYTES) {
             T item = items.next();
             bytes += size.applyAsInt(item);
             block.add(item);
         }
+        aheadSizes.add(bytes);
+        aheadBytes += bytes;
         boolean first = !begun;
         begun = true;
         ByteArraySink encoded = spare.isEmpty() ? new ByteArraySink(FIRST_BYTES) : spare.remove();

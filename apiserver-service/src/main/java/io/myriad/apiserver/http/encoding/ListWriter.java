@@ -2,6 +2,7 @@ package io.myriad.apiserver.http.encoding;
 
 import java.util.Iterator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,6 +17,7 @@ import io.myriad.api.codec.output.YamlList;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.tree.JsonNodes;
+import io.myriad.apiserver.http.call.AuditedResponse;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.stream.ChunkedBody;
 import io.myriad.apiserver.registry.CustomKind;
@@ -32,7 +34,9 @@ final class ListWriter {
     /** Lists known to be smaller than this are buffered rather than streamed. */
     private static final int SMALL_LIST_BYTES = 64 << 10;
     /** The approximate size of an object in JSON relative to protobuf. */
-    private static final int JSON_FACTOR = 3;
+    static final int JSON_FACTOR = 3;
+    /** The number of large items that are encoded ahead of the client. */
+    private static final int ITEMS_AHEAD = 3;
     private static final int METADATA_FIELD = 1;
 
     private final ObjectEncoder encoder;
@@ -75,15 +79,17 @@ final class ListWriter {
     }
 
     private void stream(HttpCall call, ServedResource resource, ListResult list, OutputFormat format) {
+        LongSummaryStatistics sizes = StoredItems.sizes(list.items());
+        call.memory().reserve(memory(call, resource, format, sizes));
         boolean gzip = Gzip.accepted(call);
         Layout stored = null;
         if (gzip) {
             call.responseHeaders().set("Content-Encoding", "gzip").set("Vary", "Accept-Encoding");
         } else if (format.encoding() == OutputFormat.Encoding.PROTOBUF
                 && format.view() == OutputFormat.View.PLAIN && resource.form().servesStoredProtobuf()) {
-            stored = new Layout(resource, list);
+            stored = new Layout(resource, list, sizes.getSum());
         }
-        ChunkedBody body = new ChunkedBody(call.stream(200, stored == null ? -1 : stored.totalLength()));
+        ChunkedBody body = new ChunkedBody(call.stream(200, stored == null ? -1 : stored.totalLength()), call.memory());
         boolean whole = false;
         try {
             if (gzip) {
@@ -105,6 +111,20 @@ final class ListWriter {
                 body.abort();
             }
         }
+    }
+
+    /** Estimates the memory that a streamed list holds while it waits for its client. */
+    private static long memory(HttpCall call, ServedResource resource, OutputFormat format,
+            LongSummaryStatistics sizes) {
+        boolean protobuf = format.encoding() == OutputFormat.Encoding.PROTOBUF;
+        int factor = protobuf ? 1 : JSON_FACTOR;
+        long total = sizes.getSum() * factor;
+        // Converted items are collected, since their total length is sent first.
+        boolean collected = protobuf
+                && (format.view() != OutputFormat.View.PLAIN || !resource.form().servesStoredProtobuf());
+        long buffered = ChunkedBody.BUFFER_BYTES + sizes.getMax() * factor * ITEMS_AHEAD;
+        AuditedResponse audit = call.audit();
+        return (collected ? total : Math.min(total, buffered)) + (audit == null ? 0 : audit.bufferedBytes(total));
     }
 
     private void writeFormed(HttpCall call, ServedResource resource, ListResult list, OutputFormat format,
@@ -130,7 +150,7 @@ final class ListWriter {
         } else if (format.encoding() != OutputFormat.Encoding.PROTOBUF) {
             writeJson(resource, list, format, out);
         } else if (format.view() == OutputFormat.View.PLAIN && resource.form().servesStoredProtobuf()) {
-            Layout layout = new Layout(resource, list);
+            Layout layout = new Layout(resource, list, StoredItems.sizes(list.items()).getSum());
             layout.begin(out);
             StoredItems.write(list.items(), out);
             layout.end(out);
@@ -185,10 +205,10 @@ final class ListWriter {
         private final StreamingEnvelope envelope;
         private final long listLength;
 
-        Layout(ServedResource resource, ListResult list) {
+        Layout(ServedResource resource, ListResult list, long itemBytes) {
             metadata = ProtobufWriter.write(listMeta(resource, list, true), listMetaType);
             envelope = new StreamingEnvelope(listKind(resource));
-            listLength = Protobuf.fieldSize(metadata.length) + StoredItems.size(list.items());
+            listLength = Protobuf.fieldSize(metadata.length) + itemBytes;
         }
 
         long totalLength() {

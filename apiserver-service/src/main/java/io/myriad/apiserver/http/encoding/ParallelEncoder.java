@@ -21,7 +21,7 @@ import io.myriad.apiserver.http.stream.ChunkedBody;
  */
 public final class ParallelEncoder<T> {
     private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
-    private static final int MAX_PENDING = 2 * PROCESSORS;
+    static final int MAX_PENDING = 2 * PROCESSORS;
     private static final int IDLE_SECONDS = 10;
     private static final ThreadPoolExecutor THREADS = new ThreadPoolExecutor(PROCESSORS, PROCESSORS, IDLE_SECONDS,
             TimeUnit.SECONDS, new LinkedBlockingQueue<>(),

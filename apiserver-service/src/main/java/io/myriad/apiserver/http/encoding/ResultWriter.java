@@ -29,6 +29,8 @@ import io.myriad.apiserver.table.PrinterColumns;
 /** Writes the result of an operation in the negotiated format. */
 public final class ResultWriter {
     private static final byte[] NO_BODY = {};
+    /** The approximate size of a value in protobuf, apart from the text of a string. */
+    private static final int NODE_BYTES = 4;
 
     private final ObjectEncoder encoder;
     private final ListWriter lists;
@@ -128,6 +130,7 @@ public final class ResultWriter {
     private void writeStored(HttpCall call, Result.Stored stored, OutputFormat format) {
         ServedResource resource = stored.resource();
         boolean protobuf = format.encoding() == OutputFormat.Encoding.PROTOBUF;
+        call.memory().expect((long) stored.object().bytes().length * (protobuf ? 1 : ListWriter.JSON_FACTOR));
         switch (format.view()) {
             case TABLE -> {
                 ByteArraySink out = new ByteArraySink(4096);
@@ -165,7 +168,17 @@ public final class ResultWriter {
         }
     }
 
+    /** Estimates the size of a tree from its strings, at a fraction of the cost of encoding it. */
+    private static long size(JsonNode node) {
+        long size = NODE_BYTES + (node.isString() ? node.stringValue().length() : 0);
+        for (JsonNode child : node) {
+            size += size(child);
+        }
+        return size;
+    }
+
     private void writeTree(HttpCall call, Result.Tree tree, OutputFormat format) {
+        call.memory().expect(size(tree.object()) * ListWriter.JSON_FACTOR);
         ObjectType type = tree.type();
         switch (format.view()) {
             case PLAIN -> {

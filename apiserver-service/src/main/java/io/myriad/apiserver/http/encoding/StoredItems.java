@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Queue;
 
 import org.jspecify.annotations.Nullable;
@@ -38,12 +39,11 @@ final class StoredItems {
         return Protobuf.fieldSize(item.bytes().length);
     }
 
-    /** Returns the encoded size of the items in a list. */
-    static long size(List<CachedObject> items) {
-        ParallelEncoder<Long> sum = new ParallelEncoder<>();
-        sum.add(() -> items.stream().mapToLong(StoredItems::size).sum(),
-                items.size() < FEW);
-        return sum.next();
+    /** Returns the encoded sizes of the items in a list. */
+    static LongSummaryStatistics sizes(List<CachedObject> items) {
+        ParallelEncoder<LongSummaryStatistics> sizes = new ParallelEncoder<>();
+        sizes.add(() -> items.stream().mapToLong(StoredItems::size).summaryStatistics(), items.size() < FEW);
+        return sizes.next();
     }
 
     /** Writes the items sequentially into any sink. */

@@ -40,6 +40,7 @@ import io.myriad.apiserver.registry.Result;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.WriteRequest;
 import io.myriad.apiserver.storage.WatchCursor;
+import io.myriad.apiserver.storage.WriteFailedException;
 
 /** Serves stored resources: translates requests into operations of the registry, and their results into responses. */
 public final class ResourceEndpoint {
@@ -151,7 +152,7 @@ public final class ResourceEndpoint {
             WatchMetrics.Meters counted = metrics.of(resource.name(), info.watchScope());
             WatchFrames frames = new WatchFrames(resource, format, results, call, !webSocket, counted);
             WatchResponse response = watches.add(counted.running(), call.account(),
-                    done -> new WatchResponse(cursor, frames::append, stream, loops,
+                    done -> new WatchResponse(cursor, frames::append, stream, call.memory(), loops,
                             parameters.bookmarks(), resource.form().convertingBlocks(), random, call.takeSeats(),
                             done));
             started = true;
@@ -232,8 +233,16 @@ public final class ResourceEndpoint {
         WriteRequest request = WriteParameters.parse(call, info, user, "DeleteOptions", false, warnings);
         ObjectNode body = deleteBody(call, resource, request);
         ListParameters parameters = ListParameters.parse(call.query(), resource, info.namespace(), "", false);
-        Result result = registry.deleteCollection(resource, parameters.list(), withDryRun(request, body),
-                deleteOptions(call, resource, body));
+        Result result;
+        try {
+            result = registry.deleteCollection(resource, parameters.list(), withDryRun(request, body),
+                    deleteOptions(call, resource, body));
+        } catch (WriteFailedException e) {
+            // Clients repeat a request after 429, although other objects may have been deleted.
+            throw e.status().reason() == StatusReason.TOO_MANY_REQUESTS
+                    ? new StatusException(Status.internal(e.status().message()))
+                    : e;
+        }
         results.write(call, result, format);
     }
 

@@ -38,6 +38,8 @@ import io.myriad.apiserver.http.overload.LargeRequests;
 import io.myriad.apiserver.http.overload.RequestLimits;
 import io.myriad.apiserver.http.overload.WriteGate;
 import io.myriad.apiserver.http.stream.ChunkedBody;
+import io.myriad.apiserver.http.stream.ResponseBudget;
+import io.myriad.apiserver.storage.StorageStatus;
 import io.myriad.process.LogMarkers;
 
 /**
@@ -69,6 +71,7 @@ public final class ApiFrontend implements CallHandler {
     private final WriteGate gate;
     private final RequestLimits limits;
     private final LargeRequests bodies;
+    private final ResponseBudget responses;
     private final Router router;
     private final ResultWriter results;
     private final RequestMetrics metrics;
@@ -79,7 +82,7 @@ public final class ApiFrontend implements CallHandler {
     private final RandomGenerator random;
 
     public ApiFrontend(Guards guards, RequestInterceptor interceptor, WriteGate gate, RequestLimits limits,
-            LargeRequests bodies, Router router,
+            LargeRequests bodies, ResponseBudget responses, Router router,
             ResultWriter results,
             RequestMetrics metrics, double goAwayChance, Verbosity verbosity,
             RequestDeadlines deadlines, @Nullable RequestAuditor auditor, RandomGenerator random) {
@@ -88,6 +91,7 @@ public final class ApiFrontend implements CallHandler {
         this.gate = gate;
         this.limits = limits;
         this.bodies = bodies;
+        this.responses = responses;
         this.router = router;
         this.results = results;
         this.metrics = metrics;
@@ -105,6 +109,15 @@ public final class ApiFrontend implements CallHandler {
 
     @Override
     public void handle(HttpCall call) {
+        handle(call, null);
+    }
+
+    @Override
+    public void reject(HttpCall call, Status status) {
+        handle(call, status);
+    }
+
+    private void handle(HttpCall call, @Nullable Status rejection) {
         String auditId = auditId(call);
         call.responseHeaders().set("Audit-Id", auditId).set("Cache-Control", "no-cache, private");
         if (goAwayChance > 0 && random.nextDouble() < goAwayChance) {
@@ -113,10 +126,14 @@ public final class ApiFrontend implements CallHandler {
         RequestInfo info = RequestInfo.of(call.method(), call.path(), call.query());
         Runnable finished = metrics.started(call, info);
         try {
+            if (rejection != null) {
+                identify(call, info);
+                throw new StatusException(rejection);
+            }
             serveWithDeadline(call, info);
         } catch (StatusException e) {
             if (!call.responseStarted()) {
-                results.writeFailure(call, e.status());
+                fail(call, call.method().equals("GET") ? e.status() : StorageStatus.forWriteRequest(e.status()));
             }
         } catch (ChunkedBody.ClientGoneException e) {
             log.debug("{} {}: {}", call.method(), call.path(), e.getMessage());
@@ -164,6 +181,14 @@ public final class ApiFrontend implements CallHandler {
         }
     }
 
+    private void fail(HttpCall call, Status status) {
+        try {
+            results.writeFailure(call, status);
+        } catch (StatusException noRoom) { // for a Status that quotes large values
+            results.writeFailure(call, noRoom.status());
+        }
+    }
+
     private static StatusException timeout() {
         return new StatusException(Status.of(StatusReason.TIMEOUT,
                 "Timeout: request did not complete within the allotted timeout"));
@@ -183,9 +208,15 @@ public final class ApiFrontend implements CallHandler {
         return new UUID(random.nextLong() & ~0xf000L | 0x4000L, random.nextLong() >>> 2 | Long.MIN_VALUE).toString();
     }
 
-    private void serve(HttpCall call, RequestInfo info) {
+    private User identify(HttpCall call, RequestInfo info) {
         User user = effectiveUser(call, info, audited(call, info));
         metrics.authenticated(call, user.name());
+        call.chargeResponse(responses, user.name());
+        return user;
+    }
+
+    private void serve(HttpCall call, RequestInfo info) {
+        User user = identify(call, info);
         guards.credentials().remove(call.headers());
         interceptor.authenticated(call, info, user);
         Authorizer.Attributes attributes = info.attributes(user);
@@ -222,11 +253,10 @@ public final class ApiFrontend implements CallHandler {
             if (memory < 0) {
                 throw tooMany(call, info);
             }
-            try {
-                router.route(call, info, attributes.user());
-            } finally {
-                bodies.release(memory);
+            if (memory > 0) {
+                call.bodyMemory(() -> bodies.release(memory));
             }
+            router.route(call, info, attributes.user());
         } finally {
             call.releaseSeats();
         }

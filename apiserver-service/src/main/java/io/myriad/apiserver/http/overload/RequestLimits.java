@@ -1,9 +1,11 @@
 package io.myriad.apiserver.http.overload;
 
 import java.time.Duration;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 import io.netty.handler.codec.http.HttpHeaders;
+import org.jspecify.annotations.Nullable;
 
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.flowcontrol.Flow;
@@ -64,8 +66,8 @@ public final class RequestLimits {
         }
         Flow.Seats seats = overload.rejectsRequests() && !flow.bypassesLoadShedding()
                 ? null
-                : flow.acquire(request, Math.min(seats(call, info), flow.maxSeats()));
-        if (seats == null || seats.isQueued() && !await(seats, request.user().name(), call)) {
+                : acquire(call, info, request, flow);
+        if (seats == null) {
             headers.setInt("Retry-After", flow.retrySeconds());
             PlainText.respond(call, 429, "Too many requests, please try again later.\n", true);
             return false;
@@ -74,15 +76,38 @@ public final class RequestLimits {
         return true;
     }
 
-    private boolean await(Flow.Seats seats, String user, HttpCall call) {
+    /**
+     * Acquires seats at a time when the user has read enough of its responses. That is checked last, or all its queued
+     * requests would start regardless.
+     */
+    private Flow.@Nullable Seats acquire(HttpCall call, RequestInfo info, Authorizer.Attributes request, Flow flow) {
+        String user = request.user().name();
+        long deadlineNanos = System.nanoTime() + maxQueueWait.toNanos();
+        while (true) {
+            Flow.Seats seats = flow.acquire(request, Math.min(seats(call, info), flow.maxSeats()));
+            if (seats == null || seats.isQueued() && !await(seats::await, deadlineNanos, user, call)) {
+                return null;
+            }
+            if (flow.bypassesLoadShedding() || call.memory().admits()) {
+                return seats;
+            }
+            seats.close();
+            if (!await(call.memory()::awaitAdmission, deadlineNanos, user, call)) {
+                return null;
+            }
+        }
+    }
+
+    /** @param wait waits for at most the given time, and returns whether it succeeded */
+    private boolean await(Predicate<Duration> wait, long deadlineNanos, String user, HttpCall call) {
         int length = call.body().length;
         int bodyBytes = length <= LargeRequests.SMALL_BYTES ? 0 : length;
         if (!waitingBodies.reserve(user, bodyBytes)) {
-            return seats.await(Duration.ZERO);
+            return wait.test(Duration.ZERO);
         }
         long start = System.nanoTime();
         try {
-            return seats.await(maxQueueWait);
+            return wait.test(Duration.ofNanos(Math.max(0, deadlineNanos - start)));
         } finally {
             call.warnings().waited(System.nanoTime() - start);
             waitingBodies.release(user, bodyBytes);

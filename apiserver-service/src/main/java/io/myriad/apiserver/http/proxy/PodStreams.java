@@ -78,7 +78,7 @@ public final class PodStreams {
             client = call.stream(200, -1);
         }
         if (client != null) {
-            ProxiedResponse.stream(response.body(), exchange, client);
+            ProxiedResponse.stream(response.body(), exchange, client, call.memory());
         }
     }
 

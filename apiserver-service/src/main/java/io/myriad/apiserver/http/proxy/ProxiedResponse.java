@@ -14,6 +14,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.stream.ChunkedBody;
+import io.myriad.apiserver.http.stream.ResponseMemory;
 import io.myriad.apiserver.http.stream.ResponseStream;
 import io.myriad.apiserver.proxy.BackendResponse;
 import io.myriad.apiserver.proxy.Exchange;
@@ -47,22 +48,26 @@ public final class ProxiedResponse {
             headers.set("Location", links.link(location));
         } else if (hasBody(response.status(), call) && List.of("", "gzip", "deflate").contains(encoding)
                 && headers.get("Content-Type", "").split(";", 2)[0].strip().equals("text/html")) {
-            send(response.status(), headers.remove("Content-Encoding"), page(response.body(), encoding, links), -1,
+            send(response.status(), headers.remove("Content-Encoding"),
+                    page(response.body(), encoding, links, call.memory()), -1,
                     exchange, call);
             return;
         }
         send(response.status(), headers, response.body(), response.contentLength(), exchange, call);
     }
 
-    private static InputStream page(InputStream encoded, String encoding, ProxiedLinks links) throws IOException {
+    private static InputStream page(InputStream encoded, String encoding, ProxiedLinks links, ResponseMemory memory)
+            throws IOException {
         InputStream body = switch (encoding) {
             case "gzip" -> new GZIPInputStream(encoded);
             case "deflate" -> new InflaterInputStream(encoded, new Inflater(true));
             default -> encoded;
         };
+        memory.reserve(MAX_PAGE_BYTES);
         String html = new String(body.readNBytes(MAX_PAGE_BYTES), StandardCharsets.ISO_8859_1);
-        return new SequenceInputStream(
-                new ByteArrayInputStream(links.page(html).getBytes(StandardCharsets.ISO_8859_1)), body);
+        byte[] page = links.page(html).getBytes(StandardCharsets.ISO_8859_1);
+        memory.reserve((long) page.length + ChunkedBody.BUFFER_BYTES);
+        return new SequenceInputStream(new ByteArrayInputStream(page), body);
     }
 
     private static boolean hasBody(int status, HttpCall call) {
@@ -75,16 +80,17 @@ public final class ProxiedResponse {
         headers.names().forEach(call.responseHeaders()::remove);
         call.responseHeaders().add(headers);
         if (hasBody(status, call) || call.method().equals("HEAD") && length >= 0) {
-            stream(body, exchange, call.stream(status, length));
+            stream(body, exchange, call.stream(status, length), call.memory());
         } else {
             call.respond(status, body.readAllBytes());
         }
     }
 
     /** Copies a body, and aborts the exchange if the client disconnects while the backend is idle. */
-    static void stream(InputStream body, Exchange exchange, ResponseStream client) throws IOException {
+    static void stream(InputStream body, Exchange exchange, ResponseStream client, ResponseMemory memory)
+            throws IOException {
         client.onClosed(exchange::abort);
-        copy(body, client, false);
+        copy(body, client, memory, false);
     }
 
     /**
@@ -92,8 +98,9 @@ public final class ProxiedResponse {
      *
      * @param upgraded whether the connection was upgraded to a protocol that signals its own end
      */
-    static void copy(InputStream in, ResponseStream client, boolean upgraded) throws IOException {
-        ChunkedBody body = new ChunkedBody(client);
+    static void copy(InputStream in, ResponseStream client, ResponseMemory memory, boolean upgraded)
+            throws IOException {
+        ChunkedBody body = new ChunkedBody(client, memory);
         try {
             // Flush the headers now: a watch or log may have no data yet.
             client.flush();

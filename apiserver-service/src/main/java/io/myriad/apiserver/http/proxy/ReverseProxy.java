@@ -15,6 +15,7 @@ import io.myriad.apiserver.client.HttpsClients;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.SourceAddresses;
 import io.myriad.apiserver.http.stream.ClientInput;
+import io.myriad.apiserver.http.stream.ResponseMemory;
 import io.myriad.apiserver.http.stream.ResponseStream;
 import io.myriad.apiserver.proxy.BackendClient;
 import io.myriad.apiserver.proxy.BackendRequest;
@@ -63,7 +64,7 @@ public final class ReverseProxy {
         if (isUpgrade(call)) {
             headers.set("Connection", "Upgrade").set("Upgrade", call.header("Upgrade"));
             upgrade(call, route, request, (response, exchange) -> tunnel(response, exchange,
-                    call.tunnel(response.headers(), exchange.upgraded())), failed);
+                    call.tunnel(response.headers(), exchange.upgraded()), call.memory()), failed);
             return;
         }
         headers.set("X-Forwarded-Uri", RequestTarget.parse(call.target()).path());
@@ -121,8 +122,9 @@ public final class ReverseProxy {
     }
 
     /** Copies what an upgraded backend sends to the client, until either of them closes its connection. */
-    static void tunnel(BackendResponse response, Exchange exchange, ResponseStream client) throws IOException {
+    static void tunnel(BackendResponse response, Exchange exchange, ResponseStream client, ResponseMemory memory)
+            throws IOException {
         client.onClosed(() -> client.loop().schedule(exchange::abort, TUNNEL_LINGER.toMillis(), TimeUnit.MILLISECONDS));
-        ProxiedResponse.copy(response.body(), client, true);
+        ProxiedResponse.copy(response.body(), client, memory, true);
     }
 }

@@ -53,7 +53,7 @@ final class SpdyTranslation {
             }
             ResponseStream client = WebSocketHandshake.openDuplex(call, protocol, exchange.upgraded());
             if (client != null) {
-                ReverseProxy.tunnel(response, exchange, client);
+                ReverseProxy.tunnel(response, exchange, client, call.memory());
             }
         }, failed);
     }
@@ -66,7 +66,7 @@ final class SpdyTranslation {
                 return;
             }
             client.onClosed(exchange::abort);
-            ChunkedBody messages = new ChunkedBody(client);
+            ChunkedBody messages = new ChunkedBody(client, call.memory());
             try {
                 // No message is larger than a chunk, as the decoder splits long frames.
                 command.relay(response.body(), message -> {

@@ -1,6 +1,7 @@
 package io.myriad.apiserver.http.stream;
 
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -8,17 +9,17 @@ import io.myriad.api.codec.ByteSink;
 
 /** Buffers a part of a response body in pooled chunks. */
 public final class ChunkSink implements ByteSink {
-    private final ResponseStream stream;
+    private final Supplier<BodyChunk> empty;
     private final Consumer<BodyChunk> full;
     private final byte[] single = new byte[1];
     private @Nullable BodyChunk chunk;
 
     /**
-     * @param stream the stream that the chunks will be sent to
+     * @param empty supplies empty chunks
      * @param full receives each full chunk
      */
-    ChunkSink(ResponseStream stream, Consumer<BodyChunk> full) {
-        this.stream = stream;
+    ChunkSink(Supplier<BodyChunk> empty, Consumer<BodyChunk> full) {
+        this.empty = empty;
         this.full = full;
     }
 
@@ -29,7 +30,7 @@ public final class ChunkSink implements ByteSink {
         while (left > 0) {
             BodyChunk into = chunk;
             if (into == null) {
-                into = stream.newChunk();
+                into = empty.get();
                 chunk = into;
             }
             int taken = into.add(bytes, from, left);

@@ -21,16 +21,33 @@ public final class ChunkedBody implements ByteSink {
     }
 
     private static final int MAX_CHUNKS_IN_FLIGHT = 8;
+    /** The memory for the chunks in flight. */
+    public static final int BUFFER_BYTES = MAX_CHUNKS_IN_FLIGHT * PlainChunk.BYTES;
     private static final int STALL_TIMEOUT_SECONDS = 60;
+    /** A client that has kept its response waiting for this long in total is slow. */
+    private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ResponseStream stream;
     private final Semaphore permits = new Semaphore(MAX_CHUNKS_IN_FLIGHT);
     private final ChunkSink buffered;
+    private final ResponseMemory memory;
     private long written;
+    private long waitedNanos;
 
-    public ChunkedBody(ResponseStream stream) {
+    public ChunkedBody(ResponseStream stream, ResponseMemory memory) {
         this.stream = stream;
-        this.buffered = new ChunkSink(stream, this::send);
+        this.memory = memory;
+        this.buffered = new ChunkSink(this::chargedChunk, this::send);
+    }
+
+    private BodyChunk chargedChunk() {
+        Runnable release = memory.awaitChunk(PlainChunk.BYTES);
+        try {
+            return new ChargedChunk(stream.newChunk(), release);
+        } catch (RuntimeException | Error e) {
+            release.run();
+            throw e;
+        }
     }
 
     @Override
@@ -52,16 +69,16 @@ public final class ChunkedBody implements ByteSink {
 
     /**
      * Returns a sink that buffers a part of the body on any thread. Its chunks must be passed to {@link #send} in
-     * order.
+     * order. They are not charged, so the response needs a reservation.
      */
     public ChunkSink part(Consumer<BodyChunk> full) {
-        return new ChunkSink(stream, full);
+        return new ChunkSink(stream::newChunk, full);
     }
 
     /** Sends a chunk that was filled separately, after all previously sent data. */
     public void send(BodyChunk full) {
         try {
-            if (!permits.tryAcquire(STALL_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            if (!acquire()) {
                 full.drop();
                 throw new ClientGoneException("client stopped reading for " + STALL_TIMEOUT_SECONDS + " s");
             }
@@ -74,9 +91,20 @@ public final class ChunkedBody implements ByteSink {
             full.drop();
             throw new ClientGoneException("client disconnected");
         }
-        full.send(permits::release);
+        full.send(stream.closeIfUnread(permits::release));
         // Virtual threads are not preempted: without yielding, short requests would wait behind a large list.
         Thread.yield();
+    }
+
+    private boolean acquire() throws InterruptedException {
+        long startNanos = System.nanoTime();
+        boolean acquired = permits.tryAcquire(SLOW_NANOS - waitedNanos, TimeUnit.NANOSECONDS);
+        waitedNanos += System.nanoTime() - startNanos;
+        if (acquired) {
+            return true;
+        }
+        memory.waitsForClient();
+        return permits.tryAcquire(STALL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Sends the buffered data. */

@@ -1,10 +1,12 @@
 package io.myriad.apiserver.http.stream;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.base64.Base64;
@@ -14,8 +16,6 @@ import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
-import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
-import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2StreamChannel;
 import org.jspecify.annotations.Nullable;
 
@@ -66,18 +66,27 @@ public final class NettyStream implements ResponseStream {
     private final ChannelHandlerContext context;
     private final Channel connection;
     private final Form form;
-    private final Runnable ended;
+    private final UnreadWrites unread;
+    private final Consumer<ChannelFuture> ended;
+    private final Runnable aborted;
     private final AtomicInteger flushes = new AtomicInteger();
     private volatile boolean closed;
     private boolean over;
     private @Nullable Runnable onWritable;
     private @Nullable Runnable onClosed;
 
-    public NettyStream(ChannelHandlerContext context, Channel connection, Form form, Runnable ended) {
+    /**
+     * @param ended receives the last write, on the event loop
+     * @param aborted drops the response, on the event loop
+     */
+    public NettyStream(ChannelHandlerContext context, Channel connection, Form form, UnreadWrites unread,
+            Consumer<ChannelFuture> ended, Runnable aborted) {
         this.context = context;
         this.connection = connection;
         this.form = form;
+        this.unread = unread;
         this.ended = ended;
+        this.aborted = aborted;
     }
 
     @Override
@@ -87,7 +96,8 @@ public final class NettyStream implements ResponseStream {
 
     @Override
     public boolean writable() {
-        return context.channel().isWritable();
+        // A closed HTTP/2 stream remains writable.
+        return context.channel().isWritable() && context.channel().isActive();
     }
 
     @Override
@@ -108,6 +118,11 @@ public final class NettyStream implements ResponseStream {
     @Override
     public void write(ByteBuf data, Runnable sent) {
         context.write(form.piece(data)).addListener(done -> sent.run());
+    }
+
+    @Override
+    public Runnable closeIfUnread(Runnable sent) {
+        return unread.track(sent);
     }
 
     @Override
@@ -138,8 +153,7 @@ public final class NettyStream implements ResponseStream {
         context.executor().execute(() -> {
             if (!over) {
                 over = true;
-                context.writeAndFlush(form.end());
-                ended.run();
+                ended.accept(context.writeAndFlush(form.end()));
             }
         });
     }
@@ -152,10 +166,7 @@ public final class NettyStream implements ResponseStream {
             }
             over = true;
             closed = true;
-            if (context.channel() instanceof Http2StreamChannel child) {
-                child.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.INTERNAL_ERROR));
-            }
-            context.close();
+            aborted.run();
         });
     }
 

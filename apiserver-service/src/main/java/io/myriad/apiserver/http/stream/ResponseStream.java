@@ -29,6 +29,15 @@ public interface ResponseStream {
     /** Like {@link #write}, and runs {@code sent} on any thread once the buffer has been sent or dropped. */
     void write(ByteBuf data, Runnable sent);
 
+    /**
+     * Closes the stream unless the client reads the next write in time.
+     *
+     * @return the callback to pass to that write instead of {@code sent}
+     */
+    default Runnable closeIfUnread(Runnable sent) {
+        return sent;
+    }
+
     /** Copies the sink's content into a buffer for {@link #write}. */
     default ByteBuf copy(ByteArraySink gathered) {
         return ByteBufAllocator.DEFAULT.buffer(gathered.size()).writeBytes(gathered.array(), 0, gathered.size());

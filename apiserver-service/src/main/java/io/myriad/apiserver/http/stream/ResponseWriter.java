@@ -22,6 +22,14 @@ public interface ResponseWriter {
      */
     default void onAbandoned(Runnable action) {}
 
+    /** Whether the client has disconnected. */
+    default boolean isAbandoned() { return false; }
+
+    /** Runs an action, at least once, when the response that is about to start has been sent or dropped. */
+    default void whenSent(Runnable action) {
+        action.run();
+    }
+
     /** Asks the client to use another connection for new requests; in-flight requests continue. */
     void closeConnectionGracefully();
 
@@ -29,14 +37,22 @@ public interface ResponseWriter {
     void respond(int code, HttpHeaders headers, byte[] answer, boolean withoutBody);
 
     /** Starts a streamed response; {@code contentLength} is -1 if it is unknown. */
-    ResponseStream stream(int code, HttpHeaders headers, long contentLength);
+    default ResponseStream stream(int code, HttpHeaders headers, long contentLength) {
+        throw new IllegalStateException("this response cannot be streamed");
+    }
 
     /** Upgrades the connection to a send-only WebSocket. */
-    ResponseStream webSocket(HttpHeaders headers, NettyStream.Form form);
+    default ResponseStream webSocket(HttpHeaders headers, NettyStream.Form form) {
+        throw new IllegalStateException("this response cannot switch protocols");
+    }
 
     /** Upgrades the connection to a bidirectional binary WebSocket; the client's messages go to {@code messages}. */
-    ResponseStream duplexWebSocket(HttpHeaders headers, OutputStream messages);
+    default ResponseStream duplexWebSocket(HttpHeaders headers, OutputStream messages) {
+        throw new IllegalStateException("this response cannot switch protocols");
+    }
 
     /** Responds with 101 and turns the connection into a tunnel; the client's data then goes to {@code server}. */
-    ResponseStream tunnel(HttpHeaders headers, OutputStream server);
+    default ResponseStream tunnel(HttpHeaders headers, OutputStream server) {
+        throw new IllegalStateException("this response cannot switch protocols");
+    }
 }

@@ -2,7 +2,6 @@ package io.myriad.apiserver.http.transport;
 
 import java.io.OutputStream;
 import java.net.SocketAddress;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.netty.buffer.Unpooled;
@@ -25,13 +24,15 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
 import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2FrameCodec;
+import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.handler.codec.http2.Http2StreamChannel;
-import io.netty.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.apiserver.http.stream.NettyStream;
 import io.myriad.apiserver.http.stream.ResponseStream;
 import io.myriad.apiserver.http.stream.ResponseWriter;
+import io.myriad.apiserver.http.stream.UnreadWrites;
 
 /**
  * Writes the responses of one channel: an HTTP/1.1 connection or an HTTP/2 stream. The methods of
@@ -44,8 +45,10 @@ final class ChannelResponses implements ResponseWriter {
     private final Runnable answered;
     private final Runnable switching;
     private final @Nullable SocketAddress remoteAddress;
+    private final UnreadWrites unread;
     private boolean keepAlive = true;
-    private @Nullable Future<?> writeDeadline;
+    /** Set by the thread of the handler before it starts the response. */
+    private volatile @Nullable Runnable onSent;
     private @Nullable NettyStream stream;
     private @Nullable Runnable onAbandoned;
 
@@ -61,6 +64,10 @@ final class ChannelResponses implements ResponseWriter {
         this.answered = answered;
         this.switching = switching;
         this.remoteAddress = connection(ctx).remoteAddress();
+        this.unread = new UnreadWrites(ctx.executor(), listener.limits().writeTimeoutMillis(), () -> {
+            listener.rejections().add(RejectionCounter.Reason.NOT_TAKEN);
+            drop(Http2Error.CANCEL);
+        });
     }
 
     /** Returns the connection of a channel, which may be one of its HTTP/2 streams. */
@@ -70,6 +77,7 @@ final class ChannelResponses implements ResponseWriter {
 
     /** Prepares for the response to a new request. */
     void begin(HttpRequest request) {
+        onSent = null;
         keepAlive = HttpUtil.isKeepAlive(request);
     }
 
@@ -99,6 +107,14 @@ final class ChannelResponses implements ResponseWriter {
     }
 
     @Override
+    public boolean isAbandoned() { return !ctx.channel().isActive(); }
+
+    @Override
+    public void whenSent(Runnable action) {
+        onSent = action;
+    }
+
+    @Override
     public void closeConnectionGracefully() {
         if (http2) {
             listener.goAway(connection(ctx));
@@ -117,8 +133,7 @@ final class ChannelResponses implements ResponseWriter {
         }
         ctx.executor().execute(() -> {
             prepare(response);
-            closeIfUnread(ctx.writeAndFlush(response));
-            ended();
+            ended(ctx.writeAndFlush(response));
         });
     }
 
@@ -131,13 +146,13 @@ final class ChannelResponses implements ResponseWriter {
         } else if (!http2) {
             headers.set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
         }
-        NettyStream opened = new NettyStream(ctx, connection(ctx), NettyStream.Form.BODY, this::ended);
+        NettyStream opened = open(NettyStream.Form.BODY, this::ended);
         ctx.executor().execute(() -> {
             prepare(response);
             stream = opened;
             ctx.write(response);
             if (!ctx.channel().isActive()) {
-                opened.disconnected();
+                disconnected();
             }
         });
         return opened;
@@ -167,9 +182,9 @@ final class ChannelResponses implements ResponseWriter {
         if (http2) {
             throw new IllegalStateException("HTTP/2 connections cannot switch protocols");
         }
-        NettyStream opened = new NettyStream(ctx, connection(ctx), form,
+        NettyStream opened = open(form,
                 form == NettyStream.Form.TUNNEL
-                        ? () -> TunnelReader.finish(ctx, listener.limits().writeTimeoutMillis())
+                        ? _ -> TunnelReader.finish(ctx, listener.limits().writeTimeoutMillis())
                         : this::ended);
         ctx.executor().execute(() -> {
             keepAlive = false;
@@ -183,10 +198,20 @@ final class ChannelResponses implements ResponseWriter {
                 ctx.pipeline().remove(HttpServerCodec.class);
                 ctx.channel().config().setAutoRead(true);
             } else {
-                opened.disconnected();
+                disconnected();
             }
         });
         return opened;
+    }
+
+    private NettyStream open(NettyStream.Form form, Consumer<ChannelFuture> ended) {
+        return new NettyStream(ctx, connection(ctx), form, unread, ended, () -> {
+            if (http2) {
+                drop(Http2Error.INTERNAL_ERROR);
+            } else {
+                ctx.close();
+            }
+        });
     }
 
     /** Sets the headers common to all responses. On the event loop. */
@@ -200,32 +225,41 @@ final class ChannelResponses implements ResponseWriter {
         }
     }
 
-    private void ended() {
+    private void ended(ChannelFuture written) {
+        Runnable action = onSent;
+        if (action != null) {
+            written.addListener(_ -> action.run());
+        }
+        closeIfUnread(written);
         stream = null;
         onAbandoned = null;
         answered.run();
     }
 
-    /** Closes the channel if the client does not read the end of its response in time. On the event loop. */
+    /** Closes the channel if the client does not read a write in time. On the event loop. */
     void closeIfUnread(ChannelFuture written) {
-        if (written.isDone() || writeDeadline != null) {
-            return;
+        unread.add(written);
+    }
+
+    /** Runs an action on the event loop once the client has read its responses. */
+    void whenRead(Runnable action) {
+        unread.whenRead(action);
+    }
+
+    /** Closes the channel, and discards what has not been sent. On the event loop. */
+    private void drop(Http2Error error) {
+        if (ctx.channel() instanceof Http2StreamChannel child && child.isActive()) {
+            // Reset explicitly: Netty does not once the end of the stream is queued, even if flow control still blocks
+            // it.
+            ctx.writeAndFlush(new DefaultHttp2ResetFrame(error));
+            // Netty keeps the stream's data until the reset has been sent, which a full socket prevents.
+            Http2FrameCodec codec = child.parent().pipeline().get(Http2FrameCodec.class);
+            Http2Stream open = codec == null ? null : codec.connection().stream(child.stream().id());
+            if (open != null) {
+                open.close();
+            }
         }
-        writeDeadline = ctx.executor().schedule(() -> {
-            listener.rejections().add(RejectionCounter.Reason.NOT_TAKEN);
-            if (http2) {
-                // Reset explicitly: Netty does not once the end of the stream is queued, even if flow control still
-                // blocks it.
-                ctx.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.CANCEL));
-            }
-            ctx.channel().unsafe().close(ctx.channel().voidPromise());
-        }, listener.limits().writeTimeoutMillis(), TimeUnit.MILLISECONDS);
-        written.addListener(done -> {
-            if (writeDeadline != null) {
-                writeDeadline.cancel(false);
-                writeDeadline = null;
-            }
-        });
+        ctx.channel().unsafe().close(ctx.channel().voidPromise());
     }
 
     /** Called when the channel becomes writable again. */
@@ -237,6 +271,11 @@ final class ChannelResponses implements ResponseWriter {
 
     /** Called when the client has disconnected. */
     void disconnected() {
+        unread.close();
+        Runnable action = onSent;
+        if (action != null) {
+            action.run();
+        }
         if (stream != null) {
             stream.disconnected();
         } else if (onAbandoned != null) {

@@ -87,7 +87,7 @@ public final class HttpListener implements AutoCloseable {
      *         upstream's TCP keep-alive, a client that was paused for a minute keeps its watches
      * @param lingerMillis how long a rejected client may pause while still sending its request, and how long a client
      *         has to read a protocol error
-     * @param writeTimeoutMillis how long the end of a response waits for a client that does not read
+     * @param writeTimeoutMillis how long a response waits for a client that does not read
      * @param tooLargeBody the response body for an API request that is too large
      */
     public record Limits(int maxConnections, int maxHandshakes, int maxHeadBytes, int maxBodyBytes,
@@ -288,6 +288,11 @@ public final class HttpListener implements AutoCloseable {
             }
             known.accept(caller);
         });
+    }
+
+    /** Lets the handler audit a request that has been rejected without it. */
+    void rejected(HttpCall head, Status status) {
+        callThreads.execute(() -> handler.reject(head, status));
     }
 
     Limits limits() {

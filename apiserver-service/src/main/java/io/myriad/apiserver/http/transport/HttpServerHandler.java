@@ -1,5 +1,6 @@
 package io.myriad.apiserver.http.transport;
 
+import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;
@@ -29,22 +30,24 @@ import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.api.value.Url;
+import io.myriad.api.Status;
+import io.myriad.api.StatusReason;
 import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.apiserver.http.call.QueryParameters;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.http.call.StatusTree;
 import io.myriad.apiserver.http.encoding.ResultWriter;
 import io.myriad.apiserver.http.stream.ClientInput;
+import io.myriad.apiserver.http.stream.ResponseWriter;
 
 /**
  * Reads the requests of one channel: an HTTP/1.1 connection with successive requests, or an HTTP/2 stream with a single
  * one. {@link ChannelResponses} writes their responses. Runs on the channel's event loop.
  */
 final class HttpServerHandler extends ChannelInboundHandlerAdapter {
-    private static final String OVERLOADED = "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},"
-            + "\"status\":\"Failure\",\"message\":\"Too many requests, please try again later.\","
-            + "\"reason\":\"TooManyRequests\",\"details\":{\"retryAfterSeconds\":1},\"code\":429}\n";
+    private static final Status OVERLOADED = new Status(429, StatusReason.TOO_MANY_REQUESTS,
+            "Too many requests, please try again later.", new Status.Details("", "", "", "", List.of(), 1));
+    private static final Status TOO_LARGE = Status.of(StatusReason.REQUEST_ENTITY_TOO_LARGE,
+            "Request entity too large");
 
     /** The number of pipelined HTTP/1.1 messages queued during a request, at which reading pauses. */
     private static final int MAX_PIPELINED = 16;
@@ -60,6 +63,8 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
         IDENTIFYING,
         /** The handler is running; further input is queued. */
         ANSWERING,
+        /** An HTTP/1.1 client has yet to read its response; further input is queued. */
+        SENDING,
         /** The handler is running while the body is streamed to it. */
         UPLOADING,
         /** The request was rejected before it was fully received; the rest of its body is discarded. */
@@ -126,7 +131,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
 
     /** Whether incoming messages must be queued. */
     private boolean waits() {
-        return state == State.ANSWERING || state == State.IDENTIFYING;
+        return state == State.ANSWERING || state == State.SENDING || state == State.IDENTIFYING;
     }
 
     private void read(ChannelHandlerContext ctx, Object message) {
@@ -204,7 +209,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
                 pipelined.addFirst(content.retain());
                 identify(ctx);
             } else {
-                refuse(ctx, RejectionCounter.Reason.BODIES, HttpResponseStatus.TOO_MANY_REQUESTS, OVERLOADED);
+                refuse(ctx, RejectionCounter.Reason.BODIES, OVERLOADED);
             }
             return;
         }
@@ -225,11 +230,9 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
         listener.identify(call, caller -> identified(ctx, () -> {
             state = State.BODY;
             if (!body.belongsTo(caller)) {
-                refuse(ctx, RejectionCounter.Reason.BODIES, HttpResponseStatus.TOO_MANY_REQUESTS, OVERLOADED);
+                refuse(ctx, RejectionCounter.Reason.BODIES, OVERLOADED);
             }
-        }), refused -> identified(ctx, () -> refuse(ctx, RejectionCounter.Reason.CALLER,
-                HttpResponseStatus.valueOf(refused.status().code()),
-                new String(ResultWriter.json(StatusTree.failure(refused.status())), StandardCharsets.UTF_8))));
+        }), refused -> identified(ctx, () -> refuse(ctx, RejectionCounter.Reason.CALLER, refused.status())));
     }
 
     private void identified(ChannelHandlerContext ctx, Runnable then) {
@@ -283,19 +286,38 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
         if (request == null) {
             return null;
         }
-        String target = request.uri();
-        int question = target.indexOf('?');
-        String path = Url.unescape(question < 0 ? target : target.substring(0, question), false);
-        if (path == null || !path.startsWith("/")) {
+        HttpCall call = call(ctx, request, content, responses());
+        if (call == null) {
             refuse(ctx, RejectionCounter.Reason.HEAD_MALFORMED, HttpResponseStatus.BAD_REQUEST, "400 Bad Request");
-            return null;
         }
-        return new HttpCall(request.method().name(), target, path,
-                question < 0 ? QueryParameters.NONE : QueryParameters.parse(target.substring(question + 1)),
-                request.headers(), content, peerCertificates(ctx), responses());
+        return call;
+    }
+
+    private static @Nullable HttpCall call(ChannelHandlerContext ctx, HttpRequest request, byte[] content,
+            ResponseWriter writer) {
+        return RequestTargets.call(request.method().name(), request.uri(), request.headers(), content,
+                peerCertificates(ctx), writer);
+    }
+
+    /** Records the current request in the audit log, although its handler does not run. */
+    private void audit(ChannelHandlerContext ctx, Status status) {
+        SocketAddress client = ChannelResponses.connection(ctx).remoteAddress();
+        HttpCall call = head == null || client == null
+                ? null
+                : call(ctx, head, NO_BYTES, new DiscardedResponse(client));
+        if (call != null) {
+            listener.rejected(call, status);
+        }
+    }
+
+    private void refuse(ChannelHandlerContext ctx, RejectionCounter.Reason reason, Status status) {
+        audit(ctx, status);
+        refuse(ctx, reason, HttpResponseStatus.valueOf(status.code()),
+                new String(ResultWriter.json(StatusTree.failure(status)), StandardCharsets.UTF_8));
     }
 
     private void refuseTooLarge(ChannelHandlerContext ctx) {
+        audit(ctx, TOO_LARGE);
         HttpRequest request = head;
         if (request != null && request.uri().startsWith("/api")) {
             refuse(ctx, RejectionCounter.Reason.BODY_TOO_LARGE, HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
@@ -403,10 +425,22 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
                     .closeIfUnread(ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE));
             return;
         }
+        state = State.SENDING;
+        if (listener.draining()) {
+            stopping(); // This response started before the shutdown, so it did not ask the client to reconnect.
+        }
+        // Otherwise a client that pipelines its requests could pile up their responses.
+        responses().whenRead(() -> nextRequest(ctx));
+    }
+
+    private void nextRequest(ChannelHandlerContext ctx) {
+        if (!ctx.channel().isActive()) {
+            return;
+        }
         state = State.HEAD;
         timeouts(ctx, false);
         if (listener.draining()) {
-            stopping(); // This response started before the shutdown, so it did not ask the client to reconnect.
+            stopping();
         }
         resume(ctx);
     }

@@ -1,6 +1,5 @@
 package io.myriad.apiserver.http.transport;
 
-import java.io.OutputStream;
 import java.net.SocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,7 +16,6 @@ import io.netty.handler.codec.http.HttpHeaders;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.codec.ByteArraySink;
-import io.myriad.apiserver.http.stream.NettyStream;
 import io.myriad.apiserver.http.stream.ResponseStream;
 import io.myriad.apiserver.http.stream.ResponseWriter;
 
@@ -109,21 +107,6 @@ final class InProcessResponse implements ResponseWriter, ResponseStream, InProce
     public ResponseStream stream(int code, HttpHeaders headers, long contentLength) {
         begin(code, headers);
         return this;
-    }
-
-    @Override
-    public ResponseStream webSocket(HttpHeaders headers, NettyStream.Form form) {
-        throw new IllegalStateException("WebSocket is not supported in process");
-    }
-
-    @Override
-    public ResponseStream duplexWebSocket(HttpHeaders headers, OutputStream messages) {
-        throw new IllegalStateException("WebSocket is not supported in process");
-    }
-
-    @Override
-    public ResponseStream tunnel(HttpHeaders headers, OutputStream server) {
-        throw new IllegalStateException("tunnels are not supported in process");
     }
 
     private void begin(int code, HttpHeaders headers) {

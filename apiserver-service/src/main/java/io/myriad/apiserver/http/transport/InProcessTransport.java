@@ -10,9 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.netty.handler.codec.http.HttpHeaders;
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.api.value.Url;
 import io.myriad.apiserver.http.call.HttpCall;
-import io.myriad.apiserver.http.call.QueryParameters;
 
 /**
  * Sends requests from clients in the same JVM to a listener without a socket. They pass the same handler as all
@@ -73,19 +71,15 @@ public final class InProcessTransport {
         if (listener == null || listener.draining()) {
             return null;
         }
-        int question = target.indexOf('?');
-        String path = Url.unescape(question < 0 ? target : target.substring(0, question), false);
-        if (path == null || !path.startsWith("/")) {
-            throw new IllegalArgumentException("not a path: " + target);
-        }
         InProcessResponse answer = new InProcessResponse(listener,
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
                 receiver);
+        HttpCall call = RequestTargets.call(method, target, headers, body, certificates, answer);
+        if (call == null) {
+            throw new IllegalArgumentException("not a path: " + target);
+        }
         listener.remember(answer);
-        listener.dispatch(new HttpCall(method, target, path,
-                question < 0 ? QueryParameters.NONE : QueryParameters.parse(target.substring(question + 1)), headers,
-                body,
-                certificates, answer));
+        listener.dispatch(call);
         return answer;
     }
 }

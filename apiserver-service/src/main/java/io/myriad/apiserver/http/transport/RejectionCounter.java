@@ -37,7 +37,7 @@ public final class RejectionCounter {
         PROTOCOL,
         /** The client did not answer a keep-alive ping. */
         SILENCE,
-        /** The client did not read the end of its response in time. */
+        /** The client did not read its response in time. */
         NOT_TAKEN;
 
         /** Returns the metric label value. */

@@ -6,7 +6,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
-import io.netty.buffer.Unpooled;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.netty.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.ByteArraySink;
 import io.myriad.apiserver.flowcontrol.Flow;
+import io.myriad.apiserver.http.stream.ResponseMemory;
 import io.myriad.apiserver.http.stream.ResponseStream;
 import io.myriad.apiserver.storage.WatchCursor;
 import io.myriad.apiserver.storage.WatchCursor.Event;
@@ -61,7 +61,9 @@ public final class WatchResponse implements WatchLoops.Task {
     private final WatchCursor cursor;
     private final BiConsumer<Event, ByteArraySink> frames;
     private final ResponseStream stream;
+    private final ResponseMemory memory;
     private final WatchLoops loops;
+    private final Runnable reschedule;
     private final boolean bookmarks;
     private final RandomGenerator random;
     private final Runnable ended;
@@ -82,14 +84,16 @@ public final class WatchResponse implements WatchLoops.Task {
      * @param seats released when the watch first has to wait
      */
     public WatchResponse(WatchCursor cursor, BiConsumer<Event, ByteArraySink> frames, ResponseStream stream,
-            WatchLoops loops,
+            ResponseMemory memory, WatchLoops loops,
             boolean bookmarks, boolean blockingEvents, RandomGenerator random, Flow.@Nullable Seats seats,
             Runnable ended) {
         this.blockingEvents = blockingEvents;
         this.cursor = cursor;
         this.frames = frames;
         this.stream = stream;
+        this.memory = memory;
         this.loops = loops;
+        this.reschedule = () -> loops.schedule(this);
         this.bookmarks = bookmarks;
         this.random = random;
         this.seats = seats;
@@ -106,7 +110,7 @@ public final class WatchResponse implements WatchLoops.Task {
 
     /** Starts serving; the watch ends after {@code timeoutMillis}. */
     public void start(long timeoutMillis) {
-        stream.onWritable(() -> loops.schedule(this));
+        stream.onWritable(reschedule);
         stream.onClosed(this::close);
         stream.loop().execute(() -> {
             if (state == State.CLOSED) {
@@ -184,9 +188,11 @@ public final class WatchResponse implements WatchLoops.Task {
 
     /** Whether the watch may write now. If not, it is rescheduled when it may. */
     private boolean hasRoom() {
-        throttled = unsentBytes.get() > 0 && UnsentBytes.ofThisLoop().exceedsLimit();
+        boolean crowded = UnsentBytes.ofThisLoop().exceedsLimit();
+        throttled = unsentBytes.get() > 0 && crowded;
         // Check again: if everything was sent just before throttled was set, nothing would reschedule the watch.
-        return (!throttled || unsentBytes.get() == 0) && stream.writable();
+        return (!throttled || unsentBytes.get() == 0) && stream.writable()
+                && (!crowded || memory.hasRoom(reschedule));
     }
 
     /** Releases the flow control seats once the watch has to wait for events or for its client. */
@@ -210,7 +216,7 @@ public final class WatchResponse implements WatchLoops.Task {
             encoder = Encoder.BUSY_AND_RESCHEDULED;
             return;
         }
-        if (!stream.writable()) {
+        if (!hasRoom()) {
             releaseSeats();
             if (state == State.FINISHING) {
                 end();
@@ -254,7 +260,7 @@ public final class WatchResponse implements WatchLoops.Task {
             return;
         }
         if (frame.size() > 0) {
-            stream.write(Unpooled.wrappedBuffer(frame.array(), 0, frame.size()));
+            send(frame);
             stream.flush();
         }
         if (last || state == State.FINISHING) {
@@ -269,15 +275,21 @@ public final class WatchResponse implements WatchLoops.Task {
     private void send(ByteArraySink piece) {
         int length = piece.size();
         UnsentBytes all = UnsentBytes.ofThisLoop();
+        // Up to their loop's limit, watches are not charged, and may wait for their clients until they end.
+        Runnable release = all.exceedsLimit() ? memory.take(length) : null;
         all.add(length);
         unsentBytes.addAndGet(length);
-        stream.write(stream.copy(piece), () -> {
+        Runnable sent = () -> {
+            if (release != null) {
+                release.run();
+            }
             all.add(-length);
             unsentBytes.addAndGet(-length);
             if (throttled) {
                 loops.schedule(this);
             }
-        });
+        };
+        stream.write(stream.copy(piece), release == null ? sent : stream.closeIfUnread(sent));
     }
 
     private void writeBookmark() {

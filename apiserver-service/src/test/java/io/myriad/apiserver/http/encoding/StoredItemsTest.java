@@ -16,6 +16,7 @@ import io.myriad.apiserver.http.stream.ChunkedBody;
 import io.myriad.apiserver.http.stream.ChunkedBody.ClientGoneException;
 import io.myriad.apiserver.http.stream.FramedChunk;
 import io.myriad.apiserver.http.stream.ReadyStream;
+import io.myriad.apiserver.http.stream.ResponseMemory;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.testing.Await;
 
@@ -48,7 +49,7 @@ class StoredItemsTest {
         StoredItems.write(items, expected);
         expected.write(8);
 
-        ChunkedBody body = new ChunkedBody(new Client());
+        ChunkedBody body = new ChunkedBody(new Client(), ResponseMemory.UNLIMITED);
         body.write(7);
         StoredItems.send(items, body);
         body.write(8);
@@ -61,7 +62,7 @@ class StoredItemsTest {
     @Test
     void freesItsMemoryWhenTheClientLeaves() {
         leavesAfter = 5;
-        ChunkedBody body = new ChunkedBody(new Client());
+        ChunkedBody body = new ChunkedBody(new Client(), ResponseMemory.UNLIMITED);
         assertThatThrownBy(() -> StoredItems.send(items(2_000), body)).isInstanceOf(ClientGoneException.class);
         body.abort();
         Await.until("other threads have freed theirs", () -> chunks.get() == 0);

@@ -84,21 +84,25 @@ abstract class NarrowServer {
     }
 
     HttpListener start(Times times) throws IOException {
-        HttpListener listener = HttpListener.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                () -> serverTls, limits(times), new CallHandler() {
-                    @Override
-                    public void handle(HttpCall call) {
-                        answer(call);
-                    }
+        return start(times, new CallHandler() {
+            @Override
+            public void handle(HttpCall call) {
+                answer(call);
+            }
 
-                    @Override
-                    public String caller(HttpCall head) {
-                        if (head.header("X-Caller").equals("nobody")) {
-                            throw new StatusException(Status.of(StatusReason.UNAUTHORIZED, "Unauthorized"));
-                        }
-                        return "of " + head.header("X-Caller");
-                    }
-                }, InstantSource.system());
+            @Override
+            public String caller(HttpCall head) {
+                if (head.header("X-Caller").equals("nobody")) {
+                    throw new StatusException(Status.of(StatusReason.UNAUTHORIZED, "Unauthorized"));
+                }
+                return "of " + head.header("X-Caller");
+            }
+        });
+    }
+
+    HttpListener start(Times times, CallHandler handler) throws IOException {
+        HttpListener listener = HttpListener.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                () -> serverTls, limits(times), handler, InstantSource.system());
         started = listener;
         return listener;
     }
@@ -115,7 +119,7 @@ abstract class NarrowServer {
             }
             case "/large" -> call.respond(200, new byte[32 << 20]);
             case "/long" -> {
-                ChunkedBody body = new ChunkedBody(call.stream(200, LONG.length));
+                ChunkedBody body = new ChunkedBody(call.stream(200, LONG.length), call.memory());
                 body.write(LONG[0]);
                 body.write(LONG, 1, LONG.length - 1);
                 body.end();

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import io.myriad.apiserver.http.stream.ReadyStream;
+import io.myriad.apiserver.http.stream.ResponseMemory;
 import io.myriad.apiserver.http.stream.ResponseStream;
 import io.myriad.apiserver.storage.WatchCursor;
 import io.myriad.testing.Await;
@@ -43,7 +44,8 @@ class WatchResponseTest {
         loop.execute(() -> await(held));
         loops.schedule(new OtherTurn(stream));
         loop.execute(() -> sent.add("head"));
-        new WatchResponse(new Events(1), (event, out) -> out.write('x'), stream, loops, false, false, new Random(1),
+        new WatchResponse(new Events(1), (event, out) -> out.write('x'), stream, ResponseMemory.UNLIMITED, loops, false,
+                false, new Random(1),
                 null,
                 () -> {})
                 .start(MINUTE_MILLIS);
@@ -65,6 +67,7 @@ class WatchResponseTest {
         };
         byte[] quarter = new byte[256 << 10];
         new WatchResponse(new Events(100), (event, out) -> out.write(quarter, 0, quarter.length), stream,
+                ResponseMemory.UNLIMITED,
                 new WatchLoops(), false, false, new Random(1), null, () -> {}).start(MINUTE_MILLIS);
         awaitIdle(32);
         loop.execute(() -> untaken.remove().run());
@@ -81,7 +84,8 @@ class WatchResponseTest {
                 super.write(data);
             }
         };
-        new WatchResponse(new Events(3), (event, out) -> out.write('x'), stream, new WatchLoops(), false, false,
+        new WatchResponse(new Events(3), (event, out) -> out.write('x'), stream, ResponseMemory.UNLIMITED,
+                new WatchLoops(), false, false,
                 new Random(1), null, () -> {}).start(MINUTE_MILLIS);
         awaitIdle(1);
         assertThat(lengths).containsExactly(3);
