@@ -183,6 +183,26 @@ class BadClientsTest {
     }
 
     @Test
+    void unreadPagesDoNotPileUp() throws Exception {
+        GrpcEndpoint endpoint = start(patient());
+        byte[] request = "GET /metrics HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+        try (Socket unread = connect(port(endpoint), "")) {
+            await("the connection is closed", () -> {
+                try {
+                    for (int i = 0; i < 20; i++) {
+                        unread.getOutputStream().write(request);
+                    }
+                    return false;
+                } catch (SocketException closed) {
+                    return true;
+                }
+            });
+        }
+        assertThat(refused("timeout")).isZero();
+        assertServes(endpoint);
+    }
+
+    @Test
     void headsOfPagesAreBounded() throws Exception {
         GrpcEndpoint endpoint = start(patient());
         try (Socket large = connect(port(endpoint), "GET /health HTTP/1.1\r\n")) {

@@ -29,8 +29,9 @@ public final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRe
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, FullHttpRequest request) {
-        if (busy || request.decoderResult().isFailure()) {
-            ctx.close(); // pipelining is not supported
+        // Pipelining is not supported, nor a request before the last response has been read.
+        if (busy || !ctx.channel().isWritable() || request.decoderResult().isFailure()) {
+            ctx.close();
             return;
         }
         busy = true;

@@ -3,6 +3,7 @@ package io.myriad.control.serving;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -30,6 +31,7 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
+import io.netty.handler.timeout.WriteTimeoutHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +47,10 @@ public final class SecurePort implements AutoCloseable {
     private static final int BODY_BYTES_MAX = 64 << 10;
     /** The idle timeout of a connection. */
     private static final int IDLE_SECONDS = 90;
+    /** How long a write waits for a client that does not read. */
+    private static final Duration WRITE_TIMEOUT = Duration.ofMinutes(1);
 
+    private final Duration writeTimeout;
     private final EventLoopGroup loops;
     private final ExecutorService threads;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -60,6 +65,11 @@ public final class SecurePort implements AutoCloseable {
      * @param eventLoops the number of I/O threads
      */
     public SecurePort(String name, int eventLoops) {
+        this(name, eventLoops, WRITE_TIMEOUT);
+    }
+
+    SecurePort(String name, int eventLoops, Duration writeTimeout) {
+        this.writeTimeout = writeTimeout;
         this.loops = new MultiThreadIoEventLoopGroup(eventLoops, new DefaultThreadFactory(name + "-io", true),
                 NioIoHandler.newFactory());
         this.threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name(name + "-call-", 0).factory());
@@ -110,7 +120,8 @@ public final class SecurePort implements AutoCloseable {
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setWantClientAuth(wantsCertificates);
         engine.setSSLParameters(parameters);
-        channel.pipeline().addLast(new SslHandler(engine), new IdleStateHandler(0, 0, IDLE_SECONDS));
+        channel.pipeline().addLast(new SslHandler(engine), new IdleStateHandler(0, 0, IDLE_SECONDS),
+                new WriteTimeoutHandler(writeTimeout.toMillis(), TimeUnit.MILLISECONDS));
         serveHttp(channel.pipeline(), handler, threads);
     }
 

@@ -242,8 +242,8 @@ final class HttpEndpoint {
                 send(context, false, new Content(TEXT, "400 Bad Request\n"), HttpResponseStatus.BAD_REQUEST);
                 return;
             }
-            if (busy) {
-                // HTTP pipelining is not supported; clients of the gateway do not use it.
+            if (busy || !context.channel().isWritable()) {
+                // A client that pipelines its requests must not start a second call, nor pile up unread responses.
                 context.close();
                 return;
             }
