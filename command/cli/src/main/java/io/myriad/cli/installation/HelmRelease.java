@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -188,15 +189,18 @@ public final class HelmRelease extends ContainerInstallation {
         progress.step("Replacing the keys", step -> {
             CronJob renewal = host.call("read CronJob " + name,
                     client -> client.batch().v1().cronjobs().withName(name).require());
-            Job job = new JobBuilder().withNewMetadata().withGenerateName(name + "-").withNamespace(host.namespace())
+            // Not generateName: fabric8 repeats a request that may have been stored, which would start two Jobs.
+            String jobName = name + "-" + Long.toString(Instant.now().getEpochSecond(), Character.MAX_RADIX);
+            Job job = new JobBuilder().withNewMetadata().withName(jobName).withNamespace(host.namespace())
                     .endMetadata().withSpec(renewal.getSpec().getJobTemplate().getSpec()).build();
             job.addOwnerReference(renewal);
             // Between the next two changes, the certificates do not match their CAs.
             host.call("create a Job", client -> client.resource(job).dryRun().create());
             new SecretFiles(host, name).update(keys.directory(), keys.keyFiles());
             try {
-                return host.call("issue certificates", client -> client.resource(client.resource(job).create())
-                        .waitUntilCondition(HelmRelease::isComplete, limit.toSeconds(), TimeUnit.SECONDS));
+                return host.call("issue certificates",
+                        client -> client.resource(client.resource(job).createOr(existing -> job))
+                                .waitUntilCondition(HelmRelease::isComplete, limit.toSeconds(), TimeUnit.SECONDS));
             } catch (IOException e) {
                 throw new UserError(e.getMessage() + "; to finish the restore, run a Job of CronJob " + name
                         + ", and then delete the release's pods", e);
