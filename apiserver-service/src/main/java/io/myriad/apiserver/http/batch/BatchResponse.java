@@ -34,6 +34,7 @@ final class BatchResponse {
     /** @param release releases the memory that is charged for the result */
     private record Unsent(BatchedResult result, Runnable release) {}
 
+    @SuppressWarnings("ArrayRecordComponent") // the bytes are only passed on, never compared
     private record Part(byte[] bytes, Runnable release) {}
 
     private final HttpCall batch;
