@@ -73,7 +73,7 @@ class LostWritesTest {
      * @param kubectl the arguments with which kubectl sends it; {@code FILE} has the body
      * @param appliedOnce tests the list of the objects that have the test's label
      */
-    private record Write(String kind, String method, String path, String type, String body, String kubectl,
+    record Write(String kind, String method, String path, String type, String body, String kubectl,
             Predicate<JsonNode> appliedOnce) {
 
         String collection() {

@@ -19,7 +19,6 @@ public final class ResponseMemory {
     private static final int SMALL_BYTES = 64 << 10;
     /** The longest wait for room of a request that has no deadline. */
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
-    private static final Runnable NOTHING = () -> {};
 
     private final @Nullable ResponseBudget budget;
     private final String user;
@@ -83,7 +82,7 @@ public final class ResponseMemory {
      */
     Runnable awaitChunk(int bytes) {
         if (budget == null || reservation != null) {
-            return NOTHING;
+            return () -> {};
         }
         ResponseBudget.Hold hold = budget.await(user, bytes, MAX_WAIT, onWait);
         if (hold == null) {
@@ -111,7 +110,7 @@ public final class ResponseMemory {
 
     /** Charges a write of a watch without waiting, and returns the action that releases it. Thread-safe. */
     public Runnable take(int bytes) {
-        return budget == null ? NOTHING : budget.take(user, bytes)::release;
+        return budget == null ? () -> {} : budget.take(user, bytes)::release;
     }
 
     /** Reports that the request waits for a slow client. */
