@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -21,7 +22,7 @@ import io.myriad.apiserver.registry.WriteHooks;
 
 /**
  * Allocates the cluster IPs and node ports of Services when they are written, and releases those that are no longer
- * used. Allocations for failed writes are released at once.
+ * used. Allocations for writes that were not stored are released at once.
  */
 public final class ServiceAllocation implements WriteHooks {
     private static final GroupVersionKind SERVICE = new GroupVersionKind("", "v1", "Service");
@@ -46,7 +47,28 @@ public final class ServiceAllocation implements WriteHooks {
             undo.forEach(Runnable::run);
             throw e;
         }
-        return stored -> (stored ? confirm : undo).forEach(Runnable::run);
+        return new Allocations(service.path("spec"), confirm, undo);
+    }
+
+    /** The pending allocations for a Service with this spec. */
+    private record Allocations(JsonNode spec, List<Runnable> confirm, List<Runnable> undo) implements Outcome {
+        @Override
+        public void decided(boolean stored) {
+            (stored ? confirm : undo).forEach(Runnable::run);
+        }
+
+        /** Keeps the allocations if the Service cannot be read, since two Services must never share them. */
+        @Override
+        public void unknown(Supplier<@Nullable ObjectNode> current) {
+            ObjectNode stored;
+            try {
+                stored = current.get();
+            } catch (StatusException unreachable) {
+                return;
+            }
+            decided(stored != null && clusterIps(stored.path("spec")).equals(clusterIps(spec))
+                    && nodePorts(stored.path("spec")).equals(nodePorts(spec)));
+        }
     }
 
     /** Allocates a cluster IP for each of the Service's IP families, which the strategy has defaulted and validated. */

@@ -13,6 +13,7 @@ import io.myriad.api.StatusReason;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.storage.CachedObject;
+import io.myriad.apiserver.storage.WriteFailedException;
 
 /** Creates objects. */
 final class Creator {
@@ -100,6 +101,10 @@ final class Creator {
             Result result = store(resource, object, request);
             stored = !request.dryRun();
             return result;
+        } catch (WriteFailedException e) {
+            outcome.unknown(() -> Writes.current(resource, Metadata.of(object)));
+            outcome = WriteHooks.Outcome.NOTHING;
+            throw e;
         } finally {
             outcome.decided(stored);
         }

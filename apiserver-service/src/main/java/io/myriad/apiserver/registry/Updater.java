@@ -15,6 +15,7 @@ import io.myriad.api.StatusReason;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.storage.CachedObject;
+import io.myriad.apiserver.storage.WriteFailedException;
 
 /** Updates objects: shared by PUT, PATCH and writable subresources. */
 public final class Updater {
@@ -138,6 +139,10 @@ public final class Updater {
                     resource.strategy().timeToLiveSeconds(object));
             stored = written != null;
             return written == null ? null : new Result.Stored(200, resource, written);
+        } catch (WriteFailedException e) {
+            outcome.unknown(() -> Writes.current(resource, metadata));
+            outcome = WriteHooks.Outcome.NOTHING;
+            throw e;
         } finally {
             outcome.decided(stored);
         }

@@ -1,6 +1,7 @@
 package io.myriad.apiserver.registry;
 
 import java.util.List;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,6 +23,15 @@ public interface WriteHooks {
 
         /** @param stored whether the object was stored */
         void decided(boolean stored);
+
+        /**
+         * Called instead of {@link #decided} if the store has failed, so that the object may be stored or not.
+         *
+         * @param current reads the object, or returns null if there is none; throws a StatusException if that fails too
+         */
+        default void unknown(Supplier<@Nullable ObjectNode> current) {
+            decided(false);
+        }
     }
 
     /**

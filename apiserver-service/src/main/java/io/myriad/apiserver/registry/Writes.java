@@ -23,6 +23,7 @@ import io.myriad.api.value.Uuids;
 import io.myriad.api.version.Features;
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.admission.AdmissionPlugin;
+import io.myriad.apiserver.storage.CachedObject;
 
 /** The dependencies and common steps of all writes: clock, randomness, admission, and managed fields. */
 public final class Writes {
@@ -224,5 +225,11 @@ public final class Writes {
             }
         }
         return false;
+    }
+
+    /** Reads the latest stored version of an object, or returns null if there is none. */
+    static @Nullable ObjectNode current(ServedResource resource, Metadata metadata) {
+        CachedObject stored = resource.storage().get(metadata.namespace(), metadata.name(), "");
+        return stored == null ? null : resource.form().decode(stored);
     }
 }

@@ -250,6 +250,28 @@ class LostWritesTest {
     }
 
     @Test
+    void aStoredServiceKeepsItsAddressAndNodePort() throws Exception {
+        String services = "/api/v1/namespaces/default/services";
+        String service = """
+                {"metadata": {"name": "%s"}, "spec": {"type": "NodePort", "clusterIP": "%s", "ports": [{"port": 80, "nodePort": %d}]}}""";
+        items(services);
+        CompletableFuture<Void> lost = relay.loseResponseTo("/default/lost-service");
+
+        assertThat(post(services, service.formatted("lost-service", "10.0.9.1", 30_001))).isEqualTo(STATUS);
+
+        assertThat(lost).isCompleted();
+        assertThat(items(services).toString()).contains("lost-service");
+        assertThat(post(services, service.formatted("a", "10.0.9.1", 30_002))).contains("IP is already allocated");
+        assertThat(post(services, service.formatted("b", "10.0.9.2", 30_001))).contains("port is already allocated");
+    }
+
+    private String post(String collection, String body) throws Exception {
+        return new String(
+                server.client().send("POST", collection, Map.of("Content-Type", JSON), body.getBytes(UTF_8)).body(),
+                UTF_8);
+    }
+
+    @Test
     void aComponentRepeatsNoWriteOfItsBatches() throws Exception {
         List<String> pods = IntStream.range(100, 200).mapToObj(i -> "batched-" + i).toList();
         for (String name : pods) {
