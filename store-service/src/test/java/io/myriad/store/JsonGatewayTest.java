@@ -3,6 +3,7 @@ package io.myriad.store;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStreamReader;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+
+import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -66,6 +69,27 @@ final class JsonGatewayTest {
         assertThat(response.body().replaceAll(HEADER + ",?", "")).as(path + " " + body).isEqualTo(expected);
         assertThat(response.statusCode()).as(path + " " + body).isEqualTo(status);
         assertThat(response.headers().firstValue("content-type")).contains("application/json");
+    }
+
+    @Test
+    void aWatchThatIsNotReadFallsBehindAlone() throws Exception {
+        String request = "{\"create_request\":{\"key\":\"" + base64("unread") + "\"}}";
+        try (Socket unread = new Socket()) {
+            unread.setReceiveBufferSize(4096);
+            unread.setSoTimeout(60_000);
+            unread.connect(new InetSocketAddress("127.0.0.1", store.port()));
+            unread.getOutputStream()
+                    .write(("POST /v3/watch HTTP/1.1\r\nContent-Length: " + request.length() + "\r\n\r\n"
+                            + request).getBytes(StandardCharsets.UTF_8));
+            assertThat(unread.getInputStream().read()).isEqualTo('H');
+
+            for (int i = 0; i < 24; i++) {
+                store.kv().put(Requests.put("unread", "x".repeat(1 << 20)));
+            }
+
+            Await.until("the events stay in the store's history", () -> store.member().watches().slowWatchers() == 1);
+            assertThat(post("kv/put", "{\"key\":\"" + base64("other") + "\"}").statusCode()).isEqualTo(200);
+        }
     }
 
     @Test
