@@ -1,6 +1,7 @@
 package io.myriad.certificates;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -19,6 +20,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
+import io.netty.handler.ssl.SslContextBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +63,17 @@ public final class TrustedAuthorities extends X509ExtendedTrustManager {
      */
     public static TrustedAuthorities read(@Nullable Path file) throws IOException {
         return file == null ? SYSTEM : of(PemKeys.readCertificates(file));
+    }
+
+    /** Returns a customizer of Netty's TLS contexts that does {@link #read} for each of them. */
+    public static Consumer<SslContextBuilder> reader(@Nullable Path file) {
+        return context -> {
+            try {
+                context.trustManager(read(file));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
     }
 
     /** Trusts the system's CAs. They are loaded for the first handshake. */

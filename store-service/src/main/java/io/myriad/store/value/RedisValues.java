@@ -1,7 +1,6 @@
 package io.myriad.store.value;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -174,13 +173,8 @@ public final class RedisValues implements ExternalValues {
 
     private static ClientOptions clientOptions(ValueStoreOptions options, RedisTimeouts timeouts) {
         // Lettuce builds the TLS context for each connection, so a replaced file takes effect.
-        SslOptions.Builder tls = SslOptions.builder().jdkSslProvider().sslContext(context -> {
-            try {
-                context.trustManager(TrustedAuthorities.read(options.authorities()));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        SslOptions.Builder tls = SslOptions.builder().jdkSslProvider()
+                .sslContext(TrustedAuthorities.reader(options.authorities()));
         Path certificate = options.certificate();
         Path key = options.key();
         if (certificate != null && key != null) {
