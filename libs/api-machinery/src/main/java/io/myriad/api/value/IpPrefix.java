@@ -1,7 +1,6 @@
 package io.myriad.api.value;
 
 import java.math.BigInteger;
-import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.regex.Pattern;
 
@@ -28,8 +27,10 @@ public record IpPrefix(InetAddress address, int length) {
     public static @Nullable IpPrefix tryParseLegacy(String text) {
         String plain = IpAddresses.withoutLeadingZeros(text);
         int slash = plain.indexOf('/');
-        if (slash < 0 || plain.indexOf(':') < 0
-                || !(IpAddresses.tryParse(plain.substring(0, slash)) instanceof Inet4Address mapped)) {
+        InetAddress mapped = slash < 0 || plain.indexOf(':') < 0
+                ? null
+                : IpAddresses.tryParse(plain.substring(0, slash));
+        if (mapped == null || mapped.getAddress().length != Integer.BYTES) {
             return tryParse(plain);
         }
         IpPrefix zeros = tryParse("::" + plain.substring(slash));
