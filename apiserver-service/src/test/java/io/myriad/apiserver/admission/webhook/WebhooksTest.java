@@ -264,7 +264,7 @@ class WebhooksTest {
             String misnamed = "{\"url\":\"https://127.0.0.1:" + other.port() + "/\",\"caBundle\":\""
                     + other.authorities() + "\"}";
             assertThatThrownBy(() -> validate(configuration(misnamed, "")))
-                    .hasMessageContaining("certificate is not valid for 127.0.0.1");
+                    .hasMessageContaining("x509: cannot validate certificate for 127.0.0.1");
             assertThat(other.requests()).isEmpty();
         }
     }

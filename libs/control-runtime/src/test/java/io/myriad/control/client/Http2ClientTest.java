@@ -277,7 +277,7 @@ class Http2ClientTest {
         try (ScriptedHttp2Server server = server("127.0.0.2", 100);
                 ApiClient client = client(options(server.uri()).withRetriesMax(0))) {
             assertThatThrownBy(() -> ApiClient.await(get(client, "/"))).isInstanceOf(TransportException.class)
-                    .hasMessageContaining("127.0.0.1 found");
+                    .hasMessageContaining("x509: certificate is valid for 127.0.0.2, not 127.0.0.1");
             assertThat(server.idle()).isTrue();
         }
     }
