@@ -43,7 +43,7 @@
     <module>dashboard-service</module>
     <module>command/importer</module>
     <module>command/what-if</module>
-    <module>test-kit/cluster</module>
+    <module>libs/throwaway-cluster</module>
     <module>command/check-operator</module>
     <module>command/bench</module>
     <module>command/cli</module>
@@ -267,7 +267,7 @@
       </dependency>
       <dependency>
         <groupId>io.myriad</groupId>
-        <artifactId>test-cluster</artifactId>
+        <artifactId>throwaway-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -71,8 +71,7 @@ is_current() {
   find_build || return 1
   # A directory is newer when something in it was added, removed or renamed.
   [ -z "$(find "$root/pom.xml" "$root/.mvn" "$root"/*/pom.xml "$root"/*/src/main "$root"/libs/*/pom.xml "$root"/libs/*/src/main \
-    "$root"/command/*/pom.xml "$root"/command/*/src/main "$root/test-kit/cluster/pom.xml" "$root/test-kit/cluster/src/main" \
-    "$root/dist/build.sh" -newer "$stamp" 2> /dev/null | head -n 1)" ]
+    "$root"/command/*/pom.xml "$root"/command/*/src/main "$root/dist/build.sh" -newer "$stamp" 2> /dev/null | head -n 1)" ]
 }
 
 # is_recorded: whether the caches of the build were recorded by this JDK, with as many pods as usual or as requested.
@@ -104,7 +103,7 @@ require_writable() {
     { mkdir -p "$directory" && [ -w "$directory" ]; } 2> /dev/null \
       || fail "cannot write to $directory, where builds are made. Change its owner, or use a copy of the checkout (MYRIAD_CACHE sets where builds are kept)"
   done
-  for target in "$root"/target "$root"/*/target "$root"/libs/*/target "$root"/command/*/target "$root/test-kit/cluster/target"; do
+  for target in "$root"/target "$root"/*/target "$root"/libs/*/target "$root"/command/*/target; do
     [ ! -d "$target" ] || [ -w "$target" ] || fail "cannot write to $target, which another user may have built. Change its owner, or remove it"
   done
 }

@@ -13,7 +13,7 @@
   <dependencies>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>test-cluster</artifactId>
+      <artifactId>throwaway-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>test-cluster</artifactId>
+      <artifactId>throwaway-cluster</artifactId>
     </dependency>
     <!-- The library starts its main class from the same installation. -->
     <dependency>

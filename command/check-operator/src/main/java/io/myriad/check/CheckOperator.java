@@ -36,9 +36,9 @@ import io.myriad.process.ParentProcess;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.Terminal;
 import io.myriad.terminal.UserError;
-import io.myriad.testcluster.ClusterOptions;
-import io.myriad.testcluster.ControlPlane;
-import io.myriad.testcluster.Manifest;
+import io.myriad.throwaway.ClusterOptions;
+import io.myriad.throwaway.ControlPlane;
+import io.myriad.throwaway.Manifest;
 
 /** Usage: {@code CheckOperator DIRECTORY}. Answers the request in that directory, with a cluster in this process. */
 public final class CheckOperator {

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 
 import io.myriad.check.model.ObjectKey;
 import io.myriad.check.model.Snapshot;
-import io.myriad.testcluster.Manifest;
-import io.myriad.testcluster.SourceFile;
+import io.myriad.throwaway.Manifest;
+import io.myriad.throwaway.SourceFile;
 
 /** Objects for tests. */
 public final class Yaml {

@@ -9,7 +9,7 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.registry.Updater;
-import io.myriad.testcluster.Undo;
+import io.myriad.throwaway.Undo;
 
 /** The pending conflicts. Each rejects one update or patch, the oldest first. */
 final class Conflicts {

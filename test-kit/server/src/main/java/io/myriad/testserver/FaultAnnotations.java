@@ -13,7 +13,7 @@ import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
-import io.myriad.testcluster.Installer;
+import io.myriad.throwaway.Installer;
 
 /**
  * Sets the annotations of a fault on an object, and later restores the object's own. Those are saved in a further

@@ -18,7 +18,7 @@ import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Discovery;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
-import io.myriad.testcluster.Manifest;
+import io.myriad.throwaway.Manifest;
 
 /** Describes a namespace to the reader of a failed test: objects, events and rejected requests. */
 record NamespaceReport(ApiClient client, RequestLog requests) {

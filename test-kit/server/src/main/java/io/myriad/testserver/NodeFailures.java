@@ -13,7 +13,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.local.client.NodeOutages;
 import io.myriad.model.simulation.NodeOutage;
-import io.myriad.testcluster.Undo;
+import io.myriad.throwaway.Undo;
 
 /** Makes nodes fail. Of the faults that have selected a node, the latest applies. */
 final class NodeFailures {

@@ -22,14 +22,14 @@ import io.myriad.local.cluster.Pki;
 import io.myriad.model.pool.NodeSizes;
 import io.myriad.model.simulation.NodeOutage;
 import io.myriad.terminal.UserError;
-import io.myriad.testcluster.ClusterOptions;
-import io.myriad.testcluster.ControlPlane;
-import io.myriad.testcluster.Installer;
-import io.myriad.testcluster.Manifest;
-import io.myriad.testcluster.Namespaces;
-import io.myriad.testcluster.SourceFile;
-import io.myriad.testcluster.Undo;
-import io.myriad.testcluster.WebhookManifests;
+import io.myriad.throwaway.ClusterOptions;
+import io.myriad.throwaway.ControlPlane;
+import io.myriad.throwaway.Installer;
+import io.myriad.throwaway.Manifest;
+import io.myriad.throwaway.Namespaces;
+import io.myriad.throwaway.SourceFile;
+import io.myriad.throwaway.Undo;
+import io.myriad.throwaway.WebhookManifests;
 
 /**
  * The operations of the test library. The parameter {@code namespace} limits one to a namespace. One that has to be

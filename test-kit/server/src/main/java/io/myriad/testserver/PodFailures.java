@@ -11,7 +11,7 @@ import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
-import io.myriad.testcluster.Undo;
+import io.myriad.throwaway.Undo;
 
 /**
  * Makes present and future pods fail by annotating them. A new pod is annotated before the scheduler binds it, so its

@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.terminal.UserError;
-import io.myriad.testcluster.Manifest;
+import io.myriad.throwaway.Manifest;
 
 /** Adapts an operator's RBAC manifests to a test's namespace, so that tests share no roles or bindings. */
 final class RbacManifests {

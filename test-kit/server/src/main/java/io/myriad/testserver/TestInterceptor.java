@@ -7,8 +7,8 @@ import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.apiserver.storage.WatchCursor;
-import io.myriad.testcluster.OpenWatches;
-import io.myriad.testcluster.Outages;
+import io.myriad.throwaway.OpenWatches;
+import io.myriad.throwaway.Outages;
 
 /** Records and disturbs the requests of tests. Controllers, scheduler and nodes call in process, and are exempt. */
 final class TestInterceptor implements RequestInterceptor {

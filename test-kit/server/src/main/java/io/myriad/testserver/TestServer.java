@@ -16,7 +16,7 @@ import io.myriad.apiserver.http.call.QueryParameters;
 import io.myriad.files.FileErrors;
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.terminal.UserError;
-import io.myriad.testcluster.ControlPlane;
+import io.myriad.throwaway.ControlPlane;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

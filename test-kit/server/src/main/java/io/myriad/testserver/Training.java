@@ -13,8 +13,8 @@ import java.util.List;
 
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.Pki;
-import io.myriad.testcluster.Await;
-import io.myriad.testcluster.ControlPlane;
+import io.myriad.throwaway.Await;
+import io.myriad.throwaway.ControlPlane;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -15,10 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.myriad.apiserver.http.call.QueryParameters;
-import io.myriad.testcluster.ClusterOptions;
-import io.myriad.testcluster.Manifest;
-import io.myriad.testcluster.Namespaces;
-import io.myriad.testcluster.SourceFile;
+import io.myriad.throwaway.ClusterOptions;
+import io.myriad.throwaway.Manifest;
+import io.myriad.throwaway.Namespaces;
+import io.myriad.throwaway.SourceFile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

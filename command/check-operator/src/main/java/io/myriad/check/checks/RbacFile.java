@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.output.YamlText;
 import io.myriad.check.model.Grant;
-import io.myriad.testcluster.Manifest;
+import io.myriad.throwaway.Manifest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

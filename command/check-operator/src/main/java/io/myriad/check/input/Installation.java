@@ -17,8 +17,8 @@ import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Quantity;
 import io.myriad.check.model.Grant;
 import io.myriad.terminal.UserError;
-import io.myriad.testcluster.Manifest;
-import io.myriad.testcluster.WebhookManifests;
+import io.myriad.throwaway.Manifest;
+import io.myriad.throwaway.WebhookManifests;
 
 /**
  * The operator's manifests, and what they say about its process.

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.myriad.terminal.UserError;
-import io.myriad.testcluster.Manifest;
-import io.myriad.testcluster.SourceFile;
+import io.myriad.throwaway.Manifest;
+import io.myriad.throwaway.SourceFile;
 
 /** Reads the manifests that the user names: files, directories with their subdirectories, and Kustomize projects. */
 public final class ManifestFiles {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 import io.myriad.terminal.UserError;
-import io.myriad.testcluster.Manifest;
+import io.myriad.throwaway.Manifest;
 
 /**
  * The objects that the operator is to reconcile.

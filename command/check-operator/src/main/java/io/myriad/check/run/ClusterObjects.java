@@ -26,7 +26,7 @@ import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.terminal.UserError;
-import io.myriad.testcluster.Await;
+import io.myriad.throwaway.Await;
 
 /** Reads what has changed in the cluster since the installation, and reverts it. */
 final class ClusterObjects {

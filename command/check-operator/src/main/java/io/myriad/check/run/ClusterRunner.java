@@ -25,11 +25,11 @@ import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.Pki;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
-import io.myriad.testcluster.Await;
-import io.myriad.testcluster.ControlPlane;
-import io.myriad.testcluster.Installer;
-import io.myriad.testcluster.Manifest;
-import io.myriad.testcluster.WebhookManifests;
+import io.myriad.throwaway.Await;
+import io.myriad.throwaway.ControlPlane;
+import io.myriad.throwaway.Installer;
+import io.myriad.throwaway.Manifest;
+import io.myriad.throwaway.WebhookManifests;
 
 /** Installs the operator's manifests in the cluster of this process, and runs the operator against it. */
 public final class ClusterRunner implements Runner {

@@ -15,7 +15,7 @@ import io.myriad.check.model.Fault;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
-import io.myriad.testcluster.Undo;
+import io.myriad.throwaway.Undo;
 
 /** Injects the fault of one run. */
 final class Injector implements Recording.Listener {

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.myriad.local.process.ProcessIdentity;
-import io.myriad.testcluster.Await;
+import io.myriad.throwaway.Await;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import io.myriad.check.input.Samples;
 import io.myriad.check.model.Fault;
 import io.myriad.check.model.Reference;
-import io.myriad.testcluster.Manifest;
+import io.myriad.throwaway.Manifest;
 
 /**
  * What one run does.

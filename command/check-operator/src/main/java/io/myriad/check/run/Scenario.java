@@ -23,8 +23,8 @@ import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.terminal.UserError;
-import io.myriad.testcluster.Installer;
-import io.myriad.testcluster.Manifest;
+import io.myriad.throwaway.Installer;
+import io.myriad.throwaway.Manifest;
 
 /** One run: starts the operator, applies the samples and their revisions, deletes them, and waits after each step. */
 final class Scenario {

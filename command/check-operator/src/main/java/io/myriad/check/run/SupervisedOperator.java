@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.control.client.DeleteOptions;
-import io.myriad.testcluster.Installer;
+import io.myriad.throwaway.Installer;
 
 /** The operator during one run. After a fault it is restarted, as a kubelet would do. */
 final class SupervisedOperator implements Injector.Target {

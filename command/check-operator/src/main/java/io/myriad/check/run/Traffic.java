@@ -15,8 +15,8 @@ import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.apiserver.storage.WatchCursor;
 import io.myriad.check.model.ObjectKey;
-import io.myriad.testcluster.OpenWatches;
-import io.myriad.testcluster.Outages;
+import io.myriad.throwaway.OpenWatches;
+import io.myriad.throwaway.Outages;
 
 /** Sees every request of the API server. Only the operator connects to its port; all other clients call in process. */
 public final class Traffic implements RequestInterceptor {

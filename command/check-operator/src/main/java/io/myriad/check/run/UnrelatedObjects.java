@@ -18,9 +18,9 @@ import io.myriad.local.client.Concurrently;
 import io.myriad.local.settings.ClusterSize;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
-import io.myriad.testcluster.Await;
-import io.myriad.testcluster.ControlPlane;
-import io.myriad.testcluster.Manifest;
+import io.myriad.throwaway.Await;
+import io.myriad.throwaway.ControlPlane;
+import io.myriad.throwaway.Manifest;
 
 /** Other people's Secrets, ConfigMaps and pods, as a large cluster has them. */
 public final class UnrelatedObjects {

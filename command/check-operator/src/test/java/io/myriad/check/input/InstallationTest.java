@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 import io.myriad.check.Yaml;
 import io.myriad.check.model.Grant;
-import io.myriad.testcluster.Manifest;
+import io.myriad.throwaway.Manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

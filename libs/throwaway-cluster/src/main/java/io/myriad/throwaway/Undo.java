@@ -1,4 +1,4 @@
-package io.myriad.testcluster;
+package io.myriad.throwaway;
 
 import java.io.IOException;
 

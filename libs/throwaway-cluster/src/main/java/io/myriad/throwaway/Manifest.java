@@ -1,4 +1,4 @@
-package io.myriad.testcluster;
+package io.myriad.throwaway;
 
 import java.util.List;
 import java.util.stream.Stream;

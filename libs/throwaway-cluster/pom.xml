@@ -7,8 +7,8 @@
     <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>test-cluster</artifactId>
-  <description>A cluster in one process, with manifests and faults for tests</description>
+  <artifactId>throwaway-cluster</artifactId>
+  <description>A temporary cluster in the caller's process, with manifests and faults</description>
 
   <dependencies>
     <dependency>

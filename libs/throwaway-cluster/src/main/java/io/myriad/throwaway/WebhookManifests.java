@@ -1,4 +1,4 @@
-package io.myriad.testcluster;
+package io.myriad.throwaway;
 
 import java.net.URI;
 import java.util.ArrayList;

@@ -3,6 +3,6 @@
  * {@code check operator} share it; no service has it on its class path.
  */
 @NullMarked
-package io.myriad.testcluster;
+package io.myriad.throwaway;
 
 import org.jspecify.annotations.NullMarked;

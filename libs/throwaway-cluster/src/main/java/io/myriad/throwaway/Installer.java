@@ -1,4 +1,4 @@
-package io.myriad.testcluster;
+package io.myriad.throwaway;
 
 import java.util.ArrayList;
 import java.util.Comparator;
