@@ -3,6 +3,7 @@ package io.myriad.local.process;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -31,14 +32,14 @@ public record ProcessIdentity(long pid, String birth) {
 
     /** Reads a PID file. Returns empty if it does not exist. The process may have exited. */
     public static Optional<ProcessIdentity> read(Path pidFile) throws IOException {
-        if (!Files.exists(pidFile)) {
-            return Optional.empty();
-        }
-        String[] words = Files.readString(pidFile).strip().split(" ", 2);
         try {
+            String[] words = Files.readString(pidFile).strip().split(" ", 2);
             return words.length == 2
                     ? Optional.of(new ProcessIdentity(Long.parseLong(words[0]), words[1]))
                     : Optional.empty();
+        } catch (NoSuchFileException e) {
+            // A supervisor removes its file when it exits, which may be at any moment.
+            return Optional.empty();
         } catch (NumberFormatException e) {
             throw new IOException(pidFile + " does not hold a pid", e);
         }

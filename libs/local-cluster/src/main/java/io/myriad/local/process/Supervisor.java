@@ -31,13 +31,14 @@ import io.myriad.files.TextFile;
  */
 public final class Supervisor {
     private static final String SCRIPT = "supervisor.sh";
+    private static final String SUPERVISOR_PID = "supervisor.pid";
     private static final String STOPPED = "stopped";
     private static final String COMMAND = ".command";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     /** The shells need no cleanup on SIGTERM, so a short grace period suffices. */
     private static final Duration SHELL_GRACE = Duration.ofSeconds(2);
     private static final Duration KILL_LIMIT = Duration.ofSeconds(10);
-    private static final Duration RESTART_LIMIT = Duration.ofSeconds(60);
+    private static final Duration START_LIMIT = Duration.ofSeconds(60);
 
     private final Path runDirectory;
     private final Path logDirectory;
@@ -107,12 +108,17 @@ public final class Supervisor {
         builder.redirectInput(new File("/dev/null"));
         builder.redirectOutput(ProcessBuilder.Redirect.appendTo(logDirectory.resolve("supervisor.log").toFile()));
         builder.redirectErrorStream(true);
-        builder.start();
+        Process launched = builder.start();
+        // Until the supervisor has written its PID file, stop() would miss it, and start() would launch another one.
+        if (!await(START_LIMIT, () -> !launched.isAlive() || Files.exists(runDirectory.resolve(SUPERVISOR_PID)))) {
+            launched.destroyForcibly();
+            throw new IOException("the supervisor did not start within " + START_LIMIT.toSeconds() + " s");
+        }
     }
 
     /** Returns the supervisor's process, if it is running. */
     public Optional<ProcessIdentity> supervisor() throws IOException {
-        return running("supervisor.pid");
+        return running(SUPERVISOR_PID);
     }
 
     /** Returns the named process, if it is running. */
@@ -200,7 +206,7 @@ public final class Supervisor {
             expectExit(name, reason);
             end(List.of(before.get()), grace);
         }
-        boolean again = await(RESTART_LIMIT, () -> {
+        boolean again = await(START_LIMIT, () -> {
             try {
                 return process(name).filter(now -> !Optional.of(now).equals(before)).isPresent();
             } catch (IOException e) {
@@ -208,7 +214,7 @@ public final class Supervisor {
             }
         });
         if (!again) {
-            throw new IOException(name + " was not restarted within " + RESTART_LIMIT.toSeconds() + " s");
+            throw new IOException(name + " was not restarted within " + START_LIMIT.toSeconds() + " s");
         }
     }
 

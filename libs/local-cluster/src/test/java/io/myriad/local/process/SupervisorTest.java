@@ -41,6 +41,17 @@ final class SupervisorTest {
     @AfterEach
     void leaveNothing() throws IOException {
         supervisor.stop(List.of(), Duration.ZERO);
+        awaitNoShell();
+    }
+
+    @Test
+    void canBeStoppedAsSoonAsItIsStarted() throws Exception {
+        supervisor.start();
+        ProcessIdentity shell = supervisor.supervisor().orElseThrow();
+
+        supervisor.stop(List.of(), GRACE);
+
+        assertThat(shell.isAlive()).isFalse();
     }
 
     @Test
@@ -112,7 +123,7 @@ final class SupervisorTest {
         assertThat(shell.isAlive()).isFalse();
         assertThat(supervisor.isAnythingAlive()).isFalse();
         assertThat(supervisor.exits()).as("an end that was asked for is none").isEmpty();
-        assertThat(shellsOf(run)).isEmpty();
+        awaitNoShell();
     }
 
     @Test
@@ -143,7 +154,7 @@ final class SupervisorTest {
         supervisor.stop(List.of(List.of("apiserver"), List.of("store")), GRACE);
 
         assertThat(List.of(store, apiserver)).noneMatch(ProcessIdentity::isAlive);
-        assertThat(shellsOf(run)).isEmpty();
+        awaitNoShell();
     }
 
     @Test
@@ -157,7 +168,7 @@ final class SupervisorTest {
         supervisor.stop(List.of(List.of("store")), GRACE);
 
         assertThat(store.isAlive()).isFalse();
-        assertThat(shellsOf(run)).isEmpty();
+        awaitNoShell();
     }
 
     @Test
@@ -309,9 +320,14 @@ final class SupervisorTest {
                 "trap 'echo " + name + " >> \"$0\"; kill $!; exit 0' TERM; echo up; sleep 300 & wait", file.toString());
     }
 
+    /** A subshell or a command such as {@code mv} outlives a killed supervisor for a moment, and may still write files. */
+    private void awaitNoShell() {
+        Await.until("no shell is left", GRACE, () -> shellsOf(run).isEmpty());
+    }
+
     private static List<String> shellsOf(Path run) {
         return ProcessHandle.allProcesses().map(ProcessHandle::info)
-                .filter(info -> info.arguments().stream().flatMap(Stream::of).anyMatch(run.toString()::equals))
+                .filter(info -> info.arguments().stream().flatMap(Stream::of).anyMatch(word -> word.startsWith(run.toString())))
                 .flatMap(info -> info.commandLine().stream()).toList();
     }
 }
