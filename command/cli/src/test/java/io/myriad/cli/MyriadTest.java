@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.Pem;
+import io.myriad.certificates.KeyPairs;
 import io.myriad.local.cluster.BootstrapObjects;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.JavaCommand;
@@ -60,6 +61,8 @@ final class MyriadTest {
             users: []
             current-context: work
             """;
+    /** Generating an RSA key takes longer than most of these tests. */
+    private static final String USER_KEY = Pem.encode(KeyPairs.generateRsa().getPrivate());
 
     @TempDir
     private Path directory;
@@ -79,6 +82,8 @@ final class MyriadTest {
         Terminal terminal = new Terminal(new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8), false,
                 false);
         session = new Session(terminal, environment, () -> java, InstantSource.system(), new Random()); // other clusters choose ports too
+        Files.createDirectory(directory.resolve("home"));
+        Pem.writeSecret(session.clusters().userKey().file(), USER_KEY);
     }
 
     @AfterEach

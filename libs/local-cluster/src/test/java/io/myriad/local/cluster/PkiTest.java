@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.myriad.certificates.KeyPairs;
 import io.myriad.certificates.Pem;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,13 +25,14 @@ final class PkiTest {
     private static final Instant NOW = Instant.parse("2026-11-24T10:00:00Z");
     private static final Pki.Request REQUEST = new Pki.Request(List.of("store-1"), List.of("apiserver", "10.1.2.3"),
             "https://127.0.0.1:6443", "myriad-test");
+    private static final KeyPair USER_KEYS = KeyPairs.generateRsa();
 
     @TempDir
     private Path directory;
 
     @Test
     void laysFilesOutAsKubeadmDoesWithSecretsForTheOwnerOnly() throws Exception {
-        ensure(NOW);
+        pki().ensure(REQUEST, InstantSource.fixed(NOW));
 
         TreeMap<String, String> modes = new TreeMap<>();
         try (Stream<Path> files = Files.walk(directory)) {
@@ -137,7 +140,8 @@ final class PkiTest {
     }
 
     private void ensure(Instant now) throws IOException {
-        pki().ensure(REQUEST, InstantSource.fixed(now));
+        pki().ensureServices(REQUEST, InstantSource.fixed(now));
+        pki().ensureUser(REQUEST, InstantSource.fixed(now), () -> USER_KEYS);
     }
 
     private Pki pki() {
