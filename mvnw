@@ -32,7 +32,7 @@
 # Myriad's addition to the wrapper: Maven itself runs on the JDK 25, even if an older java is the default.
 # On an older JDK, Surefire cannot run a module's tests in several JVMs, and every compilation starts a new javac.
 . "$(dirname "$0")/.mvn/find-jdk"
-if find_jdk; then export JAVA_HOME="$jdk"; fi
+if find_jdk; then export JAVA_HOME="$jdk"; else jdk=; fi
 
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
@@ -152,6 +152,16 @@ MAVEN_HOME="${MAVEN_USER_HOME}/wrapper/dists/${distributionUrlNameMain-}/$(hash_
 
 exec_maven() {
   unset MVNW_VERBOSE MVNW_USERNAME MVNW_PASSWORD MVNW_REPOURL || :
+  # Myriad's addition to the wrapper: a build with tests gets the builder of tools/maven-extension.
+  case " $* " in
+  *" -Dmaven.test.skip "*) ;;
+  *)
+    if [ -n "$jdk" ]; then
+      extension=$(sh "$(dirname "$0")/.mvn/build-extension" "$jdk" "$MAVEN_HOME")
+      set -- "-Dmaven.ext.class.path=$extension" --builder tests-last "$@"
+    fi
+    ;;
+  esac
   exec "$MAVEN_HOME/bin/$MVN_CMD" "$@" || die "cannot exec $MAVEN_HOME/bin/$MVN_CMD"
 }
 

@@ -52,10 +52,11 @@
     <module>test-kit/library</module>
     <module>tests/system-tests</module>
     <module>tests/benchmarks</module>
+    <module>tools/maven-extension</module>
   </modules>
 
   <properties>
-    <!-- Myriad's version. The build copies it into the chart and into docker-compose.yml. -->
+    <!-- Myriad's version. The formatter copies it into the chart and into docker-compose.yml. -->
     <revision>0.4.0</revision>
     <java.version>25</java.version>
     <!-- The output directory of each module. -->
@@ -78,14 +79,12 @@
     <exclude.clients>clients</exclude.clients>
     <exclude.operators>operators</exclude.operators>
     <excludedGroups>${exclude.peers} | ${exclude.long} | ${exclude.faults} | ${exclude.imports} | ${exclude.browser} | ${exclude.replicated} | ${exclude.packages} | ${exclude.containers} | ${exclude.examples} | ${exclude.clients} | ${exclude.operators}</excludedGroups>
-    <!-- Formats the sources; with -Dformatting=check, as in CI, unformatted code fails the build instead. -->
-    <formatting>apply</formatting>
     <!-- Services set this to false, so that `-pl SERVICE -am spring-boot:run` passes over their libraries. -->
     <spring-boot.run.skip>true</spring-boot.run.skip>
-    <!-- JVMs that share the test classes of a module whose tests often wait for processes, disks or deadlines. -->
+    <!-- JVMs that share the test classes of the API server, whose tests take longest. -->
     <test.jvms>1</test.jvms>
-    <!-- The same for the API server, beside whose tests no other module can be built. -->
-    <apiserver.test.jvms>1</apiserver.test.jvms>
+    <!-- The tests of modules with higher values start first, so that no long suite is left to run alone at the end. -->
+    <test.priority>0</test.priority>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <netty.version>4.2.18.Final</netty.version>
     <grpc-java.version>1.83.1</grpc-java.version>
@@ -111,7 +110,6 @@
     <helm-java.version>0.0.21</helm-java.version>
     <archunit.version>1.5.0</archunit.version>
     <jetcd.version>0.8.6</jetcd.version>
-    <jmh.version>1.37</jmh.version>
     <!-- Read by tests/fuzz. -->
     <jazzer.version>0.30.0</jazzer.version>
     <errorprone.version>2.52.0</errorprone.version>
@@ -413,16 +411,6 @@
         <artifactId>jetcd-core</artifactId>
         <version>${jetcd.version}</version>
       </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-generator-annprocess</artifactId>
-        <version>${jmh.version}</version>
-      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -584,47 +572,9 @@
           <release>25</release>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
-          <compilerArgs combine.children="append">
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <!-- For a javac of its own, when Maven runs on an older JDK; otherwise .mvn/jvm.config has them. -->
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-          </compilerArgs>
-          <!-- Modules add their own processors to these. -->
-          <annotationProcessorPaths combine.children="append">
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
         <executions>
-          <!-- Error Prone's errors and NullAway apply to all main sources. -->
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-          <!-- NullAway is not run on tests: a test that dereferences null fails anyway. -->
+          <!-- Tests need no annotation processor. In the lint, this also keeps NullAway off them. -->
           <execution>
             <id>default-testCompile</id>
             <configuration>
@@ -653,7 +603,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <!-- All modules at once: the formatter takes seconds to start. -->
+        <!-- Run by tools/checks/lint, on all modules at once: the formatter takes seconds to start. -->
         <inherited>false</inherited>
         <configuration>
           <java>
@@ -665,6 +615,7 @@
               <include>test-kit/*/src/*/java/**/*.java</include>
               <include>examples/*/src/*/java/**/*.java</include>
               <include>tests/*/src/*/java/**/*.java</include>
+              <include>tools/*/src/*/java/**/*.java</include>
             </includes>
             <eclipse>
               <file>${maven.multiModuleProjectDirectory}/.mvn/eclipse-formatter.xml</file>
@@ -695,15 +646,6 @@
             <enabled>true</enabled>
           </upToDateChecking>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>${formatting}</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
@@ -769,11 +711,10 @@
       </activation>
       <properties>
         <test.jvms>2</test.jvms>
-        <apiserver.test.jvms>3</apiserver.test.jvms>
       </properties>
     </profile>
-    <!-- For ./myriad and the images: builds the product without checks and tests. It has output directories of its own, so that
-         `./mvnw verify` does not take unchecked classes for up to date. Use it with -Dmaven.test.skip. -->
+    <!-- For ./myriad and the images: builds only what the product needs to run. It has output directories of its own, so that it
+         does not replace the classes of running tests. Use it with -Dmaven.test.skip. -->
     <profile>
       <id>quick</id>
       <properties>
@@ -783,17 +724,6 @@
       </properties>
       <build>
         <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <id>format</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -812,15 +742,15 @@
         </plugins>
       </build>
     </profile>
-    <!-- Compiles the files that tools/checks/exempt.txt does not list a second time, with Error Prone's warnings as errors.
-         Inactive when ./myriad builds the product for a user. -->
+    <!-- For tools/checks/lint, up to the phase test-compile: compiles with Error Prone and NullAway, and then compiles the files that
+         tools/checks/exempt.txt does not list a second time, with Error Prone's warnings as errors. It has output directories of
+         its own, so that it does not take unchecked classes for up to date. -->
     <profile>
-      <id>error-prone-warnings</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
+      <id>lint</id>
+      <properties>
+        <target.directory>target/checked</target.directory>
+        <enforcer.skip>true</enforcer.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -889,7 +819,47 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <!-- For a javac of its own, when Maven runs on an older JDK; otherwise .mvn/jvm.config has them. -->
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <!-- Modules add their own processors to these. -->
+              <annotationProcessorPaths combine.children="append">
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
             <executions>
+              <!-- Error Prone's errors and NullAway apply to all main sources. -->
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
               <execution>
                 <id>error-prone-warnings</id>
                 <phase>test-compile</phase>

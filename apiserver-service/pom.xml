@@ -11,7 +11,8 @@
 
   <properties>
     <spring-boot.run.skip>false</spring-boot.run.skip>
-    <forkCount>${apiserver.test.jvms}</forkCount>
+    <forkCount>${test.jvms}</forkCount>
+    <test.priority>3</test.priority>
   </properties>
 
   <dependencies>

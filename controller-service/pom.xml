@@ -11,6 +11,7 @@
 
   <properties>
     <spring-boot.run.skip>false</spring-boot.run.skip>
+    <test.priority>1</test.priority>
   </properties>
 
   <dependencies>

@@ -11,7 +11,7 @@
 
   <properties>
     <spring-boot.run.skip>false</spring-boot.run.skip>
-    <forkCount>${test.jvms}</forkCount>
+    <test.priority>3</test.priority>
   </properties>
 
   <dependencies>

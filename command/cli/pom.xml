@@ -11,7 +11,7 @@
   <description>The myriad command</description>
 
   <properties>
-    <forkCount>${test.jvms}</forkCount>
+    <test.priority>2</test.priority>
   </properties>
 
   <dependencies>

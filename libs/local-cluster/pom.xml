@@ -10,10 +10,6 @@
   <artifactId>local-cluster</artifactId>
   <description>A cluster on this machine: its directory, settings, keys, processes and kubeconfig entries</description>
 
-  <properties>
-    <forkCount>${test.jvms}</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.myriad</groupId>

@@ -12,6 +12,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <test.priority>4</test.priority>
   </properties>
 
   <dependencies>

@@ -4,7 +4,7 @@
   tools/checks/exempt.py    rewrites the list: follows renames since the baseline commit and drops deleted files
 
 An entry is a path. If that path no longer exists, the entry matches by file name, so a move needs no update.
-The profile error-prone-warnings in pom.xml applies the same rule.
+The profile lint in pom.xml applies the same rule.
 """
 
 import argparse

@@ -1,0 +1,135 @@
+package io.myriad.maven;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import javax.inject.Inject;
+import javax.inject.Named;
+import javax.inject.Singleton;
+
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.lifecycle.internal.GoalTask;
+import org.apache.maven.lifecycle.internal.LifecycleModuleBuilder;
+import org.apache.maven.lifecycle.internal.ProjectBuildList;
+import org.apache.maven.lifecycle.internal.ReactorBuildStatus;
+import org.apache.maven.lifecycle.internal.ReactorContext;
+import org.apache.maven.lifecycle.internal.TaskSegment;
+import org.apache.maven.lifecycle.internal.builder.Builder;
+import org.apache.maven.model.PluginExecution;
+import org.apache.maven.project.MavenProject;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Builds all modules first, and then runs their tests regardless of the dependencies between them. In Maven's own
+ * order, a module waits for the tests of all modules that it depends on.
+ */
+@Named("tests-last")
+@Singleton
+public final class TestsLastBuilder implements Builder {
+    private static final Logger LOG = LoggerFactory.getLogger(TestsLastBuilder.class);
+    private static final String SUREFIRE = "org.apache.maven.plugins:maven-surefire-plugin";
+    private static final String EXECUTION = "default-test";
+    private static final Set<String> TESTING_PHASES = Set.of("test", "package", "verify");
+    /** These keep Maven's order, so that a module is published only after its tests have passed. */
+    private static final Set<String> PUBLISHING_PHASES = Set.of("install", "deploy");
+    /** The property by which a module with long tests gets an early start: the highest value goes first. */
+    private static final String PRIORITY = "test.priority";
+
+    private final Builder maven;
+    private final LifecycleModuleBuilder moduleBuilder;
+
+    @Inject
+    public TestsLastBuilder(@Named("multithreaded") Builder maven, LifecycleModuleBuilder moduleBuilder) {
+        this.maven = maven;
+        this.moduleBuilder = moduleBuilder;
+    }
+
+    @Override
+    public void build(MavenSession session, ReactorContext context, ProjectBuildList builds, List<TaskSegment> segments,
+            ReactorBuildStatus status) throws ExecutionException, InterruptedException {
+        boolean defers = session.getGoals().stream().anyMatch(TESTING_PHASES::contains)
+                && session.getGoals().stream().noneMatch(PUBLISHING_PHASES::contains);
+        if (!defers) {
+            maven.build(session, context, builds, segments, status);
+            return;
+        }
+        List<MavenProject> withTests = session.getProjects().stream().filter(module -> tests(module).isPresent())
+                .toList();
+        withTests.forEach(module -> tests(module).ifPresent(execution -> execution.setPhase("none")));
+        maven.build(session, context, builds, segments, status);
+        if (context.getResult().hasExceptions()) {
+            LOG.error("No tests were run, because the build failed.");
+            return;
+        }
+
+        List<MavenProject> tested = withTests.stream().filter(module -> isRequested(session, module))
+                .sorted(Comparator.comparingInt(TestsLastBuilder::priority).reversed()).toList();
+        Instant start = Instant.now();
+        runTests(session, context, tested);
+        TestSummary summary = new TestSummary(
+                tested.stream().flatMap(module -> TestReport.writtenSince(start, module.getArtifactId(),
+                        Path.of(module.getBuild().getDirectory(), "surefire-reports")).stream()).toList());
+        summary.slowest().forEach(LOG::info);
+        summary.failures().forEach(LOG::error);
+        if (tested.size() < withTests.size()) {
+            LOG.info("Not tested: the {} modules that --also-make added.", withTests.size() - tested.size());
+        }
+    }
+
+    /** Tests one module more than Maven has threads, because tests often wait. A failure stops no other module. */
+    private void runTests(MavenSession session, ReactorContext context, List<MavenProject> modules)
+            throws ExecutionException, InterruptedException {
+        TaskSegment goal = new TaskSegment(false, new GoalTask(SUREFIRE + ":test@" + EXECUTION));
+        try (ExecutorService pool = Executors.newFixedThreadPool(session.getRequest().getDegreeOfConcurrency() + 1)) {
+            List<Future<?>> runs = new ArrayList<>();
+            for (MavenProject module : modules) {
+                ReactorContext independent = new ReactorContext(context.getResult(), context.getProjectIndex(),
+                        context.getOriginalContextClassLoader(),
+                        new ReactorBuildStatus(session.getProjectDependencyGraph()));
+                MavenSession moduleSession = session.clone();
+                runs.add(pool.submit(() -> moduleBuilder.buildProject(moduleSession, session, independent, module, goal)));
+            }
+            for (Future<?> run : runs) {
+                run.get();
+            }
+        }
+    }
+
+    private static Optional<PluginExecution> tests(MavenProject module) {
+        return Optional.ofNullable(module.getPlugin(SUREFIRE)).stream()
+                .flatMap(plugin -> plugin.getExecutions().stream())
+                .filter(execution -> execution.getId().equals(EXECUTION)).findFirst();
+    }
+
+    private static int priority(MavenProject module) {
+        return Integer.parseInt(module.getProperties().getProperty(PRIORITY, "0"));
+    }
+
+    /** Whether a module is in the reactor for its own sake, and not only as a dependency of one that {@code -pl} names. */
+    private static boolean isRequested(MavenSession session, MavenProject module) {
+        return session.getRequest().getSelectedProjects().isEmpty() || isSelected(session, module)
+                || session.getProjectDependencyGraph().getUpstreamProjects(module, true).stream()
+                        .anyMatch(upstream -> isSelected(session, upstream));
+    }
+
+    /** Matches the forms of {@code -pl}: {@code [GROUP]:ARTIFACT}, a directory, or a POM. */
+    private static boolean isSelected(MavenSession session, MavenProject module) {
+        Path directory = module.getBasedir().toPath().normalize();
+        return session.getRequest().getSelectedProjects().stream().anyMatch(selector -> {
+            if (selector.contains(":")) {
+                return selector.endsWith(":" + module.getArtifactId());
+            }
+            Path path = Path.of(session.getRequest().getBaseDirectory()).resolve(selector).normalize();
+            return path.equals(directory) || path.equals(directory.resolve("pom.xml"));
+        });
+    }
+}
