@@ -78,6 +78,7 @@ class CheckOperatorTest {
     }
 
     @Test
+    @Tag("ci")
     void theCorrectOperatorPassesAllChecksBehindItsWebhook() throws Exception {
         int port;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -125,6 +126,7 @@ class CheckOperatorTest {
     }
 
     @Test
+    @Tag("ci")
     void findsMissingPermissionsAndWritesRolesThatSuffice() throws Exception {
         assertThat(report(2, "lacks-a-permission", "--only=permissions", "--write-rbac=rbac.yaml"))
                 .contains("may not list nodes in the whole cluster", "may not create services in default",

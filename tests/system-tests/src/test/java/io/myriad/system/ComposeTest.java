@@ -74,6 +74,7 @@ class ComposeTest {
     }
 
     @Test
+    @Tag("ci")
     void theWholeSystemRunsInContainersAndOutlivesALostApiServer() throws Exception {
         try (ComposeContainer compose = compose()) {
             compose.start();

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** All the ways in which the real kubectl changes an object. */
 @Tag("clients")
+@Tag("ci")
 @ExtendWith(SharedCluster.Resolver.class)
 class KubectlApplyTest {
     private static SharedCluster cluster;

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Every form in which the real kubectl shows objects, and what it says of those that are not there. */
 @Tag("clients")
+@Tag("ci")
 @ExtendWith(SharedCluster.Resolver.class)
 class KubectlReadingTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

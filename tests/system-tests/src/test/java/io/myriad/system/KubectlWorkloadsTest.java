@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** A Deployment's life in the hands of the real kubectl. The tests build on each other, in order. */
 @Tag("clients")
+@Tag("ci")
 @ExtendWith(SharedCluster.Resolver.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubectlWorkloadsTest {

@@ -161,6 +161,7 @@ class LiveDashboardTest {
     }
 
     @Test
+    @Tag("ci")
     void numbersAgreeWithKubectl() {
         labeled("Nodes ready").containsText("of " + count("nodes"));
         labeled("Pods ready")
@@ -330,6 +331,7 @@ class LiveDashboardTest {
     }
 
     @Test
+    @Tag("ci")
     void markupIsShownAsText() {
         view("open=default/Pod/marked");
         element("aside .legend").containsText("<i>" + MARKUP);
@@ -380,6 +382,7 @@ class LiveDashboardTest {
     }
 
     @Test
+    @Tag("ci")
     void itsIdentitiesCannotReadSecrets() {
         for (String user : List.of("myriad:dashboard", "myriad:dashboard-actions")) {
             assertThat(kubectl.run("auth", "can-i", "--list", "--as=" + user, "--as-group=system:monitoring"))
@@ -389,6 +392,7 @@ class LiveDashboardTest {
     }
 
     @Test
+    @Tag("ci")
     void aUsedLinkAdmitsNoOtherBrowser() {
         try (Page other = browser.newPage()) {
             other.navigate(link.toString());

@@ -62,6 +62,7 @@ final class PackageTest {
     }
 
     @Test
+    @Tag("ci")
     void theDebianPackageRunsNewAndReleasedClustersAndLeavesNothing() throws Exception {
         String files = "find / -xdev -not -path '/home/*' -not -path '/var/*' -not -path '/tmp/*' | sort";
         String before = asRoot(files);

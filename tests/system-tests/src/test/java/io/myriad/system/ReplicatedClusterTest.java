@@ -75,6 +75,7 @@ class ReplicatedClusterTest {
 
     @Test
     @Order(1)
+    @Tag("ci")
     void leadersHandOver() throws Exception {
         for (int i = 1; i <= HAND_OVERS; i++) {
             HandOver.planned(cluster, "planned-" + i);

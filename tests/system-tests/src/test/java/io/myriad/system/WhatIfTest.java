@@ -54,6 +54,7 @@ class WhatIfTest {
 
     @ParameterizedTest
     @CsvSource({"0, --lose, topology.kubernetes.io/zone=a", "1, --drain, pool=old"})
+    @Tag("ci")
     void workloadsLoseAsManyReplicasAsUpstream(int seed, String option, String selector) {
         ObjectNode lost = JsonMapper.shared().createObjectNode();
         findings(2, ImportTest.resource("seed-" + seed + ".json.gz"), option, selector).path("workloads")
