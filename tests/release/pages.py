@@ -6,7 +6,7 @@ import figures
 from parts import SUITES
 from record import RECORD, Exceptions, ReleaseError, Result
 
-BEGIN = f"<!-- Generated from {RECORD} by tests/release --pages. -->"
+BEGIN = f"<!-- Generated from {RECORD} by tests/release/run --pages. -->"
 END = "<!-- End of generated text. -->"
 HEADLINES = ("conformance-simulated", "conformance-real", "kubectl", "charts")
 

@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
-RECORD = "tests/results/record.json"
-EXCEPTIONS = "tests/results/exceptions.tsv"
+RECORD = "tests/release/record.json"
+EXCEPTIONS = "tests/release/exceptions.tsv"
 # In place of a test's name, this accepts whatever result a part has, or none.
 WHOLE_PART = "*"
 # Changes to these files do not outdate a result.

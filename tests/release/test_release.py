@@ -1,4 +1,4 @@
-"""Tests tests/release and dist/release in scratch repositories, and the results in this checkout's manual."""
+"""Tests tests/release/run and dist/publish in scratch repositories, and the results in this checkout's manual."""
 import contextlib
 import io
 import shutil
@@ -30,7 +30,7 @@ PASSING = part(lambda _: Outcome(3))
 class ManualTest(unittest.TestCase):
     def test_the_pages_state_the_recorded_results(self):
         for page, text in pages.generated(ROOT, record.read(ROOT), record.read_exceptions(ROOT)).items():
-            self.assertEqual(page.read_text(), text, "run tests/release --pages")
+            self.assertEqual(page.read_text(), text, "run tests/release/run --pages")
 
     def test_exceptions_name_existing_parts(self):
         self.assertLessEqual(set(record.read_exceptions(ROOT)), {"ci", *PARTS})
@@ -68,9 +68,9 @@ class RepositoryTest(unittest.TestCase):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.printed = self.enterContext(contextlib.redirect_stdout(io.StringIO()))
         record.git(self.root, "init", "--quiet")
-        shutil.copytree(ROOT / "tests/results", self.root / "tests/results", ignore=shutil.ignore_patterns("record.json"))
+        shutil.copytree(ROOT / "tests/release", self.root / "tests/release", ignore=shutil.ignore_patterns("record.json"))
         (self.root / "dist").mkdir()
-        for script in ("tests/release", "dist/release"):
+        for script in ("tests/release/run", "dist/publish"):
             shutil.copy(ROOT / script, self.root / script)
         (self.root / "mvnw").touch(0o755)
         self.commit({".gitignore": "target/\n__pycache__/\n", "pom.xml": "<revision>1.2.3</revision>", "mvnw": MAVEN,
@@ -155,7 +155,7 @@ class PublishingTest(RepositoryTest):
         self.commit({})
 
     def release(self):
-        done = subprocess.run(["dist/release", "--files", "target/published"], cwd=self.root, capture_output=True, text=True,
+        done = subprocess.run(["dist/publish", "--files", "target/published"], cwd=self.root, capture_output=True, text=True,
                               timeout=60, check=False)
         self.assertEqual((self.root / "target/published/myriad.tar.gz").exists(), done.returncode == 0)
         return done
