@@ -3,7 +3,7 @@ import math
 from collections.abc import Callable, Iterable
 
 from parts import BENCHMARKS, STORE_LOADS
-from record import Figure, Result
+from record import Attempt, Figure, Record
 
 ONE_PROCESS = "all services in one process"
 REQUESTS = {
@@ -27,65 +27,92 @@ STORE_METRICS = {"RATE": "per second", "MEGABYTES_PER_SECOND": "MB/s", "SERVER_M
                  "SECONDS": "seconds until reads are served"}
 
 
-def number(figure: Figure, key: str) -> str:
-    """Formats one of a figure's numbers as `myriad bench` does; empty if it is missing, or a ratio to zero."""
-    value = float(figure.get(key, math.nan))
-    if not math.isfinite(value):
-        return ""
+Figures = dict[str, list[Figure]]
+"""Each figure's values in all attempts, by its name."""
+
+
+def collected(attempts: list[Attempt]) -> Figures:
+    figures: Figures = {}
+    for attempt in reversed(attempts):
+        for name, figure in attempt.outcome.figures.items():
+            figures.setdefault(name, []).append(figure)
+    return figures
+
+
+def formatted(value: float) -> str:
+    """Formats a number as `myriad bench` does."""
     digits = 0 if value >= 10 or value.is_integer() else 1 if value >= 1 else 2
-    return f"{value:,.{digits}f} {'' if key == 'ratio' else figure.get('unit', '')}".strip()
+    return f"{value:,.{digits}f}"
+
+
+def number(figures: list[Figure], key: str) -> str:
+    """Formats the range of one of a figure's numbers; empty if it is missing, or a ratio to zero."""
+    values = [value for figure in figures if math.isfinite(value := float(figure.get(key, math.nan)))]
+    if not values:
+        return ""
+    low, high = formatted(min(values)), formatted(max(values))
+    return f"{low if low == high else f'{low} to {high}'} {'' if key == 'ratio' else figures[0].get('unit', '')}".strip()
+
+
+def tested(attempts: list[Attempt]) -> str:
+    """Names the code of the last attempt. The others ran on the same, also if their commit is another."""
+    return f"{attempts[-1].version}, commit {attempts[-1].commit}" + (f", {len(attempts)} attempts" if len(attempts) > 1 else "")
 
 
 def row(*cells: str) -> str:
     return f"| {' | '.join(cells)} |"
 
 
-def hardware(results: Iterable[Result]) -> list[str]:
-    """Returns a paragraph that names the machines of these results; nothing if there are no results."""
-    machines = sorted({result.hardware for result in results})
-    return ["", f"Hardware: {'; '.join(machines)}."] if machines else []
+def machines(attempts: Iterable[Attempt]) -> str:
+    return "; ".join(sorted({attempt.hardware for attempt in attempts}))
 
 
-def numbers(figure: Figure, *keys: str) -> list[str]:
-    return [number(figure, key) for key in keys]
+def hardware(attempts: Iterable[Attempt]) -> list[str]:
+    """Returns a paragraph that names the machines of these attempts; nothing if there are none."""
+    return ["", f"Hardware: {names}."] if (names := machines(attempts)) else []
 
 
-def table(result: Result | None, columns: tuple[str, ...], rows: Callable[[dict[str, Figure]], list[str]], configuration: str) -> list[str]:
-    if result is None:
+def numbers(figures: list[Figure], *keys: str) -> list[str]:
+    return [number(figures, key) for key in keys]
+
+
+def table(attempts: list[Attempt], columns: tuple[str, ...], rows: Callable[[Figures], list[str]], configuration: str) -> list[str]:
+    if not attempts:
         return ["There is no recorded run."]
-    failures = [f"**This run failed:** {'; '.join(result.outcome.failed)}."] if result.outcome.failed else []
-    return [row(*columns), "|---" * len(columns) + "|", *rows(result.outcome.figures),
-            "", f"Measured with {configuration}; version {result.tested}, on {result.hardware}.", *failures]
+    failures = [f"**{'This run' if len(attempts) == 1 else f'Attempt {position}'} failed:** {'; '.join(failed)}."
+                for position, attempt in enumerate(attempts, 1) if (failed := attempt.outcome.failed)]
+    return [row(*columns), "|---" * len(columns) + "|", *rows(collected(attempts)),
+            "", f"Measured with {configuration}; version {tested(attempts)}, on {machines(attempts)}.", *failures]
 
 
-def rollout_rows(*keys: str) -> Callable[[dict[str, Figure]], list[str]]:
+def rollout_rows(*keys: str) -> Callable[[Figures], list[str]]:
     return lambda figures: [row(name.partition(": ")[2], *numbers(figure, *keys)) for name, figure in figures.items()]
 
 
-def rollout(result: Result | None) -> list[str]:
-    return table(result, ("quantity", "Myriad", "real programs with KWOK", "ratio"), rollout_rows("value", "upstream", "ratio"), ONE_PROCESS)
+def rollout(attempts: list[Attempt]) -> list[str]:
+    return table(attempts, ("quantity", "Myriad", "real programs with KWOK", "ratio"), rollout_rows("value", "upstream", "ratio"), ONE_PROCESS)
 
 
-def large_rollout(result: Result | None) -> list[str]:
-    return table(result, ("quantity", "Myriad"), rollout_rows("value"), ONE_PROCESS)
+def large_rollout(attempts: list[Attempt]) -> list[str]:
+    return table(attempts, ("quantity", "Myriad"), rollout_rows("value"), ONE_PROCESS)
 
 
-def requests(result: Result | None) -> list[str]:
-    def rows(figures: dict[str, Figure]) -> list[str]:
-        return [row(title, *numbers(figures.get(name, {}), "value", "upstream", "ratio")) for name, title in REQUESTS.items()]
+def requests(attempts: list[Attempt]) -> list[str]:
+    def rows(figures: Figures) -> list[str]:
+        return [row(title, *numbers(figures.get(name, []), "value", "upstream", "ratio")) for name, title in REQUESTS.items()]
 
-    return table(result, ("quantity", "Myriad", "kube-apiserver", "ratio"), rows, "the API server and the store in one process")
+    return table(attempts, ("quantity", "Myriad", "kube-apiserver", "ratio"), rows, "the API server and the store in one process")
 
 
-def store(result: Result | None) -> list[str]:
-    def rows(figures: dict[str, Figure]) -> list[str]:
+def store(attempts: list[Attempt]) -> list[str]:
+    def rows(figures: Figures) -> list[str]:
         lines = []
         for load, title in STORE_LOADS.items():
             measured = [(unit, figures[f"{load}: {metric}"]) for metric, unit in STORE_METRICS.items() if f"{load}: {metric}" in figures]
             lines += [row("" if index else title, unit, *numbers(figure, "etcd", "myriad", "ratio")) for index, (unit, figure) in enumerate(measured)]
         return lines
 
-    return table(result, ("load", "quantity", "etcd", "Myriad", "ratio"), rows, "each member in its own process")
+    return table(attempts, ("load", "quantity", "etcd", "Myriad", "ratio"), rows, "each member in its own process")
 
 
 HEADLINES = {
@@ -103,14 +130,17 @@ HEADLINES = {
 """For each benchmark, a sentence of the README and the numbers that fill it in."""
 
 
-def headline(part: str, result: Result | None) -> str:
+def headline(part: str, attempts: list[Attempt]) -> str:
+    """States the figures of the attempts that were complete, provided that the last one was."""
     sentence, wanted = HEADLINES[part]
-    figures = result.outcome.figures if result and not result.outcome.failed else {}
-    values = [number(figures.get(name, {}), key) for name, key in wanted]
-    if result is None or not all(values):
+    complete = [attempt for attempt in attempts if not attempt.outcome.failed]
+    values = [number(collected(complete).get(name, []), key) for name, key in wanted]
+    if not all(values) or attempts[-1].outcome.failed:
         return f"- There is no complete recorded run of {BENCHMARKS[part].title}."
-    return f"- {sentence.format(*values)}\n  (version {result.tested})."
+    failed = f", of which {len(attempts) - len(complete)} failed" if len(complete) < len(attempts) else ""
+    return f"- {sentence.format(*values)}\n  (version {tested(attempts)}{failed})."
 
 
-def headlines(results: dict[str, Result]) -> list[str]:
-    return [*(headline(part, results.get(part)) for part in HEADLINES), *hardware(results[part] for part in HEADLINES if part in results)]
+def headlines(record: Record) -> list[str]:
+    return [*(headline(part, record.get(part, [])) for part in HEADLINES),
+            *hardware(attempt for part in HEADLINES for attempt in record.get(part, []))]

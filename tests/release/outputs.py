@@ -1,9 +1,7 @@
 """Reads the outcome of each test suite from what it prints or writes."""
 import json
 import re
-import xml.etree.ElementTree as ElementTree
-from collections.abc import Iterable, Iterator
-from pathlib import Path
+from collections.abc import Iterable
 
 from record import Figure, Outcome
 
@@ -18,7 +16,7 @@ def confirmed(outcome: Outcome, exit_code: int) -> Outcome:
     """Adds a failure if a suite names none although it ended with an error or ran nothing."""
     if outcome.failed or (exit_code == 0 and outcome.passed):
         return outcome
-    return Outcome(outcome.passed, [f"exit code {exit_code}" if exit_code else "no test ran"], outcome.figures)
+    return Outcome(outcome.passed, [f"exit code {exit_code}" if exit_code else "no test ran"], outcome.figures, outcome.repeated)
 
 
 def combined(outcomes: list[Outcome]) -> Outcome:
@@ -67,31 +65,6 @@ def go_test(log: str) -> Outcome:
     """Counts the innermost tests in the output of `go test -v`."""
     tests = re.findall(r"(?m)^\s*--- (PASS|FAIL|SKIP): (\S+)", log)
     return tally((name, verdict == "PASS") for verdict, name in tests if not any(other.startswith(name + "/") for _, other in tests))
-
-
-def surefire_reports(root: Path) -> list[Path]:
-    return [report for depth in ("*", "*/*") for report in sorted(root.glob(f"{depth}/target/surefire-reports/TEST-*.xml"))]
-
-
-def surefire_cases(reports: Iterable[Path]) -> Iterator[tuple[str, str, str]]:
-    """Yields each test as CLASS.METHOD, or as CLASS if its setup ended it; its verdict; and the reason if it did not pass."""
-    for report in reports:
-        suite = ElementTree.parse(report).getroot()
-        # Surefire reports a class whose @BeforeAll method was aborted as empty, not as skipped.
-        if suite.find("testcase") is None:
-            yield suite.get("name", "").rpartition(".")[2], "skipped", "no test ran; the log has the reason after [SKIPPED]"
-        for case in suite.iter("testcase"):
-            method = re.split(r"[(\[{]", case.get("name", ""))[0]
-            name = ".".join(filter(None, [case.get("classname", "").rpartition(".")[2], method]))
-            problem = next((child for child in case if child.tag in ("failure", "error", "skipped")), None)
-            if problem is None:
-                yield name, "passed", ""
-            else:
-                yield name, problem.tag, (problem.get("message") or problem.text or "").strip().partition("\n")[0]
-
-
-def surefire(reports: Iterable[Path]) -> Outcome:
-    return tally((name, verdict == "passed") for name, verdict, _ in surefire_cases(reports))
 
 
 def rounded(values: dict[str, object], keys: Iterable[str]) -> Figure:

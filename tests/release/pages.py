@@ -4,44 +4,51 @@ from pathlib import Path
 
 import figures
 from parts import SUITES
-from record import RECORD, Exceptions, ReleaseError, Result
+from record import RECORD, Attempt, Exceptions, Record, ReleaseError, passed_when_repeated
 
 BEGIN = f"<!-- Generated from {RECORD} by tests/release/run --pages. -->"
 END = "<!-- End of generated text. -->"
 HEADLINES = ("conformance-simulated", "conformance-real", "kubectl", "charts")
 
 
-def verdict(result: Result | None) -> str:
-    if result is None:
+def verdict(attempts: list[Attempt]) -> str:
+    if not attempts:
         return "no recorded run"
-    passed, failed = result.outcome.passed, len(result.outcome.failed)
-    return f"{passed:,} pass, **{failed:,} {'does' if failed == 1 else 'do'} not**" if failed else f"all {passed:,} pass"
+    passed, failed, repeated = attempts[-1].outcome.passed, len(attempts[-1].outcome.failed), len(passed_when_repeated(attempts))
+    text = "1 passes" if passed == 1 else f"{passed:,} pass" if failed else f"all {passed:,} pass"
+    text += f", **{repeated:,} only when repeated**" if repeated else ""
+    return text + (f", **{failed:,} {'does' if failed == 1 else 'do'} not**" if failed else "")
 
 
-def tested(result: Result | None) -> str:
-    return result.tested if result else ""
+def listed(heading: str, items: list[str]) -> list[str]:
+    return ["", heading, "", *(f"- {item}" for item in items)] if items else []
 
 
-def table(parts: tuple[str, ...], results: dict[str, Result]) -> list[str]:
+def table(parts: tuple[str, ...], record: Record) -> list[str]:
+    repeated = [f"{SUITES[part].title}: {', '.join(f'`{test}`' for test in tests)}"
+                for part in parts if part in record and (tests := passed_when_repeated(record[part]))]
     return ["| suite | result | version |", "|---|---|---|",
-            *(f"| {SUITES[part].title} | {verdict(results.get(part))} | {tested(results.get(part))} |" for part in parts)]
+            *(figures.row(SUITES[part].title, verdict(record.get(part, [])), figures.tested(record[part]) if part in record else "")
+              for part in parts),
+            *listed("Passed only when repeated:", repeated)]
 
 
-def details(results: dict[str, Result], exceptions: Exceptions) -> list[str]:
-    suites = {part: result for part, result in results.items() if part in SUITES}
-    lines = table(tuple(SUITES), suites) + figures.hardware(suites.values())
-    reasons = [f"- {SUITES[part].title}, `{test}`: {reason}" for part, result in suites.items()
-               for test, reason in exceptions.get(part, {}).items() if test in result.outcome.failed]
-    return lines + (["", "Accepted exceptions:", "", *reasons] if reasons else [])
+def details(record: Record, exceptions: Exceptions) -> list[str]:
+    suites = {part: attempts for part, attempts in record.items() if part in SUITES}
+    reasons = [f"{SUITES[part].title}, `{test}`: {reason}" for part, attempts in suites.items()
+               for test, reason in exceptions.get(part, {}).items() if test in attempts[-1].outcome.failed]
+    return [*table(tuple(SUITES), suites), *figures.hardware(attempt for attempts in suites.values() for attempt in attempts),
+            *listed("Accepted exceptions:", reasons)]
 
 
-def generated(root: Path, results: dict[str, Result], exceptions: Exceptions) -> dict[Path, str]:
+def generated(root: Path, record: Record, exceptions: Exceptions) -> dict[Path, str]:
     """Returns the text that each page must have."""
-    passages = {"README.md": [table(HEADLINES, results), figures.headlines(results)],
-                "docs/compatibility.md": [details(results, exceptions)],
-                "docs/performance/cluster.md": [figures.rollout(results.get("bench-rollout")), figures.large_rollout(results.get("bench-large"))],
-                "docs/performance/bench.md": [figures.requests(results.get("bench-requests"))],
-                "docs/performance/store.md": [figures.store(results.get("bench-store"))]}
+    passages = {"README.md": [table(HEADLINES, record), figures.headlines(record)],
+                "docs/compatibility.md": [details(record, exceptions)],
+                "docs/performance/cluster.md": [figures.rollout(record.get("bench-rollout", [])),
+                                                figures.large_rollout(record.get("bench-large", []))],
+                "docs/performance/bench.md": [figures.requests(record.get("bench-requests", []))],
+                "docs/performance/store.md": [figures.store(record.get("bench-store", []))]}
     return {root / page: with_passages(root / page, texts) for page, texts in passages.items()}
 
 

@@ -1,11 +1,13 @@
 """The parts of the release tests, in the order in which they run."""
 import os
-import shutil
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
+import maven
 import outputs
+from inputs import Inputs
+from inventory import SUREFIRE_CLASSES, Selection
 from record import Outcome, ReleaseError
 from workspace import Finished, Workspace
 
@@ -28,16 +30,40 @@ STORE_LOADS = {
 """The loads of tests/benchmarks/store that are recorded, with their descriptions in the manual."""
 
 
+def upstream(*names: str) -> tuple[str, ...]:
+    return tuple(f"tests/upstream/{name}" for name in names)
+
+
+LAUNCHER = ("myriad", "dist/build.sh", "dist/checkout.sh", "dist/pom.xml", "dist/src/main")
+COMMAND = Inputs(("command/cli", "all-in-one"), LAUNCHER)
+# `myriad export assets` uses the command's own code and local-cluster, but not the other commands that cli depends on.
+EXPORTED = Inputs(("all-in-one", "libs/local-cluster"), (*LAUNCHER, "command/cli"))
+# The store runs without the other services, but with all-in-one's resources on its class path.
+STORE = Inputs(("store-service", "libs/local-cluster"), (*EXPORTED.paths, "all-in-one"))
+CONFORMANCE = COMMAND.plus(*upstream("conformance", "real_nodes.py"))
+COMPARER = EXPORTED.plus(*upstream("compare", "oracle", "accepted-differences.txt", "start.sh"))
+HOST = upstream("host.sh", "start.sh", "registry.py", "csi-driver.go")
+# What Myriad's own tests use outside their modules, and what runs them.
+JUNIT = (*LAUNCHER, *HOST, "helm", "docker", "docker-compose.yml", ".dockerignore", "observability", "tests/benchmarks", ".ci/with-docker",
+         ".ci/install.sh", "tests/release/maven.py", "tests/release/reports.py")
+EXAMPLE_PAGES = tuple(f"docs/{page}.md" for page in ("containers", "node-pools", "scheduler", "simulated-metrics", "simulated-nodes",
+                                                     "simulated-pods", "stages"))
+
+
 @dataclass(frozen=True)
 class Part:
     """
     title: the suite and its configuration, as the manual names them
     peers: the programs that tests/upstream/build.sh must build first
+    mostly_waits: whether it runs side by side with other such parts. It must need little processor time, tolerate delays, and
+        share neither ports nor files
     """
 
     title: str
     peers: tuple[str, ...]
+    inputs: Inputs
     run: Callable[[Workspace], Outcome]
+    mostly_waits: bool = False
 
 
 def read(finished: Finished, reader: Callable[[str], Outcome]) -> Outcome:
@@ -56,18 +82,17 @@ def build_node_programs(work: Workspace) -> None:
     work.prepare("tests/upstream/host.sh", "build")
 
 
-def conformance(work: Workspace, *flags: str) -> Outcome:
-    command = ["tests/upstream/conformance", *flags, "--results", str(work.directory / "results.tsv")]
-    return read(work.run(*command), outputs.conformance)
+def conformance(work: Workspace, *flags: str, **variables: Path) -> Outcome:
+    return read(work.run("tests/upstream/conformance", *flags, "--results", work.directory / "results.tsv", **variables), outputs.conformance)
 
 
-def conformance_on_simulated_nodes(work: Workspace) -> Outcome:
-    return conformance(work, "--simulated")
+def simulated_conformance(title: str, release: str = "") -> Part:
+    """Without a release, it is the latest."""
+    def run(work: Workspace) -> Outcome:
+        with work.cluster(*(["--kubernetes-version", release] if release else [])) as cluster:
+            return conformance(work, *(["--release", release] if release else []), **cluster)
 
-
-def older_conformance(release: str) -> Part:
-    return Part(f"conformance tests of Kubernetes {release} on simulated nodes", (f"e2e.test@{release}", "kubectl"),
-                lambda work: conformance(work, "--simulated", "--release", release))
+    return Part(title, (f"e2e.test@{release}" if release else "e2e.test", "kubectl"), CONFORMANCE, run, mostly_waits=True)
 
 
 def conformance_on_real_nodes(work: Workspace) -> Outcome:
@@ -94,9 +119,9 @@ def envtest(work: Workspace) -> Outcome:
 def comparer(work: Workspace) -> Outcome:
     assets = work.directory / "assets"
     work.prepare("./myriad", "export", "assets", assets)
-    with (work.control_plane("upstream", PORT="16443", APISERVER_FLAGS="--enable-admission-plugins=NodeRestriction") as upstream,
+    with (work.control_plane("upstream", PORT="16443", APISERVER_FLAGS="--enable-admission-plugins=NodeRestriction") as real,
           work.control_plane("myriad", PORT="17443", KUBE_APISERVER=assets / "kube-apiserver") as myriad):
-        return outputs.combined([read(work.run("tests/upstream/compare", *flags, upstream, myriad), outputs.comparer)
+        return outputs.combined([read(work.run("tests/upstream/compare", *flags, real, myriad), outputs.comparer)
                                  for flags in ([], ["--vary", "all"])])
 
 
@@ -105,9 +130,9 @@ def older_comparer(work: Workspace) -> Outcome:
     for release in OLDER_RELEASES:
         assets = work.directory / f"assets-{release}"
         work.prepare("./myriad", "export", "assets", "--kubernetes-version", release, assets)
-        with (work.control_plane(f"upstream-{release}", PORT="16443", KUBE_APISERVER=PEERS / f"bin/kube-apiserver@{release}") as upstream,
+        with (work.control_plane(f"upstream-{release}", PORT="16443", KUBE_APISERVER=PEERS / f"bin/kube-apiserver@{release}") as real,
               work.control_plane(f"myriad-{release}", PORT="17443", KUBE_APISERVER=assets / "kube-apiserver") as myriad):
-            outcomes.append(read(work.run("tests/upstream/compare", "--without-causes", "--count", str(OLDER_REQUESTS), upstream, myriad),
+            outcomes.append(read(work.run("tests/upstream/compare", "--without-causes", "--count", str(OLDER_REQUESTS), real, myriad),
                                  outputs.comparer))
     return outputs.combined(outcomes)
 
@@ -120,36 +145,18 @@ def robustness(work: Workspace) -> Outcome:
     return read(work.run("tests/upstream/robustness/run", RESULTS_DIR=work.directory / "failures"), outputs.go_test)
 
 
-def maven(work: Workspace, classes: str, *arguments: str, images: bool = False) -> Outcome:
-    """Runs the test classes of a Surefire pattern, apart from those that an interrupted run has finished."""
-    kept = work.directory / "reports"
-    kept.mkdir(exist_ok=True)
-    selection = ",".join([classes, *sorted(f"!{report.stem.removeprefix('TEST-')}" for report in kept.iterdir())])
-    for report in outputs.surefire_reports(work.root):
-        report.unlink()
-    if images:
-        work.prepare(".ci/with-docker", "docker", "compose", "build")
-    try:
-        finished = work.run(".ci/with-docker", "./mvnw", "--batch-mode", "--no-transfer-progress", "-P-error-prone-warnings",
-                            "-Dmaven.test.failure.ignore", "-Dsurefire.failIfNoSpecifiedTests=false", f"-Dtest={selection}", *arguments, "verify")
-    finally:
-        for report in outputs.surefire_reports(work.root):
-            shutil.copy(report, kept)
-    return outputs.confirmed(outputs.surefire(sorted(kept.iterdir())), finished.exit_code)
+def build_images(work: Workspace) -> None:
+    work.prepare(".ci/with-docker", "docker", "compose", "build")
 
 
-def peers_profile(work: Workspace) -> Outcome:
-    build_node_programs(work)
-    return maven(work, "*Test,!ChartLifeTest", "-Ppeers", "-Dgroups=peers", images=True)
+def junit(title: str, peers: tuple[str, ...], selection: Selection, *arguments: str, pages: tuple[str, ...] = (),
+          before: tuple[Callable[[Workspace], None], ...] = ()) -> Part:
+    def run(work: Workspace) -> Outcome:
+        for step in before:
+            step(work)
+        return maven.run(work, selection, *arguments)
 
-
-def long_profile(work: Workspace) -> Outcome:
-    return maven(work, "*Test", "-Plong", "-Dgroups=long")
-
-
-def chart_life(work: Workspace) -> Outcome:
-    build_node_programs(work)
-    return maven(work, "ChartLifeTest", "-Ppeers")
+    return Part(title, peers, Inputs(paths=JUNIT + pages, tests=selection), run)
 
 
 def bench(*arguments: str) -> Callable[[Workspace], Outcome]:
@@ -167,29 +174,42 @@ def store_benchmark(work: Workspace) -> Outcome:
 
 
 SUITES = {
-    "conformance-simulated": Part("Kubernetes' conformance tests on simulated nodes", ("e2e.test", "kubectl"), conformance_on_simulated_nodes),
-    **{f"conformance-{release.rpartition('.')[0]}": older_conformance(release) for release in OLDER_RELEASES},
+    "conformance-simulated": simulated_conformance("Kubernetes' conformance tests on simulated nodes"),
+    **{f"conformance-{release.rpartition('.')[0]}": simulated_conformance(f"conformance tests of Kubernetes {release} on simulated nodes", release)
+       for release in OLDER_RELEASES},
     "conformance-real": Part("Kubernetes' conformance tests that need containers, on two real nodes", (*REAL_NODES, "e2e.test"),
-                             conformance_on_real_nodes),
-    "kubectl": Part("kubectl's own tests (`test/cmd`)", ("kubectl", "kubectl-convert"), kubectl),
-    "charts": Part("public Helm charts: install, test, uninstall", ("helm", "kubectl"), charts),
-    "envtest": Part("envtest suites of controller-runtime and JobSet", ("kubectl",), envtest),
-    "comparer": Part("generated requests, compared with kube-apiserver", ("etcd", "kube-apiserver"), comparer),
+                             CONFORMANCE.plus(*HOST), conformance_on_real_nodes),
+    "kubectl": Part("kubectl's own tests (`test/cmd`)", ("kubectl", "kubectl-convert"), EXPORTED.plus(*upstream("kubectl")), kubectl),
+    "charts": Part("public Helm charts: install, test, uninstall", ("helm", "kubectl"), COMMAND.plus(*upstream("charts")), charts,
+                   mostly_waits=True),
+    "envtest": Part("envtest suites of controller-runtime and JobSet", ("kubectl",), EXPORTED.plus(*upstream("envtest")), envtest),
+    "comparer": Part("generated requests, compared with kube-apiserver", ("etcd", "kube-apiserver"), COMPARER, comparer),
     "comparer-older": Part("generated requests, compared with the older kube-apiservers, without the causes of a 422",
-                           ("etcd", *OLDER_API_SERVERS), older_comparer),
-    "what-if": Part("verdicts of `what-if`, compared with upstream's control plane", CONTROL_PLANE, what_if),
-    "robustness": Part("etcd's robustness tests", ("etcdctl", "etcdutl"), robustness),
-    "peers": Part("Myriad's tests with upstream's programs",
-                  (*REAL_NODES, *OLDER_API_SERVERS, "etcdctl", "etcdutl", "helm", "kwok", "kwokctl"), peers_profile),
-    "long": Part("Myriad's long fault tests", (), long_profile),
-    "chart-life": Part("upgrade, rollback and restore of Myriad's chart on a real node", (*REAL_NODES, "helm"), chart_life),
+                           ("etcd", *OLDER_API_SERVERS), COMPARER, older_comparer),
+    "what-if": Part("verdicts of `what-if`, compared with upstream's control plane", CONTROL_PLANE,
+                    COMMAND.plus(*upstream("what-if", "what_if_changes.py", "what_if_clusters.py", "what_if_control_plane.py",
+                                           "what_if_state.py", "start.sh")), what_if),
+    "robustness": Part("etcd's robustness tests", ("etcdctl", "etcdutl"),
+                       STORE.plus(*upstream("robustness", "as-etcd.sh"), "store-service/src/test/java/io/myriad/store/raft/EtcdWal.java"),
+                       robustness),
+    "faults": junit("Myriad's tests of failing processes, networks and disks", ("kubectl",),
+                    Selection("(faults | replicated) & !(peers | long)")),
+    "features": junit("Myriad's tests of clients, imports, `check operator`, the dashboard, packages, Compose and the manual's examples",
+                      ("kubectl", "helm"),
+                      Selection("(clients | imports | operators | browser | packages | containers | examples) & !(peers | long | faults | replicated)"),
+                      "-Pbrowser,dist", "-DskipTests=false", pages=EXAMPLE_PAGES),
+    "peers": junit("Myriad's tests with upstream's programs", (*REAL_NODES, *OLDER_API_SERVERS, "etcdctl", "etcdutl", "helm", "kwok", "kwokctl"),
+                   Selection("peers", (*SUREFIRE_CLASSES, "!ChartLifeTest")), before=(build_node_programs, build_images)),
+    "long": junit("Myriad's long fault tests", (), Selection("long & !peers")),
+    "chart-life": junit("upgrade, rollback and restore of Myriad's chart on a real node", (*REAL_NODES, "helm"),
+                        Selection("peers", ("ChartLifeTest",)), before=(build_node_programs,)),
 }
 BENCHMARKS = {
-    "bench-rollout": Part("10,000 pods on 1,000 nodes in one process, beside the real programs with KWOK",
-                          (*CONTROL_PLANE, "kwok", "kwokctl"), bench("compare", "rollout", "--skip-update", "--chart", "docs/performance/rollout.svg")),
-    "bench-large": Part("500,000 pods on 50,000 nodes in one process", (), large_rollout),
+    "bench-rollout": Part("10,000 pods on 1,000 nodes in one process, beside the real programs with KWOK", (*CONTROL_PLANE, "kwok", "kwokctl"),
+                          COMMAND, bench("compare", "rollout", "--skip-update", "--chart", "docs/performance/rollout.svg")),
+    "bench-large": Part("500,000 pods on 50,000 nodes in one process", (), COMMAND, large_rollout),
     "bench-requests": Part("requests and lists with 50,000 pods, beside kube-apiserver", ("etcd", "kube-apiserver", "kubectl"),
-                           bench("compare", "--pods", "50000", "--nodes", "5000")),
-    "bench-store": Part("the store beside etcd", ("etcd", "benchmark"), store_benchmark),
+                           COMMAND, bench("compare", "--pods", "50000", "--nodes", "5000")),
+    "bench-store": Part("the store beside etcd", ("etcd", "benchmark"), STORE.plus("tests/benchmarks", "tests/fixtures"), store_benchmark),
 }
 PARTS = SUITES | BENCHMARKS

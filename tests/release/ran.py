@@ -1,41 +1,46 @@
 #!/usr/bin/env python3
-"""Fails if Surefire's reports in this checkout show a skipped test that exceptions.tsv does not list for the part "ci".
+"""Fails unless the reports in this checkout show that each test of a step of CI has passed.
 
-Tests that were skipped because of CI's deadline are listed as not run, and do not fail it.
+  ran.py verify    the tests of ./mvnw verify. Call it before another Maven command replaces their reports
+  ran.py tagged    the tests with the tag "ci", and the *IT tests of the test library
+  ran.py examples  the tests of examples/verify
+
+The tests are taken from the sources. One may be skipped if exceptions.tsv lists it for the part "ci".
 """
+import argparse
 import sys
 from pathlib import Path
 
-import outputs
+import inventory
 import record
-
-# The reason that io.myriad.testing.Deadline gives.
-LATE = "not started before the deadline"
+import reports
 
 
-def skipped_tests(root: Path) -> set[tuple[str, str]]:
-    reports = outputs.surefire_reports(root)
-    if not reports:
-        raise record.ReleaseError("there are no test reports; run ./mvnw verify first")
-    return {(name, reason) for name, verdict, reason in outputs.surefire_cases(reports) if verdict == "skipped"}
-
-
-def unexpected(root: Path) -> list[str]:
+def objections(root: Path, tests: list[inventory.Test]) -> list[str]:
+    if not tests:
+        return ["the sources have no such test"]
+    methods = {(test.top_level_class, method) for test in tests for method in (test.method, "")}
+    # A module keeps the report of a class that has moved to another one.
+    places = {(root / test.module, test.top_level_class) for test in tests}
+    files = [file for file in reports.files(root) + reports.files(root, "failsafe") if (file.parents[2], reports.class_of(file)) in places]
+    cases = [case for case in reports.cases(files) if (case.top_level_class, case.method) in methods]
     accepted = record.read_exceptions(root).get("ci", {})
-    return sorted(f"{name}: {reason}" for name, reason in skipped_tests(root) if name not in accepted and reason != LATE)
+    return sorted({f"{case.name}: {case.problem}" for case in cases + reports.missing(tests, cases)
+                   if case.problem and not (case.skipped and case.name in accepted)})
 
 
-def late(root: Path) -> list[str]:
-    return sorted(name for name, reason in skipped_tests(root) if reason == LATE)
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("step", choices=("verify", "tagged", "examples"))
+    step, root = parser.parse_args().step, Path(__file__).resolve().parents[2]
+    tests = inventory.ci_steps(root)[step]
+    if found := objections(root, tests):
+        sys.exit("\n  ".join([f"ran: these tests have not passed. Provide what a skipped one needs, or list it in {record.EXCEPTIONS}:", *found]))
+    print(f"ran: all {len(tests):,} test methods of '{step}' have a report")
 
 
 if __name__ == "__main__":
-    checkout = Path(__file__).resolve().parents[2]
     try:
-        skipped, not_run = unexpected(checkout), late(checkout)
+        main()
     except record.ReleaseError as error:
-        sys.exit(f"skipped: {error}")
-    if not_run:
-        print("\n  ".join([f"NOT RUN: {len(not_run)} tests did not start before the deadline, so their result is unknown:", *not_run]))
-    if skipped:
-        sys.exit("\n  ".join([f"These tests were skipped. Provide what they need, or list them in {record.EXCEPTIONS}:", *skipped]))
+        sys.exit(f"ran: {error}")

@@ -1,9 +1,7 @@
 """The record of the release tests, and the rules by which it permits a release."""
-import hashlib
 import json
 import re
 import subprocess
-from collections.abc import Iterable
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
@@ -11,8 +9,8 @@ RECORD = "tests/release/record.json"
 EXCEPTIONS = "tests/release/exceptions.tsv"
 # In place of a test's name, this accepts whatever result a part has, or none.
 WHOLE_PART = "*"
-# Changes to these files do not outdate a result.
-NOT_PRODUCT = re.compile(r"^(docs|tests|examples|tools/checks|\.ci)/|(^|/)src/test/|\.md$")
+# The failures that stand for tests whose names are unknown.
+INCOMPLETE = re.compile(r"exit code -?\d+|no test ran|.*: \d+ not run")
 
 Figure = dict[str, float | str]
 Exceptions = dict[str, dict[str, str]]
@@ -25,55 +23,70 @@ class ReleaseError(Exception):
 
 @dataclass(frozen=True)
 class Outcome:
-    """What the commands of a part reported. A test that was skipped or did not run counts as failed."""
+    """
+    What the commands of a part reported. A test that was skipped or did not run counts as failed.
+
+    repeated: the tests that had failed before an interruption, and passed after it
+    """
 
     passed: int
     failed: list[str] = field(default_factory=list)
     figures: dict[str, Figure] = field(default_factory=dict)
+    repeated: list[str] = field(default_factory=list)
 
 
 @dataclass(frozen=True)
-class Result:
-    """The outcome of a part, and the circumstances of its run."""
+class Attempt:
+    """
+    The outcome of one run of a part, and its circumstances.
+
+    inputs: the digest of the files on which the part depends
+    side_by_side: the parts that the runner ran at the same time
+    """
 
     version: str
     commit: str
-    product: str
+    inputs: str
     date: str
     hardware: str
     seconds: int
     outcome: Outcome
+    side_by_side: list[str] = field(default_factory=list)
 
-    @property
-    def tested(self) -> str:
-        return f"{self.version}, commit {self.commit}"
+
+Record = dict[str, list[Attempt]]
+"""For each part that has run, all attempts on the code that it last ran on, oldest first."""
+
+
+def passed_when_repeated(attempts: list[Attempt]) -> list[str]:
+    if any(map(INCOMPLETE.fullmatch, attempts[-1].outcome.failed)):
+        return []
+    earlier = {test for attempt in attempts for test in attempt.outcome.failed + attempt.outcome.repeated}
+    return sorted(earlier - set(attempts[-1].outcome.failed))
 
 
 def git(root: Path, *arguments: str) -> str:
-    return subprocess.check_output(["git", "-c", "core.quotePath=false", *arguments], cwd=root, text=True)
+    # In a session of its own, so that Ctrl-C does not cost a part that has just ended its result.
+    return subprocess.check_output(["git", "-c", "core.quotePath=false", *arguments], cwd=root, text=True, start_new_session=True)
 
 
-def product_digest(root: Path) -> str:
-    """Identifies the product's code in the last commit. Unlike the commit's ID, it is the same after the record is committed."""
-    entries = [entry for entry in git(root, "ls-tree", "-r", "HEAD").splitlines() if not NOT_PRODUCT.search(entry.split("\t", 1)[1])]
-    return hashlib.sha256("\n".join(entries).encode()).hexdigest()[:16]
-
-
-def read(root: Path) -> dict[str, Result]:
-    """Returns the results by part."""
+def read(root: Path) -> Record:
     try:
         parts = json.loads((root / RECORD).read_text())
-        return {name: Result(**{**result, "outcome": Outcome(**result["outcome"])}) for name, result in parts.items()}
+        return {name: [Attempt(**{**attempt, "outcome": Outcome(**attempt["outcome"])}) for attempt in attempts]
+                for name, attempts in parts.items() if attempts}
     except FileNotFoundError:
         return {}
     except (ValueError, TypeError, KeyError, AttributeError) as problem:
         raise ReleaseError(f"{RECORD} is invalid ({problem}); restore it with git, or delete it to start again") from problem
 
 
-def write(root: Path, results: dict[str, Result]) -> None:
-    """Replaces the record atomically."""
+def add(root: Path, part: str, attempt: Attempt) -> None:
+    """Adds an attempt, and drops the part's attempts on other code. Replaces the file atomically."""
+    parts = read(root)
+    parts[part] = [*(earlier for earlier in parts.get(part, []) if earlier.inputs == attempt.inputs), attempt]
     temporary = (root / RECORD).with_suffix(".new")
-    temporary.write_text(json.dumps({name: asdict(result) for name, result in sorted(results.items())}, indent=2) + "\n")
+    temporary.write_text(json.dumps({name: list(map(asdict, attempts)) for name, attempts in sorted(parts.items())}, indent=2) + "\n")
     temporary.replace(root / RECORD)
 
 
@@ -88,17 +101,17 @@ def read_exceptions(root: Path) -> Exceptions:
     return exceptions
 
 
-def objections(parts: Iterable[str], results: dict[str, Result], product: str, exceptions: Exceptions) -> list[str]:
-    """Returns the reasons against releasing the product with this digest."""
+def objections(digests: dict[str, str], parts: Record, exceptions: Exceptions) -> list[str]:
+    """Returns the reasons against a release, given the digest of each part's current inputs. A part's last attempt decides."""
     found = []
-    for part in parts:
-        accepted, result = exceptions.get(part, {}), results.get(part)
+    for part, digest in digests.items():
+        accepted = exceptions.get(part, {})
         if WHOLE_PART in accepted:
             continue
-        if result is None:
+        if part not in parts:
             found.append(f"{part}: has not run")
-        elif result.product != product:
-            found.append(f"{part}: the product's code has changed since it ran, at commit {result.commit}")
+        elif (last := parts[part][-1]).inputs != digest:
+            found.append(f"{part}: its code has changed since it ran, at commit {last.commit}")
         else:
-            found += [f"{part}: failed: {test}" for test in result.outcome.failed if test not in accepted]
+            found += [f"{part}: failed: {test}" for test in last.outcome.failed if test not in accepted]
     return found

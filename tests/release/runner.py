@@ -1,19 +1,25 @@
-"""Runs parts, and records the result of each as soon as it has one."""
+"""Runs parts, and records each attempt as soon as it has ended."""
+import concurrent.futures
 import datetime
+import fcntl
 import os
 import platform
-import re
 import shutil
+import threading
 import time
 from collections.abc import Callable
 from pathlib import Path
 
+import poms
 import record
 from parts import Part
-from record import ReleaseError, Result
-from workspace import Workspace
+from record import Attempt, ReleaseError
+from workspace import Workspace, say
 
 FAILURES_SHOWN = 10
+# Each has a cluster and a few clients, which two cores serve while most of them wait.
+SIDE_BY_SIDE_MAX = 5
+DIRECTORY = "target/release"
 
 
 def hardware() -> str:
@@ -22,56 +28,111 @@ def hardware() -> str:
     return f"{cores} {platform.machine().replace('_', '-')} cores, {memory:.0f} GiB, {platform.system()}"
 
 
-def version(root: Path) -> str:
-    return re.findall(r"<revision>(.*)</revision>", (root / "pom.xml").read_text())[0]
-
-
-def require_committed_product(root: Path) -> None:
-    paths = record.git(root, "diff", "--name-only", "HEAD") + record.git(root, "ls-files", "--others", "--exclude-standard")
-    if changed := [path for path in paths.splitlines() if not record.NOT_PRODUCT.search(path)]:
-        raise ReleaseError(f"the product has uncommitted changes, such as {changed[0]}; commit them, so that the results have a commit")
-
-
-def run_part(root: Path, name: str, part: Part) -> Result:
-    require_committed_product(root)
-    product, commit = record.product_digest(root), record.git(root, "rev-parse", "--short=8", "HEAD").strip()
-    directory = root / "target/release" / name
-    # Intermediate results are kept only for an interrupted run of the same code.
-    unfinished = directory / f"unfinished-{product}"
-    if not unfinished.exists():
-        shutil.rmtree(directory, ignore_errors=True)
-    work = Workspace(root, directory)
-    unfinished.touch()
-    if part.peers:
-        work.prepare("tests/upstream/build.sh", *part.peers)
-    start = time.monotonic()
-    outcome = part.run(work)
-    unfinished.unlink()
-    require_committed_product(root)
-    if record.product_digest(root) != product:
-        raise ReleaseError("the product's code changed during the run")
-    return Result(version(root), commit, product, datetime.date.today().isoformat(), hardware(), round(time.monotonic() - start), outcome)
+def committed_digest(root: Path, part: Part) -> str:
+    if changed := part.inputs.uncommitted(root):
+        raise ReleaseError(f"there are uncommitted changes, such as {changed[0]}; commit them, so that the results have a commit")
+    return part.inputs.digest(root)
 
 
 def outdated(root: Path, parts: dict[str, Part]) -> dict[str, Part]:
-    """Returns the parts that have no result for the product's current code."""
-    results, product = record.read(root), record.product_digest(root)
-    return {name: part for name, part in parts.items() if name not in results or results[name].product != product}
+    """Returns the parts that have no attempt on their current code."""
+    attempts = record.read(root)
+    return {name: part for name, part in parts.items() if name not in attempts or attempts[name][-1].inputs != part.inputs.digest(root)}
 
 
-def run_parts(root: Path, parts: dict[str, Part], recorded: Callable[[], None]) -> bool:
-    """Returns whether all parts could run. One that cannot does not stop the others."""
-    complete = True
-    for number, (name, part) in enumerate(parts.items(), 1):
-        print(f"[{number}/{len(parts)}] {name}: {part.title}", flush=True)
+def groups(parts: dict[str, Part], jobs: int) -> list[dict[str, Part]]:
+    """Returns the parts that mostly wait as one group, in the place of the first, and each other part as its own."""
+    found: dict[str, dict[str, Part]] = {}
+    for name, part in parts.items():
+        found.setdefault("" if part.mostly_waits and jobs > 1 else name, {})[name] = part
+    return list(found.values())
+
+
+class Runner:
+    """
+    recorded: called after the record has changed
+    interrupted: ends the commands of all parts when it is set; `run` then raises KeyboardInterrupt
+    """
+
+    def __init__(self, root: Path, recorded: Callable[[], None], interrupted: threading.Event) -> None:
+        self.root = root
+        self.recorded = recorded
+        self.interrupted = interrupted
+        self.lock = threading.Lock()
+        # For each running part, the others that have run beside it.
+        self.running: dict[str, set[str]] = {}
+
+    def run(self, parts: dict[str, Part], jobs: int = SIDE_BY_SIDE_MAX) -> bool:
+        """Returns whether all parts could run. One that cannot does not stop the others."""
+        (self.root / DIRECTORY).mkdir(parents=True, exist_ok=True)
+        with (self.root / DIRECTORY / "lock").open("w") as lock:
+            try:
+                fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            except BlockingIOError:
+                raise ReleaseError("the release tests are already running in this checkout") from None
+            ordered = groups(parts, jobs)
+            return all([self.run_group(f"[{number}/{len(ordered)}]", group, jobs) for number, group in enumerate(ordered, 1)])
+
+    def run_group(self, position: str, parts: dict[str, Part], jobs: int) -> bool:
+        prepared = {}
+        for name, part in parts.items():
+            say(f"{position} {name}: {part.title}")
+            try:
+                prepared[name] = self.prepare(name, part)
+            except ReleaseError as problem:
+                say(f"  {name}: no result: {problem}")
+        with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
+            futures = [pool.submit(self.run_part, name, parts[name], *arguments) for name, arguments in prepared.items()]
+        return sum(future.result() for future in futures) == len(parts)
+
+    def prepare(self, name: str, part: Part) -> tuple[Workspace, str]:
+        """Builds what a part needs, while no part runs. Returns its workspace and the digest of its inputs."""
+        digest, directory = committed_digest(self.root, part), self.root / DIRECTORY / name
+        # Intermediate results are kept only for an interrupted run of the same code.
+        if not (directory / f"unfinished-{digest}").exists():
+            shutil.rmtree(directory, ignore_errors=True)
+        work = Workspace(self.root, directory, self.interrupted)
+        (directory / f"unfinished-{digest}").touch()
+        if part.peers:
+            work.prepare("tests/upstream/build.sh", *part.peers)
+        if "myriad" in part.inputs.paths and not part.inputs.tests:
+            work.prepare("./myriad", "build")
+        return work, digest
+
+    def run_part(self, name: str, part: Part, work: Workspace, digest: str) -> bool:
         try:
-            result = run_part(root, name, part)
+            work.raise_if_interrupted()
+            attempt = self.attempt(name, part, work, digest)
+            with self.lock:
+                record.add(self.root, name, attempt)
+                self.recorded()
         except ReleaseError as problem:
-            print(f"  no result: {problem}", flush=True)
-            complete = False
-            continue
-        record.write(root, record.read(root) | {name: result})
-        recorded()
-        print(f"  {result.outcome.passed} passed, {len(result.outcome.failed)} failed, in {result.seconds} s",
-              *result.outcome.failed[:FAILURES_SHOWN], sep="\n    ", flush=True)
-    return complete
+            say(f"  {name}: no result: {problem}")
+            return False
+        except BaseException:
+            self.interrupted.set()
+            raise
+        say("\n    ".join([f"  {name}: {attempt.outcome.passed} passed, {len(attempt.outcome.failed)} failed, in {attempt.seconds} s",
+                           *attempt.outcome.failed[:FAILURES_SHOWN]]))
+        return True
+
+    def attempt(self, name: str, part: Part, work: Workspace, digest: str) -> Attempt:
+        commit = record.git(self.root, "rev-parse", "--short=8", "HEAD").strip()
+        # It has the seconds that the interrupted runs of this attempt have taken.
+        unfinished = work.directory / f"unfinished-{digest}"
+        start = time.monotonic() - int(unfinished.read_text() or 0)
+        with self.lock:
+            for others in self.running.values():
+                others.add(name)
+            self.running[name] = set(self.running)
+        try:
+            outcome = part.run(work)
+        finally:
+            seconds = round(time.monotonic() - start)
+            unfinished.write_text(str(seconds))
+            with self.lock:
+                beside = sorted(self.running.pop(name))
+        unfinished.unlink()
+        if committed_digest(self.root, part) != digest:
+            raise ReleaseError("its code changed during the run")
+        return Attempt(poms.setting(self.root, "revision"), commit, digest, datetime.date.today().isoformat(), hardware(), seconds, outcome, beside)

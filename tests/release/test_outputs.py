@@ -1,12 +1,9 @@
 """Tests reading the suites' outcomes, on excerpts in the formats that they print."""
 import json
-import tempfile
 import unittest
-from pathlib import Path
 
 import outputs
-import skipped
-from record import EXCEPTIONS, Outcome, ReleaseError
+from record import Outcome
 
 
 class OutputsTest(unittest.TestCase):
@@ -54,35 +51,3 @@ class OutputsTest(unittest.TestCase):
 
     def test_an_error_after_passing_tests_fails(self):
         self.assertEqual(outputs.confirmed(Outcome(5), 137), Outcome(5, ["exit code 137"]))
-
-
-class SkippedTest(unittest.TestCase):
-    def setUp(self):
-        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.write(EXCEPTIONS, "ci\tAlertsTest.listed\tneeds another system\n")
-
-    def write(self, name, text):
-        (self.root / name).parent.mkdir(parents=True, exist_ok=True)
-        (self.root / name).write_text(text)
-
-    def test_only_listed_tests_may_be_skipped(self):
-        self.write("libs/a/target/surefire-reports/TEST-a.xml", """<testsuite>
-            <testcase name="passes" classname="io.myriad.AlertsTest"/>
-            <testcase name="listed" classname="io.myriad.AlertsTest"><skipped message="not here"/></testcase>
-            <testcase name="each(Case)[2]" classname="io.myriad.AlertsTest"><skipped message="no shell"/></testcase>
-            <testcase name="assumes" classname="io.myriad.AlertsTest"><skipped>no promtool\nat a frame</skipped></testcase></testsuite>""")
-        self.assertEqual(skipped.unexpected(self.root), ["AlertsTest.assumes: no promtool", "AlertsTest.each: no shell"])
-
-    def test_a_class_that_was_aborted_in_its_setup_is_skipped(self):
-        self.write("a/target/surefire-reports/TEST-a.xml", '<testsuite name="io.myriad.ComposeTest" tests="0" skipped="0"/>')
-        self.assertRegex("".join(skipped.unexpected(self.root)), "^ComposeTest: no test ran")
-
-    def test_tests_after_the_deadline_are_listed_as_not_run(self):
-        self.write("a/target/surefire-reports/TEST-a.xml", """<testsuite>
-            <testcase name="late" classname="io.myriad.ComposeTest"><skipped message="not started before the deadline"/></testcase>
-            <testcase name="other" classname="io.myriad.ComposeTest"><skipped message="no Docker"/></testcase></testsuite>""")
-        self.assertEqual(skipped.late(self.root), ["ComposeTest.late"])
-        self.assertEqual(skipped.unexpected(self.root), ["ComposeTest.other: no Docker"])
-
-    def test_missing_reports_are_an_error(self):
-        self.assertRaisesRegex(ReleaseError, "no test reports", skipped.unexpected, self.root)

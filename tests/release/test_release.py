@@ -1,30 +1,28 @@
-"""Tests tests/release/run and dist/publish in scratch repositories, and the results in this checkout's manual."""
-import contextlib
-import io
+"""Tests the record, the pages and dist/publish in scratch repositories, and the results in this checkout's manual."""
+import dataclasses
 import shutil
 import subprocess
-import tempfile
 import unittest
-from pathlib import Path
-from unittest import mock
 
 import figures
 import pages
+import poms
 import record
 import runner
-from parts import PARTS, Part
-from record import Outcome, ReleaseError
-from workspace import Finished, Workspace
+from parts import PARTS
+from record import Attempt, Outcome
+from scratch import ROOT, RepositoryTest
 
-ROOT = Path(__file__).resolve().parents[2]
 MAVEN = "#!/bin/sh\nmkdir -p dist/target/packages && echo package > dist/target/packages/myriad.tar.gz\n"
 
 
-def part(run):
-    return Part("a suite", (), run)
+def attempts(*outcomes):
+    return [Attempt("1.2.3", "abc", "", "", "2 cores", 1, outcome) for outcome in outcomes]
 
 
-PASSING = part(lambda _: Outcome(3))
+def rollout(seconds, ratio, *failed):
+    return Outcome(2, list(failed), {"rollout: all pods ready": {"value": seconds, "unit": "s", "upstream": 219.1, "ratio": ratio},
+                                     "rollout: memory, all pods ready": {"value": 898.9, "unit": "MiB", "upstream": 2263, "ratio": 2.52}})
 
 
 class ManualTest(unittest.TestCase):
@@ -36,7 +34,7 @@ class ManualTest(unittest.TestCase):
         self.assertLessEqual(set(record.read_exceptions(ROOT)), {"ci", *PARTS})
 
     def test_failures_and_missing_results_are_shown(self):
-        result = record.Result("1.2.3", "abc", "", "", "2 cores", 1, Outcome(93, ["run_b"]))
+        result = attempts(Outcome(93, ["run_b"]))
         text = "\n".join(pages.details({"kubectl": result}, {"kubectl": {"run_b": "needs a cloud", "run_c": "passes now"}}))
         self.assertIn("| 93 pass, **1 does not** | 1.2.3, commit abc |", text)
         self.assertIn("on simulated nodes | no recorded run |", text)
@@ -44,118 +42,106 @@ class ManualTest(unittest.TestCase):
         self.assertNotIn("run_c", text)
 
     def test_an_unfinished_rollout_is_no_headline(self):
-        measured = {"rollout: all pods ready": {"value": 14.2, "unit": "s", "upstream": 219.1, "ratio": 15.43},
-                    "rollout: memory, all pods ready": {"value": 898.9, "unit": "MiB", "upstream": 2263, "ratio": 2.52}}
         for failed, text in (([], "ready in 14 s:\n  15 times as fast"), (["exit code 2"], "no complete recorded run")):
-            result = record.Result("1.2.3", "abc", "", "", "2 cores", 1, Outcome(2, failed, measured))
-            self.assertIn(text, figures.headline("bench-rollout", result))
+            self.assertIn(text, figures.headline("bench-rollout", attempts(rollout(14.2, 15.43, *failed))))
+
+    def test_figures_are_ranges_over_the_attempts(self):
+        runs = attempts(rollout(17, 15.9), rollout(3, 70, "exit code 2"), rollout(26, 11.2))
+        self.assertRegex(figures.headline("bench-rollout", runs), r"in 17 to 26 s:\n  11 to 16 times .* in 899 MiB .*\n.*3 attempts, of which 1 failed")
+        text = "\n".join(figures.rollout(runs))
+        self.assertIn("| all pods ready | 3 to 26 s | 219 s | 11 to 70 |", text)
+        self.assertIn("**Attempt 2 failed:** exit code 2.", text)
+
+    def test_tests_that_passed_only_when_repeated_are_named(self):
+        runs = attempts(Outcome(92, ["run_a", "run_b"]), Outcome(93, ["run_b"], repeated=["run_c"]))
+        text = "\n".join(pages.table(pages.HEADLINES, {"kubectl": runs}))
+        self.assertIn("| 93 pass, **2 only when repeated**, **1 does not** | 1.2.3, commit abc, 2 attempts |", text)
+        self.assertTrue(text.endswith(": `run_a`, `run_c`"), text)
+
+    def test_an_incomplete_attempt_does_not_show_that_a_test_passes(self):
+        for failure in ("exit code 137", "no test ran", "sig-auth: 2 not run"):
+            self.assertEqual(record.passed_when_repeated(attempts(Outcome(92, ["run_a"]), Outcome(5, [failure]))), [])
+
+    def test_one_test_is_singular(self):
+        self.assertEqual([pages.verdict(attempts(outcome)) for outcome in (Outcome(1), Outcome(1, ["a", "b"]), Outcome(2))],
+                         ["1 passes", "1 passes, **2 do not**", "all 2 pass"])
 
     def test_the_table_of_a_failed_benchmark_says_so(self):
         measured = {"put: RATE": {"etcd": 14217, "myriad": 34556, "ratio": 2.43}}
-        text = "\n".join(figures.store(record.Result("1.2.3", "abc", "", "", "2 cores", 1, Outcome(1, ["exit code 1"], measured))))
+        text = "\n".join(figures.store(attempts(Outcome(1, ["exit code 1"], measured))))
         self.assertIn("1 member | per second | 14,217 | 34,556 | 2.4 |", text)
         self.assertIn("**This run failed:** exit code 1.", text)
 
     def test_a_ratio_to_zero_is_left_empty(self):
         for ours, ratio in ((0, "NaN"), (52, "Infinity")):
             measured = {"list: EXTRA_MEMORY": {"etcd": 0, "myriad": ours, "ratio": ratio}}
-            text = "\n".join(figures.store(record.Result("1.2.3", "abc", "", "", "2 cores", 1, Outcome(1, [], measured))))
+            text = "\n".join(figures.store(attempts(Outcome(1, [], measured))))
             self.assertIn(f"| 0 | {ours} |  |", text)
 
 
-class RepositoryTest(unittest.TestCase):
+class ProductTest(RepositoryTest):
+    """Has this checkout's POMs and parts, and a few sources."""
+
     def setUp(self):
-        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.printed = self.enterContext(contextlib.redirect_stdout(io.StringIO()))
-        record.git(self.root, "init", "--quiet")
-        shutil.copytree(ROOT / "tests/release", self.root / "tests/release", ignore=shutil.ignore_patterns("record.json"))
-        (self.root / "dist").mkdir()
-        for script in ("tests/release/run", "dist/publish"):
-            shutil.copy(ROOT / script, self.root / script)
-        (self.root / "mvnw").touch(0o755)
-        self.commit({".gitignore": "target/\n__pycache__/\n", "pom.xml": "<revision>1.2.3</revision>", "mvnw": MAVEN,
-                     "store/src/main/Store.java": "1", record.EXCEPTIONS: ""})
-
-    def write(self, files):
-        for name, text in files.items():
-            (self.root / name).parent.mkdir(parents=True, exist_ok=True)
-            (self.root / name).write_text(text)
-
-    def commit(self, files):
-        self.write(files)
-        record.git(self.root, "add", "--all")
-        record.git(self.root, "-c", "user.name=test", "-c", "user.email=test@example.com", "-c", "commit.gpgSign=false",
-                   "commit", "--quiet", "--allow-empty", "--message=change")
-
-    def run_parts(self, parts):
-        return runner.run_parts(self.root, parts, lambda: None)
+        super().setUp()
+        shutil.copytree(ROOT / "tests/release", self.root / "tests/release", ignore=shutil.ignore_patterns("record.json"), dirs_exist_ok=True)
+        self.write({f"{module}/pom.xml": (ROOT / module / "pom.xml").read_text() for module in [".", *poms.modules(ROOT)]})
+        for script in ("dist/publish", "dist/release"):
+            shutil.copy(ROOT / script, self.root / script, follow_symlinks=False)
+        self.script("mvnw", MAVEN)
+        self.script("myriad", "#!/bin/sh\n")
+        self.commit({record.EXCEPTIONS: "",
+                     "tests/system-tests/src/test/java/ChartLifeTest.java": '@Tag("peers") class ChartLifeTest { @Test void runs() {} }',
+                     "controller-service/src/test/java/KillTest.java": '@Tag("long") class KillTest { @Test void runs() {} }'})
 
 
-class RunnerTest(RepositoryTest):
-    def test_a_result_names_version_and_commit(self):
-        self.assertTrue(self.run_parts({"a": PASSING}))
-        result = record.read(self.root)["a"]
-        self.assertEqual((result.version, result.outcome), ("1.2.3", Outcome(3)))
-        self.assertTrue(record.git(self.root, "rev-parse", "HEAD").startswith(result.commit))
+class InputsTest(ProductTest):
+    def test_a_change_outdates_the_parts_that_it_can_affect(self):
+        store, junit = {"robustness", "bench-store"}, {"long", "chart-life"}
+        watched = store | junit | {"conformance-1.34", "kubectl"}
+        files = {"pom.xml": watched, ".mvn/jvm.config": watched, "myriad": watched, "dist/checkout.sh": watched,
+                 "store-service/src/main/Store.java": watched, "libs/files/src/main/Transitive.java": watched,
+                 "scheduler-service/src/main/Scheduler.java": watched - store - {"long"},
+                 "dashboard-service/src/main/resources/style.css": {"chart-life"},
+                 "command/what-if/src/main/WhatIf.java": {"conformance-1.34", "chart-life"},
+                 "helm/myriad/values.yaml": junit, "tests/fixtures/src/main/Await.java": junit | {"bench-store"},
+                 "tests/upstream/kubectl/one": {"kubectl"}, "store-service/src/test/java/io/myriad/store/raft/EtcdWal.java": {"robustness"},
+                 "controller-service/src/test/resources/pod.yaml": {"long"}, "libs/api-machinery/src/test/java/InTestJar.java": {"long"},
+                 "apiserver-service/src/test/resources/golden/patch.jsonl": {"long"},
+                 "scheduler-service/src/test/java/UnitTest.java": set(), "README.md": set(), "docs/performance/rollout.svg": set(),
+                 "store-service-two/src/main/Other.java": set(), record.RECORD: set(), record.EXCEPTIONS: set()}
+        used = {name: PARTS[name].inputs.among(self.root, files) for name in watched}
+        for file, outdated in files.items():
+            with self.subTest(file):
+                self.assertEqual({name for name in watched if file in used[name]}, outdated)
 
-    def test_an_interrupted_run_continues_with_its_intermediate_results(self):
-        def interrupted(work):
-            work.prepare("sh", "-c", f"echo half > {work.directory}/progress")
-            raise KeyboardInterrupt
+    def test_a_new_test_in_another_module_outdates_its_part(self):
+        before = PARTS["long"].inputs.digest(self.root)
+        self.commit({"libs/cel/src/test/java/SlowTest.java": '@Tag("long") class SlowTest { @Test void runs() {} }'})
+        self.assertNotEqual(PARTS["long"].inputs.digest(self.root), before)
 
-        parts = {"a": PASSING, "b": part(interrupted), "c": PASSING}
-        self.assertRaises(KeyboardInterrupt, self.run_parts, parts)
-        self.assertEqual(list(runner.outdated(self.root, parts)), ["b", "c"])
-        seen = []
-        reader = part(lambda work: seen.append(work.text("progress")) or Outcome(1))
-        self.run_parts({"b": reader})
-        self.run_parts({"b": reader})
-        self.assertEqual(seen, ["half\n", ""])
+    def test_a_new_dependency_is_followed(self):
+        pom = self.root / "libs/store-api/pom.xml"
+        pom.write_text(pom.read_text().replace("<dependencies>", "<dependencies><dependency><groupId>io.myriad</groupId>"
+                                               "<artifactId>cel</artifactId><scope>runtime</scope></dependency>", 1))
+        self.assertTrue(PARTS["robustness"].inputs.among(self.root, ["libs/cel/src/main/Cel.java"]))
 
-    def test_an_interrupted_maven_run_keeps_the_results_of_its_finished_classes(self):
-        selections = []
-
-        def maven(name, verdict, interrupt):
-            def run(*command):
-                selections.extend(word for word in command if word.startswith("-Dtest="))
-                self.write({f"store/target/surefire-reports/TEST-io.{name}.xml":
-                            f'<testsuite><testcase classname="io.{name}" name="runs">{verdict}</testcase></testsuite>'})
-                if interrupt:
-                    raise KeyboardInterrupt
-                return Finished(0, "")
-            return mock.patch.object(Workspace, "run", side_effect=run)
-
-        with maven("FirstTest", "<failure/>", interrupt=True):
-            self.assertRaises(KeyboardInterrupt, self.run_parts, {"long": PARTS["long"]})
-        with maven("SecondTest", "", interrupt=False):
-            self.run_parts({"long": PARTS["long"]})
-        self.assertEqual(selections, ["-Dtest=*Test", "-Dtest=*Test,!io.FirstTest"])
-        self.assertEqual(record.read(self.root)["long"].outcome, Outcome(1, ["FirstTest.runs"]))
-
-    def test_a_part_that_cannot_start_has_no_result_and_stops_no_other(self):
-        self.assertFalse(self.run_parts({"a": part(lambda work: work.prepare("false")), "b": PASSING}))
-        self.assertEqual(list(record.read(self.root)), ["b"])
-        self.assertIn("false exited with 1", self.printed.getvalue())
-
-    def test_code_that_changes_during_a_run_gets_no_result(self):
-        for change in (self.commit, self.write):
-            files = {"store/src/main/Store.java": change.__name__}
-            self.assertFalse(self.run_parts({"a": part(lambda _, change=change, files=files: change(files) or Outcome(1))}))
-        self.assertEqual(record.read(self.root), {})
-
-    def test_damaged_files_are_errors(self):
-        self.write({record.RECORD: '{"a": 1}', record.EXCEPTIONS: "kubectl\trun_b\n"})
-        self.assertRaisesRegex(ReleaseError, "record.json is invalid", record.read, self.root)
-        self.assertRaisesRegex(ReleaseError, "exceptions.tsv:1", record.read_exceptions, self.root)
+    def test_the_declared_paths_exist(self):
+        self.assertEqual({path for part in PARTS.values() for path in part.inputs.paths if not (ROOT / path).exists()}, set())
 
 
-class PublishingTest(RepositoryTest):
+class PublishingTest(ProductTest):
+    def record(self, name, outcome):
+        self.run_parts({name: dataclasses.replace(PARTS[name], peers=(), run=lambda _: outcome)})
+
     def record_all(self, **others):
-        self.run_parts({name: others.get(name, PASSING) for name in PARTS if others.get(name, PASSING)})
+        for name, part in PARTS.items():
+            if outcome := others.get(name, Outcome(3)):
+                record.add(self.root, name, dataclasses.replace(attempts(outcome)[0], inputs=part.inputs.digest(self.root)))
         self.commit({})
 
-    def release(self):
-        done = subprocess.run(["dist/publish", "--files", "target/published"], cwd=self.root, capture_output=True, text=True,
+    def release(self, command="dist/publish"):
+        done = subprocess.run([command, "--files", "target/published"], cwd=self.root, capture_output=True, text=True,
                               timeout=60, check=False)
         self.assertEqual((self.root / "target/published/myriad.tar.gz").exists(), done.returncode == 0)
         return done
@@ -166,19 +152,33 @@ class PublishingTest(RepositoryTest):
         self.assertIn(reason, done.stderr)
         self.assertFalse((self.root / "dist/target").exists())
 
-    def assert_published(self):
-        done = self.release()
-        self.assertEqual(done.stdout, "Myriad 1.2.3 is published.\n", done.stderr)
+    def assert_published(self, command="dist/publish"):
+        done = self.release(command)
+        self.assertEqual(done.stdout, f"Myriad {poms.setting(ROOT, 'revision')} is published.\n", done.stderr)
 
-    def test_changes_to_tests_and_pages_keep_the_record_current(self):
+    def test_the_old_name_still_publishes(self):
         self.record_all()
-        self.commit({"docs/a.svg": "", "README.md": "", "store/src/test/StoreTest.java": ""})
+        self.assert_published("dist/release")
+
+    def test_the_last_attempt_decides(self):
+        self.record_all()
+        self.record("kubectl", Outcome(1, ["run_a"]))
+        self.commit({})
+        self.assert_refused("kubectl: failed: run_a")
+        self.record("kubectl", Outcome(2))
+        self.commit({})
+        self.assert_published()
+
+    def test_changes_to_other_tests_and_pages_keep_the_record_current(self):
+        self.record_all()
+        self.commit({"docs/a.svg": "", "README.md": "", "store-service/src/test/StoreTest.java": ""})
         self.assert_published()
 
     def test_a_change_to_the_product_outdates_it(self):
         self.record_all()
-        self.commit({"store/src/main/Store.java": "2"})
-        self.assert_refused("kubectl: the product's code has changed")
+        self.commit({"scheduler-service/src/main/Scheduler.java": "2"})
+        self.assert_refused("kubectl: its code has changed")
+        self.assertEqual(list(runner.outdated(self.root, {name: PARTS[name] for name in ("kubectl", "robustness")})), ["kubectl"])
 
     def test_a_missing_part_needs_an_exception(self):
         self.record_all(charts=None)
@@ -187,7 +187,7 @@ class PublishingTest(RepositoryTest):
         self.assert_published()
 
     def test_each_failure_needs_an_exception(self):
-        self.record_all(kubectl=part(lambda _: Outcome(1, ["run_a", "run_b"])))
+        self.record_all(kubectl=Outcome(1, ["run_a", "run_b"]))
         self.commit({record.EXCEPTIONS: "kubectl\trun_a\tneeds a cloud\ncharts\trun_b\tis of another part\n"})
         self.assert_refused("kubectl: failed: run_b")
         self.commit({record.EXCEPTIONS: "kubectl\trun_a\tneeds a cloud\nkubectl\trun_b\tneeds a cloud\n"})

@@ -4,6 +4,8 @@ import os
 import shlex
 import signal
 import subprocess
+import threading
+import time
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -12,6 +14,14 @@ from record import ReleaseError
 
 COMMAND_SECONDS_MAX = 4 * 3600
 CLEANUP_SECONDS_MAX = 300
+POLL_SECONDS = 0.1
+# A new cluster chooses ports that are free, and listens on them seconds later. Clusters in other homes could choose the same meanwhile.
+CLUSTER_CREATION = threading.Lock()
+
+
+def say(text: str) -> None:
+    """Prints with one write, so that the lines of concurrent parts do not mix."""
+    print(text + "\n", end="", flush=True)
 
 
 @dataclass(frozen=True)
@@ -23,27 +33,36 @@ class Finished:
 class Workspace:
     """A directory for the logs and intermediate results of a part. It survives an interruption."""
 
-    def __init__(self, root: Path, directory: Path) -> None:
+    def __init__(self, root: Path, directory: Path, interrupted: threading.Event) -> None:
         self.root = root
         self.directory = directory
+        self.interrupted = interrupted
         directory.mkdir(parents=True, exist_ok=True)
+
+    def raise_if_interrupted(self) -> None:
+        if self.interrupted.is_set():
+            raise KeyboardInterrupt
 
     def run(self, *command: str | Path, **variables: str | Path) -> Finished:
         """Runs a command in the checkout. Its standard output is returned; both outputs are kept in log files."""
+        self.raise_if_interrupted()
         words = list(map(str, command))
         number = len(list(self.directory.glob("*.out"))) + 1
         output = self.directory / f"{number}.out"
-        print(f"  {shlex.join(words)} > {output.relative_to(self.root)}", flush=True)
+        say(f"  {self.directory.name}: {shlex.join(words)} > {output.relative_to(self.root)}")
         with output.open("w") as out, output.with_suffix(".err").open("w") as err:
             process = subprocess.Popen(words, cwd=self.root, stdin=subprocess.DEVNULL, stdout=out, stderr=err, start_new_session=True,
                                        env=os.environ | {name: str(value) for name, value in variables.items()})
+        deadline = time.monotonic() + COMMAND_SECONDS_MAX
+        while process.returncode is None:
             try:
-                process.wait(COMMAND_SECONDS_MAX)
+                process.wait(POLL_SECONDS)
             except subprocess.TimeoutExpired:
-                interrupt(process)
-            except KeyboardInterrupt:
-                interrupt(process)
-                raise
+                if self.interrupted.is_set():
+                    interrupt(process)
+                    raise KeyboardInterrupt from None
+                if time.monotonic() > deadline:
+                    interrupt(process)
         return Finished(process.returncode, output.read_text(errors="replace"))
 
     def prepare(self, *command: str | Path, **variables: str | Path) -> None:
@@ -56,6 +75,10 @@ class Workspace:
         file = self.directory / name
         return file.read_text() if file.exists() else ""
 
+    def logs(self) -> str:
+        """Returns the standard output of all commands, also of those before an interruption."""
+        return "\n".join(log.read_text(errors="replace") for log in self.directory.glob("*.out"))
+
     @contextlib.contextmanager
     def cluster(self, *flags: str) -> Iterator[dict[str, Path]]:
         """Creates a local cluster, and yields the variables that select it."""
@@ -63,10 +86,12 @@ class Workspace:
         # A run that was killed has left its cluster.
         self.prepare("./myriad", "delete", "clusters", "--all", **variables)
         try:
-            self.prepare("./myriad", "create", "cluster", *flags, **variables)
+            with CLUSTER_CREATION:
+                self.prepare("./myriad", "create", "cluster", *flags, **variables)
             yield variables
         finally:
-            self.prepare("./myriad", "delete", "clusters", "--all", **variables)
+            uninterrupted = Workspace(self.root, self.directory, threading.Event())
+            uninterrupted.prepare("./myriad", "delete", "clusters", "--all", **variables)
 
     @contextlib.contextmanager
     def control_plane(self, name: str, **variables: str | Path) -> Iterator[Path]:
