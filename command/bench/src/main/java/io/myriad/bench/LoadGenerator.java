@@ -22,6 +22,7 @@ interface LoadGenerator {
             case WATCH -> new WatchLoad();
             case STORM -> new StormLoad();
             case CHURN -> new ChurnLoad();
+            case IDLE -> new IdleLoad();
             case SOAK -> new SoakLoad();
             case ROLLOUT, COMPARE, CLEAN -> throw new IllegalArgumentException(load + " has no generator");
         };

@@ -103,6 +103,7 @@ final class Commands {
                     "myriad bench lease --rate 1000 --connections 100", "myriad bench clean", "myriad bench compare")),
             Map.entry("bench rollout", List.of("myriad bench rollout --deployments 5 --replicas 100",
                     "myriad bench rollout --deployments 200 --replicas 1000 --timeout 1h --skip-update --keep")),
+            Map.entry("bench idle", List.of("myriad bench idle --duration 30s")),
             Map.entry("bench compare", List.of("myriad bench compare list watch --pods 50000",
                     "myriad bench compare rollout --nodes 1000 --chart rollout.svg")),
             Map.entry("export assets", List.of("myriad export assets bin && export KUBEBUILDER_ASSETS=$PWD/bin")));

@@ -85,6 +85,13 @@ class BenchTest {
     }
 
     @Test
+    void measuresAnIdleCluster() throws IOException, InterruptedException {
+        assertThat(bench("idle", "--duration", "200ms")).contains(
+                "\"name\": \"processor time per second, all processes\"", "\"name\": \"memory, all processes\"",
+                "\"name\": \"processor time per second of the server\"", "\"name\": \"memory of the server\"");
+    }
+
+    @Test
     void soaksAndReportsGrowth() throws IOException, InterruptedException {
         assertThat(bench("soak", "--rate", "10", "--duration", "3s")).contains("\"name\": \"pod start, p99\"",
                 "\"name\": \"pod start, p99, growth\"");

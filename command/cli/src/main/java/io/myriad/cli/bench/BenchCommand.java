@@ -49,7 +49,7 @@ final class BenchCommand implements Action {
         if (load == Load.KUBECTL) {
             settings.put(Settings.KUBECTL, program(arguments, BenchCommands.KUBECTL, session).toString());
         }
-        if (load == Load.ROLLOUT) {
+        if (load == Load.ROLLOUT || load == Load.IDLE) {
             settings.put(Settings.PROCESSES, processes(session.clusters()));
         }
         try (Undo undo = new Undo()) {
