@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>benchmarks</artifactId>
-  <description>Micro- and macro-benchmarks against the real peers</description>
+  <description>Benchmarks of the store beside etcd</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -21,11 +21,11 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>all-in-one</artifactId>
+      <artifactId>store-service</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-netty</artifactId>
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>

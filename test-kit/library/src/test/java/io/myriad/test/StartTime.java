@@ -16,7 +16,6 @@ final class StartTime {
         long startNanos = System.nanoTime();
         try (AutoCloseable server = switch (arguments[0]) {
             case "first", "api" -> MyriadCluster.builder().start();
-            case "controllers" -> MyriadCluster.builder().controllers("namespace", "garbagecollector").start();
             case "cluster" -> MyriadCluster.builder().nodes(3).start();
             case "kube-api-test" -> startUpstream(arguments[1]);
             default -> throw new IllegalArgumentException(arguments[0]);

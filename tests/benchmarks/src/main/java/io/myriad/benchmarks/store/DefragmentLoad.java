@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 
 import io.grpc.ManagedChannel;
 
-import io.myriad.benchmarks.Latencies;
 import io.myriad.store.api.CompactionRequest;
 import io.myriad.store.api.DefragmentRequest;
 import io.myriad.store.api.DeleteRangeRequest;

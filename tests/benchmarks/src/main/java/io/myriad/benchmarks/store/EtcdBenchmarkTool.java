@@ -25,9 +25,9 @@ final class EtcdBenchmarkTool {
         this.program = program;
     }
 
-    Load.Run put(int valueBytes, int clients, int connections, int total) {
+    Load.Run put(int clients, int connections, int total) {
         return cluster -> run(cluster, clients, connections, total, "put", "--key-size=8", "--sequential-keys",
-                "--key-space-size=100000", "--val-size=" + valueBytes);
+                "--key-space-size=100000", "--val-size=256");
     }
 
     Load.Run range(String consistency, int total) {

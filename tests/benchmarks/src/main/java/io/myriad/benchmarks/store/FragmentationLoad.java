@@ -5,7 +5,6 @@ import java.util.Map;
 
 import io.grpc.ManagedChannel;
 
-import io.myriad.benchmarks.Latencies;
 import io.myriad.store.api.CompactionRequest;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.MaintenanceGrpc;

@@ -5,7 +5,6 @@ import java.util.Map;
 
 import io.grpc.ManagedChannel;
 
-import io.myriad.benchmarks.Latencies;
 
 /** The write load of an idle cluster, in which each node renews a Lease every ten seconds. */
 final class HeartbeatLoad implements Load.Run {

@@ -1,6 +1,5 @@
 package io.myriad.benchmarks.store;
 
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
@@ -9,11 +8,10 @@ import java.util.Map;
  *
  * @param name its name on the command line
  * @param members the cluster size
- * @param goals the target ratios to etcd
  * @param run the implementation
  * @param rounds the maximum number of runs on one store; 1 for workloads that fill it
  */
-record Load(String name, int members, Map<Metric, Double> goals, Run run, int rounds) {
+record Load(String name, int members, Run run, int rounds) {
 
     static final int ANY_ROUNDS = Integer.MAX_VALUE;
 
@@ -23,41 +21,37 @@ record Load(String name, int members, Map<Metric, Double> goals, Run run, int ro
         Map<Metric, Double> on(StoreCluster cluster) throws Exception;
     }
 
-    /** Returns all workloads. */
-    static List<Load> all(EtcdBenchmarkTool tool, Settings settings) {
-        Map<Metric, Double> put1 = goalsOf(Metric.RATE, 2.3, Metric.SERVER_MICROS, 0.25, Metric.P99_MILLIS, 1);
-        Map<Metric, Double> put3 = goalsOf(Metric.RATE, 2.3, Metric.SERVER_MICROS, 0.35, Metric.P99_MILLIS, 1);
-        Map<Metric, Double> range = goalsOf(Metric.RATE, 1.9, Metric.SERVER_MICROS, 0.3);
-        Map<Metric, Double> one = goalsOf(Metric.P50_MILLIS, 1);
-        Map<Metric, Double> list = goalsOf(Metric.MEGABYTES_PER_SECOND, 5, Metric.EXTRA_MEMORY, 0.2);
-        Map<Metric, Double> kubernetes = goalsOf(Metric.RATE, 2.2, Metric.SERVER_MICROS, 0.3);
-        RangeLoad lists = new RangeLoad();
-        return List.of(
-                new Load("put", 1, put1, tool.put(256, 1000, 100, 100_000), ANY_ROUNDS),
-                new Load("put-3-members", 3, put3, tool.put(256, 1000, 100, 100_000), ANY_ROUNDS),
-                new Load("put-1kb", 1, goalsOf(), tool.put(1024, 1000, 100, 60_000), ANY_ROUNDS),
-                new Load("put-1-client", 1, one, tool.put(256, 1, 1, 10_000), ANY_ROUNDS),
-                new Load("put-1-client-3-members", 3, one, tool.put(256, 1, 1, 10_000), ANY_ROUNDS),
-                new Load("range-linearizable", 1, range, tool.range("l", 120_000), ANY_ROUNDS),
-                new Load("range-serializable", 1, range, tool.range("s", 120_000), ANY_ROUNDS),
-                new Load("list", 1, list, lists::unary, ANY_ROUNDS),
-                new Load("list-stream", 1, list, lists::stream, ANY_ROUNDS),
-                new Load("kubernetes", 1, kubernetes, new TransactionLoad(1000, 20, 60_000, 1024), ANY_ROUNDS),
-                new Load("watch", 1, goalsOf(Metric.P99_MILLIS, 0.5), new WatchLoad(10_000, 100, 2_000, 16_000),
-                        ANY_ROUNDS),
-                new Load("heartbeats", 1, goalsOf(Metric.P99_MILLIS, 1), new HeartbeatLoad(10_000), ANY_ROUNDS),
-                new Load("heartbeats-3000", 1, goalsOf(Metric.P99_MILLIS, 1), new HeartbeatLoad(3_000), ANY_ROUNDS),
-                new Load("memory", 1, goalsOf(Metric.MEMORY, 1.5, Metric.SECONDS, 1), new MemoryLoad(settings.keys()),
-                        1),
-                new Load("defragment", 1, goalsOf(), new DefragmentLoad(settings.gigabytes()), 1),
-                new Load("holes", 1, goalsOf(), new FragmentationLoad(settings.gigabytes()), 1));
+    /**
+     * Returns the workloads that the settings select.
+     *
+     * @throws IllegalArgumentException if they name an unknown one
+     */
+    static List<Load> selected(Settings settings) {
+        List<Load> all = all(settings);
+        List<String> names = all.stream().map(Load::name).toList();
+        if (!names.containsAll(settings.only())) {
+            throw new IllegalArgumentException("--only: the loads are " + String.join(", ", names));
+        }
+        return all.stream().filter(load -> settings.only().isEmpty() || settings.only().contains(load.name())).toList();
     }
 
-    private static Map<Metric, Double> goalsOf(Object... pairs) {
-        Map<Metric, Double> goals = new EnumMap<>(Metric.class);
-        for (int i = 0; i < pairs.length; i += 2) {
-            goals.put((Metric) pairs[i], ((Number) pairs[i + 1]).doubleValue());
-        }
-        return goals;
+    private static List<Load> all(Settings settings) {
+        EtcdBenchmarkTool tool = new EtcdBenchmarkTool(settings.peers().resolve("bin/benchmark"));
+        RangeLoad lists = new RangeLoad();
+        return List.of(
+                new Load("put", 1, tool.put(1000, 100, 100_000), ANY_ROUNDS),
+                new Load("put-3-members", 3, tool.put(1000, 100, 100_000), ANY_ROUNDS),
+                new Load("put-1-client", 1, tool.put(1, 1, 10_000), ANY_ROUNDS),
+                new Load("put-1-client-3-members", 3, tool.put(1, 1, 10_000), ANY_ROUNDS),
+                new Load("range-linearizable", 1, tool.range("l", 120_000), ANY_ROUNDS),
+                new Load("range-serializable", 1, tool.range("s", 120_000), ANY_ROUNDS),
+                new Load("list", 1, lists::unary, ANY_ROUNDS),
+                new Load("list-stream", 1, lists::stream, ANY_ROUNDS),
+                new Load("kubernetes", 1, new TransactionLoad(1000, 20, 60_000, 1024), ANY_ROUNDS),
+                new Load("watch", 1, new WatchLoad(10_000, 100, 2_000, 16_000), ANY_ROUNDS),
+                new Load("heartbeats", 1, new HeartbeatLoad(10_000), ANY_ROUNDS),
+                new Load("memory", 1, new MemoryLoad(1_000_000), 1),
+                new Load("defragment", 1, new DefragmentLoad(settings.gigabytes()), 1),
+                new Load("holes", 1, new FragmentationLoad(settings.gigabytes()), 1));
     }
 }

@@ -2,26 +2,23 @@ package io.myriad.benchmarks.store;
 
 import java.util.Map;
 
-import io.myriad.benchmarks.Latencies;
 
-/** A measured quantity, with its unit and whether higher is better. */
+/** A measured quantity, with its unit. */
 enum Metric {
-    RATE("per second", true),
-    MEGABYTES_PER_SECOND("MB/s", true),
-    SERVER_MICROS("µs of server CPU each", false),
-    P50_MILLIS("p50, ms", false),
-    P99_MILLIS("p99, ms", false),
-    MAX_MILLIS("slowest, ms", false),
-    MEMORY("MiB resident", false),
-    EXTRA_MEMORY("MiB more at the peak", false),
-    SECONDS("s", false);
+    RATE("per second"),
+    MEGABYTES_PER_SECOND("MB/s"),
+    SERVER_MICROS("µs of server CPU each"),
+    P50_MILLIS("p50, ms"),
+    P99_MILLIS("p99, ms"),
+    MAX_MILLIS("slowest, ms"),
+    MEMORY("MiB resident"),
+    EXTRA_MEMORY("MiB more at the peak"),
+    SECONDS("s");
 
     private final String unit;
-    private final boolean higherIsBetter;
 
-    Metric(String unit, boolean higherIsBetter) {
+    Metric(String unit) {
         this.unit = unit;
-        this.higherIsBetter = higherIsBetter;
     }
 
     /** Records the median, 99th percentile and maximum latency. */
@@ -33,9 +30,5 @@ enum Metric {
 
     String unit() {
         return unit;
-    }
-
-    boolean higherIsBetter() {
-        return higherIsBetter;
     }
 }

@@ -10,7 +10,6 @@ import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 
-import io.myriad.benchmarks.processes.Processes;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.RangeRequest;
 

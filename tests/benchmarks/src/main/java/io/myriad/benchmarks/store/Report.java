@@ -10,7 +10,7 @@ import io.myriad.api.tree.JsonNodes;
 /** Prints the results as a table or as JSON. */
 final class Report {
     private final StringBuilder table = new StringBuilder(
-            String.format("%-24s %-22s %12s %12s %8s  %s%n", "load", "", "etcd", "myriad", "ratio", "goal"));
+            String.format("%-24s %-22s %12s %12s %8s%n", "load", "", "etcd", "myriad", "ratio"));
     private final ObjectNode tree = JsonNodes.FACTORY.objectNode();
 
     void add(Load load, Map<Metric, Double> etcd, Map<Metric, Double> myriad) {
@@ -23,18 +23,11 @@ final class Report {
                 continue;
             }
             double ratio = ours / theirs;
-            Double goal = load.goals().get(metric);
-            table.append(String.format(Locale.ROOT, "%-24s %-22s %12.2f %12.2f %8.2f  %s%n", name, metric.unit(),
-                    theirs, ours, ratio, goal == null ? "" : verdict(metric, ratio, goal)));
+            table.append(String.format(Locale.ROOT, "%-24s %-22s %12.2f %12.2f %8.2f%n", name, metric.unit(),
+                    theirs, ours, ratio));
             node.putObject(metric.name()).put("etcd", theirs).put("myriad", ours).put("ratio", ratio);
             name = "";
         }
-    }
-
-    private static String verdict(Metric metric, double ratio, double goal) {
-        boolean reached = metric.higherIsBetter() ? ratio >= goal : ratio <= goal;
-        return String.format(Locale.ROOT, "%s %.2f %s", metric.higherIsBetter() ? "≥" : "≤", goal,
-                reached ? "" : "missed");
     }
 
     String table() {

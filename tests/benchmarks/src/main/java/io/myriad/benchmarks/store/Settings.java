@@ -12,31 +12,25 @@ import java.util.Set;
  * @param directory the directory for data
  * @param rounds the number of measured rounds per workload
  * @param only the workloads to run; empty for all
- * @param keys the number of keys in the workload {@code memory}
  * @param gigabytes the amount of data in the workloads {@code defragment} and {@code holes}
- * @param heapMebibytes the maximum heap of Myriad's store
  * @param json whether to print JSON instead of a table
  */
-record Settings(Path jdk, Path build, Path peers, Path directory, int rounds, Set<String> only, int keys,
-        int gigabytes, int heapMebibytes, boolean json) {
+record Settings(Path jdk, Path build, Path peers, Path directory, int rounds, Set<String> only, int gigabytes,
+        boolean json) {
 
     /** Parses the command line. */
     static Settings parse(String... arguments) {
         Path directory = Path.of(System.getProperty("java.io.tmpdir"));
         int rounds = 3;
         Set<String> only = Set.of();
-        int keys = 1_000_000;
         int gigabytes = 1;
-        int heap = 3072;
         boolean json = false;
         for (int i = 2; i < arguments.length; i += 2) {
             String value = i + 1 < arguments.length ? arguments[i + 1] : "";
             switch (arguments[i]) {
                 case "--rounds" -> rounds = number(arguments[i], value, 100);
                 case "--only" -> only = Set.of(value.split(","));
-                case "--keys" -> keys = number(arguments[i], value, 100_000_000);
                 case "--gigabytes" -> gigabytes = number(arguments[i], value, 100);
-                case "--heap-mebibytes" -> heap = number(arguments[i], value, 1 << 20);
                 case "--directory" -> directory = Path.of(value);
                 case "--output" -> json = value.equals("json");
                 default -> throw new IllegalArgumentException("unknown argument " + arguments[i]);
@@ -44,8 +38,8 @@ record Settings(Path jdk, Path build, Path peers, Path directory, int rounds, Se
         }
         String home = System.getenv().getOrDefault("MYRIAD_PEERS",
                 System.getProperty("user.home") + "/.cache/myriad-peers");
-        return new Settings(Path.of(arguments[0]), Path.of(arguments[1]), Path.of(home), directory, rounds, only, keys,
-                gigabytes, heap, json);
+        return new Settings(Path.of(arguments[0]), Path.of(arguments[1]), Path.of(home), directory, rounds, only,
+                gigabytes, json);
     }
 
     private static int number(String flag, String value, int max) {

@@ -8,7 +8,6 @@ import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 
-import io.myriad.benchmarks.Latencies;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.PutRequest;
 import io.myriad.store.api.PutResponse;

@@ -18,19 +18,19 @@ public final class StoreBenchmark {
     /** Runs the workloads and prints the results. */
     public static void main(String[] arguments) throws Exception {
         Settings settings;
+        List<Load> loads;
         try {
             settings = Settings.parse(arguments);
+            loads = Load.selected(settings);
         } catch (IllegalArgumentException e) {
             System.err.println("store: " + e.getMessage());
             System.exit(2);
             return;
         }
         Report report = new Report();
-        for (Load load : Load.all(new EtcdBenchmarkTool(settings.peers().resolve("bin/benchmark")), settings)) {
-            if (settings.only().isEmpty() || settings.only().contains(load.name())) {
-                System.err.println(load.name() + " ...");
-                measure(load, settings, report);
-            }
+        for (Load load : loads) {
+            System.err.println(load.name() + " ...");
+            measure(load, settings, report);
         }
         System.out.print(settings.json() ? report.json() : report.table());
         System.exit(0);

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import com.google.protobuf.ByteString;
@@ -14,7 +12,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 
-import io.myriad.benchmarks.processes.Processes;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.RangeRequest;
 import io.myriad.testing.Directories;
@@ -24,6 +21,7 @@ import io.myriad.testing.FreePorts;
 final class StoreCluster implements AutoCloseable {
     private static final long START_LIMIT_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final int STOP_SECONDS = 30;
+    private static final String HEAP_LIMIT = "-Xmx3072m";
     private static final String QUOTA = Long.toString(32L << 30);
     private static final ByteString PROBE = ByteString.copyFromUtf8("probe");
 
@@ -48,7 +46,7 @@ final class StoreCluster implements AutoCloseable {
                         "-cp", settings.build().resolve("services.jar").toString(),
                         "@" + settings.build().resolve("services.jvmargs"),
                         "-XX:AOTCache=" + settings.build().resolve("services.aot"),
-                        "-Xmx" + settings.heapMebibytes() + "m", "io.myriad.store.StoreApplication"));
+                        HEAP_LIMIT, "io.myriad.store.StoreApplication"));
     }
 
     private static StoreCluster start(String name, Settings settings, int members, List<String> program)
@@ -146,11 +144,7 @@ final class StoreCluster implements AutoCloseable {
     }
 
     Processes processes() {
-        Map<String, Long> pids = new LinkedHashMap<>();
-        for (int i = 0; i < processes.size(); i++) {
-            pids.put("m" + i, processes.get(i).pid());
-        }
-        return new Processes(pids);
+        return new Processes(processes.stream().map(Process::pid).toList());
     }
 
     private void stopProcesses() throws InterruptedException {

@@ -14,7 +14,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import com.google.protobuf.ByteString;
 
-import io.myriad.benchmarks.Latencies;
 import io.myriad.store.api.Compare;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.PutRequest;

@@ -9,7 +9,6 @@ import java.util.concurrent.locks.LockSupport;
 
 import com.google.protobuf.ByteString;
 
-import io.myriad.benchmarks.Latencies;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.PutRequest;
 import io.myriad.store.api.WatchCreateRequest;
