@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.certificates.CertificateAuthority;
-import io.myriad.certificates.Pem;
 import io.myriad.certificates.KeyPairs;
+import io.myriad.certificates.Pem;
 import io.myriad.local.cluster.BootstrapObjects;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.JavaCommand;

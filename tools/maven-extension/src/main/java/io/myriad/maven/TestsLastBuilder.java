@@ -96,7 +96,8 @@ public final class TestsLastBuilder implements Builder {
                         context.getOriginalContextClassLoader(),
                         new ReactorBuildStatus(session.getProjectDependencyGraph()));
                 MavenSession moduleSession = session.clone();
-                runs.add(pool.submit(() -> moduleBuilder.buildProject(moduleSession, session, independent, module, goal)));
+                runs.add(pool
+                        .submit(() -> moduleBuilder.buildProject(moduleSession, session, independent, module, goal)));
             }
             for (Future<?> run : runs) {
                 run.get();

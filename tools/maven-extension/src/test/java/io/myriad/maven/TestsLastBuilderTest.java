@@ -26,7 +26,8 @@ final class TestsLastBuilderTest {
 
     @BeforeEach
     void writeProject() throws IOException {
-        String springBoot = Files.readString(CHECKOUT.resolve("pom.xml")).replaceAll("(?s).*(<parent>.*</parent>).*", "$1");
+        String springBoot = Files.readString(CHECKOUT.resolve("pom.xml")).replaceAll("(?s).*(<parent>.*</parent>).*",
+                "$1");
         write("pom.xml", pom(springBoot, "parent", """
                 <groupId>sample</groupId><version>1</version><packaging>pom</packaging>
                 <modules><module>library</module><module>application</module></modules>
@@ -109,7 +110,8 @@ final class TestsLastBuilderTest {
     }
 
     private static String pom(String parent, String artifact, String rest) {
-        return "<project><modelVersion>4.0.0</modelVersion>" + parent + "<artifactId>" + artifact + "</artifactId>" + rest
+        return "<project><modelVersion>4.0.0</modelVersion>" + parent + "<artifactId>" + artifact + "</artifactId>"
+                + rest
                 + "</project>";
     }
 

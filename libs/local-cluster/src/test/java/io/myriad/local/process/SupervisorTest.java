@@ -327,7 +327,8 @@ final class SupervisorTest {
 
     private static List<String> shellsOf(Path run) {
         return ProcessHandle.allProcesses().map(ProcessHandle::info)
-                .filter(info -> info.arguments().stream().flatMap(Stream::of).anyMatch(word -> word.startsWith(run.toString())))
+                .filter(info -> info.arguments().stream().flatMap(Stream::of)
+                        .anyMatch(word -> word.startsWith(run.toString())))
                 .flatMap(info -> info.commandLine().stream()).toList();
     }
 }

@@ -5,7 +5,6 @@ import java.util.Map;
 
 import io.grpc.ManagedChannel;
 
-
 /** The write load of an idle cluster, in which each node renews a Lease every ten seconds. */
 final class HeartbeatLoad implements Load.Run {
     private static final int RENEWAL_SECONDS = 10;

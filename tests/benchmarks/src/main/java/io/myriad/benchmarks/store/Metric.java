@@ -2,7 +2,6 @@ package io.myriad.benchmarks.store;
 
 import java.util.Map;
 
-
 /** A measured quantity, with its unit. */
 enum Metric {
     RATE("per second"),
