@@ -1,39 +1,52 @@
 package io.myriad.bench;
 
+import java.net.URI;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
 
 /**
- * Measures what a cluster uses without a load: its API server from that server's metrics, and all its processes if they
- * run on this machine.
+ * Measures what the processes of a local cluster use without a load. It does not read the server's metrics, because
+ * serving them can take more CPU time than a small idle cluster.
  */
 final class IdleLoad implements LoadGenerator {
     @Override
     public List<Figure> run(Target target, Settings settings, Progress.Step step) throws InterruptedException {
-        ClusterProcesses processes = new ClusterProcesses(settings.processes(target.server()));
-        Optional<ServerUsage> before = target.usage();
-        long startCpuMillis = processes.cpuMillis();
+        return measure(target.server(), settings);
+    }
+
+    static List<Figure> measure(URI server, Settings settings) throws InterruptedException {
+        Map<Long, String> names = settings.processNames(server);
+        if (names.isEmpty()) {
+            throw new UserError("'bench idle' measures processes, and " + server
+                    + " is not a running Myriad cluster of this machine: myriad get clusters");
+        }
+        ClusterProcesses all = new ClusterProcesses(List.copyOf(names.keySet()));
+        Map<String, ClusterProcesses> groups = new LinkedHashMap<>(Map.of("all processes", all));
+        if (names.size() > 1) {
+            names.forEach((pid, name) -> groups.put(name, new ClusterProcesses(List.of(pid))));
+        }
+        Map<String, Long> startCpuMillis = new LinkedHashMap<>();
+        groups.forEach((name, group) -> startCpuMillis.put(name, group.cpuMillis()));
         long startNanos = System.nanoTime();
         Thread.sleep(settings.get(LoadOption.DURATION));
         double seconds = (System.nanoTime() - startNanos) / 1e9;
-        long cpuMillis = processes.cpuMillis() - startCpuMillis;
 
         List<Figure> figures = new ArrayList<>();
-        if (processes.exited() > 0) {
-            figures.add(Figure.of("processes that exited", processes.exited(), Figure.Unit.FAILURES));
-        } else if (startCpuMillis > 0) {
-            figures.add(Figure.of("processor time per second, all processes", cpuMillis / seconds, Figure.Unit.MILLIS));
-            processes.memory("all processes").ifPresent(figures::add);
-        }
-        before.ifPresent(first -> target.usage().ifPresent(last -> figures.addAll(last.since(first, seconds))));
-        if (figures.isEmpty()) {
-            throw new UserError("nothing was measured: " + target.server() + " is not a cluster of this machine, and "
-                    + "its CPU time cannot be read from /metrics: kubectl get --raw /metrics");
-        }
-        return figures;
+        groups.forEach((name, group) -> {
+            long start = startCpuMillis.getOrDefault(name, 0L);
+            if (start > 0) {
+                figures.add(Figure.of("processor time per second, " + name, (group.cpuMillis() - start) / seconds,
+                        Figure.Unit.MILLIS));
+            }
+        });
+        groups.forEach((name, group) -> group.memory(name).ifPresent(figures::add));
+        return all.exited() == 0
+                ? figures
+                : List.of(Figure.of("processes that exited", all.exited(), Figure.Unit.FAILURES));
     }
 }

@@ -29,7 +29,7 @@ public enum Load {
     ROLLOUT("Create Deployments, wait until their pods are ready, and update them. Needs controllers, a scheduler and nodes.",
             Map.of(LoadOption.DEPLOYMENTS, "20", LoadOption.REPLICAS, "500", LoadOption.TIMEOUT, "30m",
                     LoadOption.SETTLE, "2m")),
-    IDLE("Measure the processor time and memory that a cluster uses without a load.",
+    IDLE("Measure the processor time and memory that a local cluster uses without a load.",
             Map.of(LoadOption.DURATION, "1m")),
     COMPARE("Put the same load on Myriad and on upstream's programs, and print ratios.", Map.of(
             LoadOption.PODS, "10000", LoadOption.APPS, "100", LoadOption.NODES, "1000", LoadOption.LISTS, "5",

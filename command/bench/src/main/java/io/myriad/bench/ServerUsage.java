@@ -36,15 +36,6 @@ record ServerUsage(double cpuSeconds, double residentBytes, double openFiles, do
                 1_000 * (last.cpuSeconds - first.cpuSeconds) / Math.max(requests, 1), Figure.Unit.MILLIS)));
     }
 
-    /** Returns the CPU time per second since an earlier sample, and the memory; nothing if the server has restarted. */
-    List<Figure> since(ServerUsage earlier, double seconds) {
-        double cpuMillis = 1_000 * (cpuSeconds - earlier.cpuSeconds);
-        return cpuMillis < 0
-                ? List.of()
-                : List.of(Figure.of("processor time per second of the server", cpuMillis / seconds, Figure.Unit.MILLIS),
-                        memory());
-    }
-
     Figure memory() {
         return Figure.of("memory of the server", residentBytes / (1 << 20), Figure.Unit.MEBIBYTES);
     }

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -26,7 +27,7 @@ public final class Settings {
     public static final String JSON = "json";
     /** {@code true} to end a rollout without the rolling update. */
     public static final String SKIP_UPDATE = "skip-update";
-    /** The processes of the clusters on this machine, one per line: an API server's URL, a space, and a PID. */
+    /** The processes of the clusters on this machine, one per line: an API server's URL, a PID, and possibly a name. */
     public static final String PROCESSES = "processes";
     /** The file to which a rollout of a comparison writes its result, instead of printing a report. */
     public static final String RESULT = "result";
@@ -97,9 +98,16 @@ public final class Settings {
 
     /** Returns the PIDs of the cluster with this API server; empty if they are unknown. */
     List<Long> processes(URI server) {
-        return others.getOrDefault(PROCESSES, "").lines().map(line -> line.split(" ", 2))
+        return List.copyOf(processNames(server).keySet());
+    }
+
+    /** Returns the names of the processes of the cluster with this API server, by PID. The default name is the PID. */
+    Map<Long, String> processNames(URI server) {
+        Map<Long, String> names = new LinkedHashMap<>();
+        others.getOrDefault(PROCESSES, "").lines().map(line -> line.split(" ", 3))
                 .filter(words -> server.getAuthority().equals(URI.create(words[0]).getAuthority()))
-                .map(words -> Long.valueOf(words[1])).toList();
+                .forEach(words -> names.put(Long.valueOf(words[1]), words[words.length - 1]));
+        return names;
     }
 
     boolean has(String name) {

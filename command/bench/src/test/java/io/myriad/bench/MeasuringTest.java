@@ -71,13 +71,4 @@ final class MeasuringTest {
                 """)).hasValue(new ServerUsage(12.5, 104_857_600, 40, 1500));
         assertThat(ServerUsage.parse("other 1\n")).isEmpty();
     }
-
-    @Test
-    void reportsProcessorTimePerSecondUnlessTheServerHasRestarted() {
-        ServerUsage earlier = new ServerUsage(10, 1 << 20, 0, 0);
-
-        assertThat(new ServerUsage(25, 3 << 20, 0, 0).since(earlier, 60)).extracting(Figure::text)
-                .containsExactly("250 ms", "3 MiB");
-        assertThat(new ServerUsage(4, 3 << 20, 0, 0).since(earlier, 60)).isEmpty();
-    }
 }

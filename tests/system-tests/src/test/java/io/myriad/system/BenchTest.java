@@ -87,8 +87,7 @@ class BenchTest {
     @Test
     void measuresAnIdleCluster() throws IOException, InterruptedException {
         assertThat(bench("idle", "--duration", "200ms")).contains(
-                "\"name\": \"processor time per second, all processes\"", "\"name\": \"memory, all processes\"",
-                "\"name\": \"processor time per second of the server\"", "\"name\": \"memory of the server\"");
+                "\"name\": \"processor time per second, all processes\"", "\"name\": \"memory, all processes\"");
     }
 
     @Test

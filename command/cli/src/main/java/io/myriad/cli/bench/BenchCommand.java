@@ -3,7 +3,6 @@ package io.myriad.cli.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,11 +79,11 @@ final class BenchCommand implements Action {
         for (String name : clusters.names()) {
             try {
                 Cluster cluster = clusters.loadRunning(name).cluster();
-                List<ProcessIdentity> running = new ArrayList<>();
                 for (Cluster.ProcessSpec process : cluster.processes()) {
-                    cluster.directory().supervisor().process(process.name()).ifPresent(running::add);
+                    cluster.directory().supervisor().process(process.name()).ifPresent(running -> cluster
+                            .apiServerUrls()
+                            .forEach(url -> lines.append(url + " " + running.pid() + " " + process.name() + "\n")));
                 }
-                cluster.apiServerUrls().forEach(url -> lines.append(processes(url, running)));
             } catch (UserError | IOException e) {
                 // A stopped or damaged cluster must not prevent a load on another one.
             }
