@@ -14,8 +14,8 @@ class BenchmarkCommandsTest {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"store, --rounds", "store, --only"})
-    void rejectAnInvalidValue(String command, String option) throws Exception {
+    @CsvSource("store, --rounds")
+    void rejectAValueThatIsNoNumber(String command, String option) throws Exception {
         new MyriadCommand(directory).run("build");
 
         Program.Output output = new Program(MyriadCommand.checkout().resolve("tests/benchmarks").resolve(command),
