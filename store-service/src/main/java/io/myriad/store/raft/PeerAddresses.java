@@ -45,7 +45,7 @@ final class PeerAddresses extends AddressResolverGroup<InetSocketAddress> {
         return new InetSocketAddressResolver(executor, new InetNameResolver(executor) {
             @Override
             protected void doResolve(String host, Promise<InetAddress> promise) {
-                lookUp(host, promise);
+                lookUp(host, promise, executor);
             }
 
             @Override
@@ -55,15 +55,16 @@ final class PeerAddresses extends AddressResolverGroup<InetSocketAddress> {
         });
     }
 
-    private void lookUp(String host, Promise<InetAddress> promise) {
-        find(host).copy().orTimeout(timeoutMillis, TimeUnit.MILLISECONDS).whenComplete((found, failure) -> {
+    /** Completes the promise on its event loop. A result that arrives after the loop has ended is dropped. */
+    private void lookUp(String host, Promise<InetAddress> promise, EventExecutor executor) {
+        find(host).copy().orTimeout(timeoutMillis, TimeUnit.MILLISECONDS).whenCompleteAsync((found, failure) -> {
             InetAddress address = found == null ? lastFound.get(host) : found;
             if (address != null) {
                 promise.trySuccess(address);
             } else {
                 promise.tryFailure(new UnknownHostException("failed to resolve " + host));
             }
-        });
+        }, executor);
     }
 
     private CompletableFuture<InetAddress> find(String host) {
