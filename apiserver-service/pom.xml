@@ -13,6 +13,8 @@
     <spring-boot.run.skip>false</spring-boot.run.skip>
     <forkCount>${test.jvms}</forkCount>
     <test.priority>3</test.priority>
+    <!-- Without the JVM's second compiler, ChaCha20 takes half the CPU time of AES. -->
+    <test.cipher.suites>TLS_CHACHA20_POLY1305_SHA256,TLS_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256</test.cipher.suites>
   </properties>
 
   <dependencies>
@@ -139,6 +141,16 @@
               <artifactId>spring-boot-configuration-processor</artifactId>
             </path>
           </annotationProcessorPaths>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <jdk.tls.client.cipherSuites>${test.cipher.suites}</jdk.tls.client.cipherSuites>
+            <jdk.tls.server.cipherSuites>${test.cipher.suites}</jdk.tls.server.cipherSuites>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>

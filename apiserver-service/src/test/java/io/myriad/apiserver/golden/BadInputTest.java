@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,6 +24,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 /** What no client should send: each is refused with a Status that says why, and the server goes on. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedServer.class)
 class BadInputTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final String JSON = "application/json";
@@ -33,13 +34,8 @@ class BadInputTest {
     private GoldenServer server;
 
     @BeforeAll
-    void start() throws Exception {
-        server = GoldenServer.start();
-    }
-
-    @AfterAll
-    void stop() throws Exception {
-        server.close();
+    void start(GoldenServer shared) {
+        server = shared;
     }
 
     private Answer send(String method, String target, String type, byte[] body, String... headers) throws Exception {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** A definition with two versions between which a webhook converts: v1, the stored one, says color and v2 colour. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedServer.class)
 class ConversionWebhookTest {
     private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final String ONE = "/apis/example.com/v1/namespaces/default/paints";
@@ -32,8 +34,8 @@ class ConversionWebhookTest {
     private HookServer hook;
 
     @BeforeAll
-    void start() throws Exception {
-        server = GoldenServer.start();
+    void start(GoldenServer shared) throws Exception {
+        server = shared;
         hook = new HookServer("127.0.0.1");
         hook.answers(ConversionWebhookTest::converted);
         assertThat(send("POST", DEFINITIONS, definition("paints", hook.port(), "v1")).path("metadata").path("uid")
@@ -44,7 +46,6 @@ class ConversionWebhookTest {
     @AfterAll
     void stop() throws Exception {
         hook.close();
-        server.close();
     }
 
     @BeforeEach

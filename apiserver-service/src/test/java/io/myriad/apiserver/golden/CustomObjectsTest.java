@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Objects of custom resources whose definitions change, or that are written in several ways; the answers are those of the real server v1.37.2. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedServer.class)
 class CustomObjectsTest {
     private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final String MERGE = "application/merge-patch+json";
@@ -27,13 +28,8 @@ class CustomObjectsTest {
     private GoldenServer server;
 
     @BeforeAll
-    void start() throws Exception {
-        server = GoldenServer.start();
-    }
-
-    @AfterAll
-    void stop() throws Exception {
-        server.close();
+    void start(GoldenServer shared) {
+        server = shared;
     }
 
     /** An answer's code and body. */

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Evictions of pods in all their states, over budgets in all theirs; the file says what a real API server v1.37.2 did. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedServer.class)
 class EvictionTest {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final Map<String, String> TYPE = Map.of("Content-Type", "application/json");
@@ -26,13 +27,8 @@ class EvictionTest {
     private GoldenServer server;
 
     @BeforeAll
-    void start() throws Exception {
-        server = GoldenServer.start();
-    }
-
-    @AfterAll
-    void stop() throws Exception {
-        server.close();
+    void start(GoldenServer shared) {
+        server = shared;
     }
 
     private ObjectNode send(String method, String target, Object body) throws Exception {

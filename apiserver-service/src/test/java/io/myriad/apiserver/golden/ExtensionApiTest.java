@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** An API that another server on the loopback serves. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedServer.class)
 class ExtensionApiTest {
     private static final String GROUP = "/apis/wardrobe.example.com/v1";
     private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
@@ -34,8 +36,8 @@ class ExtensionApiTest {
     private LoopbackServer extension;
 
     @BeforeAll
-    void start() throws Exception {
-        server = GoldenServer.start();
+    void start(GoldenServer shared) throws Exception {
+        server = shared;
         extension = new LoopbackServer(this::answer, "wardrobe.default.svc");
         send("POST", "/api/v1/namespaces/default/services", """
                 {"metadata": {"name": "wardrobe"}, "spec": {"type": "ExternalName", "externalName": "localhost"}}""");
@@ -46,8 +48,10 @@ class ExtensionApiTest {
 
     @AfterAll
     void stop() throws Exception {
+        for (String group : List.of("wardrobe", "heap", "attic")) {
+            send("DELETE", "/apis/apiregistration.k8s.io/v1/apiservices/v1." + group + ".example.com", "");
+        }
         extension.close();
-        server.close();
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -148,6 +152,8 @@ class ExtensionApiTest {
 
         Await.until("the answer is refused", () -> condition("v1.heap.example.com").path("message").asString("")
                 .endsWith("answer from /apis/heap.example.com/v1 is longer than 16 MiB"));
+        // Each further check would download the document again.
+        send("DELETE", "/apis/apiregistration.k8s.io/v1/apiservices/v1.heap.example.com", "");
     }
 
     @Test

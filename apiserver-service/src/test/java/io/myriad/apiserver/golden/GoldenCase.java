@@ -324,8 +324,10 @@ final class GoldenCase {
     }
 
     private void remove(String path) throws IOException, InterruptedException {
-        int code = send("DELETE", path + "?gracePeriodSeconds=0&propagationPolicy=Background", null).code();
-        if (code == 404 || code == 405) {
+        GoldenClient.Answer deleted = send("DELETE", path + "?gracePeriodSeconds=0&propagationPolicy=Background", null);
+        // The Status of a success says that the object is gone.
+        if (deleted.code() == 404 || deleted.code() == 405
+                || parse(deleted.body()).path("status").stringValue("").equals("Success")) {
             return;
         }
         GoldenClient.Answer found = send("GET", path, null);
@@ -340,8 +342,10 @@ final class GoldenCase {
 
     private void removeNamespace(String namespace) throws IOException, InterruptedException {
         String path = "/api/v1/namespaces/" + namespace;
-        send("DELETE", path, null);
-        GoldenClient.Answer found = send("GET", path, null);
+        GoldenClient.Answer found = send("DELETE", path, null);
+        if (found.code() != 200) {
+            found = send("GET", path, null);
+        }
         if (found.code() == 200 && !parse(found.body()).path("metadata").path("finalizers").isEmpty()) {
             send("PATCH", path, "{\"metadata\":{\"finalizers\":null}}", "application/merge-patch+json");
             found = send("GET", path, null);

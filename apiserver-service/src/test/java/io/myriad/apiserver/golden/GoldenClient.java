@@ -3,14 +3,17 @@ package io.myriad.apiserver.golden;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -35,10 +38,10 @@ final class GoldenClient implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long STREAM_SECONDS = 20;
-    private static final long ANSWER_SECONDS = 20;
 
     private final URI server;
     private final HttpClient client;
+    private final Deque<BlockingConnection> idle = new ConcurrentLinkedDeque<>();
 
     GoldenClient(URI server, SSLContext tls) {
         this.server = server;
@@ -46,23 +49,34 @@ final class GoldenClient implements AutoCloseable {
                 .followRedirects(HttpClient.Redirect.NEVER).build();
     }
 
-    Answer send(String method, String target, Map<String, String> headers, byte @Nullable [] body)
-            throws IOException, InterruptedException {
+    Answer send(String method, String target, Map<String, String> headers, byte @Nullable [] body) throws IOException {
+        BlockingConnection connection = connection();
         try {
-            HttpResponse<byte[]> response = client
-                    .sendAsync(request(method, target, headers, body), HttpResponse.BodyHandlers.ofByteArray())
-                    .get(ANSWER_SECONDS, TimeUnit.SECONDS);
-            return new Answer(response.statusCode(), response.headers().map(), response.body(), true);
-        } catch (TimeoutException unfinished) {
+            Answer answer = connection.exchange(method, target, headers, body);
+            idle.push(connection);
+            return answer;
+        } catch (SocketTimeoutException unfinished) {
+            connection.close();
             return new Answer(0, Map.of(), new byte[0], false);
-        } catch (ExecutionException broken) {
-            throw new IOException(broken.getCause());
+        } catch (IOException broken) {
+            connection.close();
+            throw broken;
         }
+    }
+
+    private BlockingConnection connection() throws IOException {
+        for (BlockingConnection connection = idle.poll(); connection != null; connection = idle.poll()) {
+            if (connection.isReusable()) {
+                return connection;
+            }
+            connection.close();
+        }
+        return new BlockingConnection(server, client.sslContext());
     }
 
     /** Reads until the server ends the answer, or for some seconds. */
     Answer stream(String target, Map<String, String> headers) throws IOException, InterruptedException {
-        HttpResponse<InputStream> response = client.send(request("GET", target, headers, null),
+        HttpResponse<InputStream> response = client.send(request(target, headers),
                 HttpResponse.BodyHandlers.ofInputStream());
         ByteArrayOutputStream received = new ByteArrayOutputStream();
         CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -93,15 +107,15 @@ final class GoldenClient implements AutoCloseable {
 
     /** Ends its connections. */
     @Override
-    public void close() {
+    public void close() throws IOException {
         client.shutdownNow();
+        for (BlockingConnection connection : idle) {
+            connection.close();
+        }
     }
 
-    private HttpRequest request(String method, String target, Map<String, String> headers, byte @Nullable [] body) {
-        HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(server + target)).timeout(TIMEOUT)
-                .method(method, body == null
-                        ? HttpRequest.BodyPublishers.noBody()
-                        : HttpRequest.BodyPublishers.ofByteArray(body));
+    private HttpRequest request(String target, Map<String, String> headers) {
+        HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(server + target)).timeout(TIMEOUT);
         headers.forEach(builder::header);
         return builder.build();
     }

@@ -41,7 +41,7 @@ final class GoldenServer implements AutoCloseable {
     private final SSLContext adminTls;
     private final SSLContext strangerTls;
     private GoldenClient client;
-    private final GoldenClient stranger;
+    private GoldenClient stranger;
 
     private GoldenServer(Path directory, ConfigurableApplicationContext store,
             Function<String[], ConfigurableApplicationContext> launcher, String[] flags, URI url, SSLContext adminTls,
@@ -89,7 +89,7 @@ final class GoldenServer implements AutoCloseable {
         ConfigurableApplicationContext store = StoreApplication.start("--name", "golden", "--data-dir",
                 directory.resolve("store").toString(), "--listen-client-urls", storeUrl, "--advertise-client-urls",
                 storeUrl, "--listen-peer-urls", peerUrl, "--initial-advertise-peer-urls", peerUrl, "--initial-cluster",
-                "golden=" + peerUrl, "--management-port", "0");
+                "golden=" + peerUrl, "--management-port", "0", "--unsafe-no-fsync");
         String routedUrl = route.url(storePort);
         Function<String[], ConfigurableApplicationContext> launcher = own -> ApiserverApplication.start(Stream.concat(
                 withAuthorizers(own),
@@ -137,11 +137,13 @@ final class GoldenServer implements AutoCloseable {
     }
 
     /** Replaces the API server by one with other flags, on the same store. */
-    void restart(String... flags) {
+    void restart(String... flags) throws IOException {
         client.close();
+        stranger.close();
         apiserver.close();
         apiserver = launcher.apply(flags);
         client = new GoldenClient(url, adminTls);
+        stranger = new GoldenClient(url, strangerTls);
     }
 
     GoldenClient client() {
@@ -190,6 +192,7 @@ final class GoldenServer implements AutoCloseable {
     public void close() throws IOException {
         // The server would wait a moment for its next request.
         client.close();
+        stranger.close();
         apiserver.close();
         store.close();
         Files.walkFileTree(directory, new SimpleFileVisitor<>() {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,26 +43,28 @@ import static org.assertj.core.api.Assertions.assertThat;
  * request a connection and says so: a POST on a connection that is about to close fails.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedServer.class)
 class KubeletProxyTest {
     private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
-    private static final String POD = "/api/v1/namespaces/default/pods/p";
+    private static final String POD = "/api/v1/namespaces/kubelets/pods/p";
 
     private final Queue<String> requests = new ConcurrentLinkedQueue<>();
     private GoldenServer server;
     private SSLServerSocket kubelet;
 
     @BeforeAll
-    void start() throws Exception {
-        server = GoldenServer.start();
+    void start(GoldenServer shared) throws Exception {
+        server = shared;
         kubelet = (SSLServerSocket) RecordingBackend.tls().getServerSocketFactory().createServerSocket(0, 10,
                 InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::accept);
-        send("POST", "/api/v1/namespaces/default/serviceaccounts", "{\"metadata\": {\"name\": \"default\"}}");
+        send("POST", "/api/v1/namespaces", "{\"metadata\": {\"name\": \"kubelets\"}}");
+        send("POST", "/api/v1/namespaces/kubelets/serviceaccounts", "{\"metadata\": {\"name\": \"default\"}}");
         send("POST", "/api/v1/nodes", "{\"metadata\": {\"name\": \"n\"}}");
         send("PATCH", "/api/v1/nodes/n/status", """
                 {"status": {"addresses": [{"type": "InternalIP", "address": "127.0.0.1"}],
                  "daemonEndpoints": {"kubeletEndpoint": {"Port": %d}}}}""".formatted(kubelet.getLocalPort()));
-        send("POST", "/api/v1/namespaces/default/pods", """
+        send("POST", "/api/v1/namespaces/kubelets/pods", """
                 {"metadata": {"name": "p"}, "spec": {"nodeName": "n", "automountServiceAccountToken": false,
                  "containers": [{"name": "c", "image": "i"}]}}""");
     }
@@ -69,7 +72,6 @@ class KubeletProxyTest {
     @AfterAll
     void stop() throws Exception {
         kubelet.close();
-        server.close();
     }
 
     private void accept() {
@@ -196,7 +198,7 @@ class KubeletProxyTest {
             client.getOutputStream().write("exit\n".getBytes(StandardCharsets.US_ASCII));
             assertThat(in.readLine()).isNull();
         }
-        assertThat(requests).anySatisfy(request -> assertThat(request).startsWith("POST /exec/default/p/c?")
+        assertThat(requests).anySatisfy(request -> assertThat(request).startsWith("POST /exec/kubelets/p/c?")
                 .contains("input=1", "output=1", "command=cat&command=a%20b").doesNotContain("error=1"));
     }
 
@@ -205,7 +207,7 @@ class KubeletProxyTest {
         try (Socket client = upgrade(POD + "/portforward")) {
             assertThat(reader(client).readLine()).contains("101");
         }
-        assertThat(requests).contains("POST /portForward/default/p HTTP/1.1");
+        assertThat(requests).contains("POST /portForward/kubelets/p HTTP/1.1");
     }
 
     @Test
@@ -221,7 +223,7 @@ class KubeletProxyTest {
         GoldenClient.Answer logs = server.client().send("GET", POD + "/log?tailLines=1", Map.of(), null);
 
         assertThat(new String(logs.body(), StandardCharsets.UTF_8)).isEqualTo("lines");
-        assertThat(requests).contains("GET /containerLogs/default/p/c?tailLines=1 HTTP/1.1");
+        assertThat(requests).contains("GET /containerLogs/kubelets/p/c?tailLines=1 HTTP/1.1");
     }
 
     @Test
@@ -332,25 +334,25 @@ class KubeletProxyTest {
 
     @Test
     void simulatedNodesShareAServer() throws Exception {
-        send("POST", "/api/v1/nodes", "{\"metadata\": {\"name\": \"s\"}}");
-        send("PATCH", "/api/v1/nodes/s/status", """
+        send("POST", "/api/v1/nodes", "{\"metadata\": {\"name\": \"t\"}}");
+        send("PATCH", "/api/v1/nodes/t/status", """
                 {"status": {"nodeInfo": {"containerRuntimeVersion": "hollow://1"},
-                 "addresses": [{"type": "InternalIP", "address": "192.0.2.1"}, {"type": "Hostname", "address": "s"},
+                 "addresses": [{"type": "InternalIP", "address": "192.0.2.1"}, {"type": "Hostname", "address": "t"},
                   {"type": "InternalDNS", "address": "127.0.0.1"}],
                  "daemonEndpoints": {"kubeletEndpoint": {"Port": %d}}}}""".formatted(kubelet.getLocalPort()));
-        send("POST", "/api/v1/namespaces/default/pods", """
-                {"metadata": {"name": "q"}, "spec": {"nodeName": "s", "automountServiceAccountToken": false,
+        send("POST", "/api/v1/namespaces/kubelets/pods", """
+                {"metadata": {"name": "q"}, "spec": {"nodeName": "t", "automountServiceAccountToken": false,
                  "containers": [{"name": "c", "image": "i", "ports": [{"containerPort": 81}]}]}}""");
 
-        for (String target : List.of("/api/v1/nodes/s/proxy/metrics/resource",
-                "/api/v1/nodes/s:10250/proxy/metrics", "/api/v1/nodes/https:s:10250/proxy/metrics/cadvisor",
-                "/api/v1/nodes/s:" + kubelet.getLocalPort() + "/proxy/stats/summary",
-                "/api/v1/namespaces/default/pods/q/log", "/api/v1/namespaces/default/pods/q/proxy/a%20b?c=d")) {
+        for (String target : List.of("/api/v1/nodes/t/proxy/metrics/resource",
+                "/api/v1/nodes/t:10250/proxy/metrics", "/api/v1/nodes/https:t:10250/proxy/metrics/cadvisor",
+                "/api/v1/nodes/t:" + kubelet.getLocalPort() + "/proxy/stats/summary",
+                "/api/v1/namespaces/kubelets/pods/q/log", "/api/v1/namespaces/kubelets/pods/q/proxy/a%20b?c=d")) {
             assertThat(new String(server.client().send("GET", target, Map.of(), null).body(), StandardCharsets.UTF_8))
                     .isEqualTo("lines");
         }
-        assertThat(requests).contains("Myriad-Node: s", "GET /metrics/resource HTTP/1.1", "GET /stats/summary HTTP/1.1",
-                "GET /containerLogs/default/q/c HTTP/1.1", "GET /podProxy/default/q/81/a%20b?c=d HTTP/1.1");
+        assertThat(requests).contains("Myriad-Node: t", "GET /metrics/resource HTTP/1.1", "GET /stats/summary HTTP/1.1",
+                "GET /containerLogs/kubelets/q/c HTTP/1.1", "GET /podProxy/kubelets/q/81/a%20b?c=d HTTP/1.1");
     }
 
     /** The status names the test's kubelet, which stands for a real machine, until the Lease does. */
@@ -363,7 +365,7 @@ class KubeletProxyTest {
                           "addresses": [{"type": "InternalIP", "address": "127.0.0.1"}, {"type": "InternalDNS", "address": "127.0.0.1"}],
                           "daemonEndpoints": {"kubeletEndpoint": {"Port": %d}}}}"""
                         .formatted(kubelet.getLocalPort()));
-        send("POST", "/api/v1/namespaces/default/pods", """
+        send("POST", "/api/v1/namespaces/kubelets/pods", """
                 {"metadata": {"name": "i"}, "spec": {"nodeName": "imported", "automountServiceAccountToken": false,
                  "containers": [{"name": "c", "image": "i"}]}}""");
         awaitLog("no simulator runs this node yet");
@@ -390,7 +392,7 @@ class KubeletProxyTest {
 
     private void awaitLog(String text) throws Exception {
         Await.until(text, Duration.ofSeconds(20), () -> new String(
-                server.client().send("GET", "/api/v1/namespaces/default/pods/i/log", Map.of(), null).body(),
+                server.client().send("GET", "/api/v1/namespaces/kubelets/pods/i/log", Map.of(), null).body(),
                 StandardCharsets.UTF_8).contains(text));
     }
 
@@ -423,7 +425,8 @@ class KubeletProxyTest {
         send("PATCH", POD + "/status",
                 "{\"status\": {\"podIP\": \"127.0.0.1\", \"podIPs\": [{\"ip\": \"127.0.0.1\"}]}}");
 
-        GoldenClient.Answer answer = server.client().send("GET", "/api/v1/namespaces/default/pods/p:1/proxy/", Map.of(),
+        GoldenClient.Answer answer = server.client().send("GET", "/api/v1/namespaces/kubelets/pods/p:1/proxy/",
+                Map.of(),
                 null);
 
         assertThat(answer.code()).isEqualTo(400);

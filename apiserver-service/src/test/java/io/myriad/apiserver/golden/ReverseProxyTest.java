@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /** What reaches kubelets, pods, Services and extension servers, all of which are one backend on the loopback here. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedServer.class)
 class ReverseProxyTest {
     private static final String NODE = "/api/v1/nodes/s/proxy";
     private static final String POD = "/api/v1/namespaces/default/pods/p";
@@ -58,8 +60,8 @@ class ReverseProxyTest {
     private RecordingBackend backend;
 
     @BeforeAll
-    void start() throws Exception {
-        server = GoldenServer.start();
+    void start(GoldenServer shared) throws Exception {
+        server = shared;
         backend = new RecordingBackend();
         create("/api/v1/namespaces/default/serviceaccounts", "{\"metadata\": {\"name\": \"default\"}}");
         create("/api/v1/nodes", """
@@ -87,8 +89,9 @@ class ReverseProxyTest {
 
     @AfterAll
     void stop() throws Exception {
+        server.client().send("DELETE", "/apis/apiregistration.k8s.io/v1/apiservices/v1.echo.example.com", Map.of(),
+                null);
         backend.close();
-        server.close();
     }
 
     private void create(String target, String body) throws Exception {

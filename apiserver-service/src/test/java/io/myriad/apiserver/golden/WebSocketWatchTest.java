@@ -34,10 +34,10 @@ import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -56,6 +56,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
  * what is in the frames is what a GET gets.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedServer.class)
 class WebSocketWatchTest {
     private static final String MAPS = "/api/v1/namespaces/sockets/configmaps";
     private static final String WATCH = MAPS + "?watch=true";
@@ -73,18 +74,14 @@ class WebSocketWatchTest {
     private GoldenServer server;
 
     @BeforeAll
-    void start() throws Exception {
-        server = GoldenServer.start();
+    void start(GoldenServer shared) throws Exception {
+        server = shared;
         create("/api/v1/namespaces", "{'metadata':{'name':'sockets'}}");
+        create("/api/v1/namespaces", "{'metadata':{'name':'fabric8'}}");
         create("/api/v1/namespaces/sockets/serviceaccounts", "{'metadata':{'name':'someone'}}");
         for (int i = 0; i < MAP_COUNT; i++) {
             create(MAPS, "{'metadata':{'name':'map-" + i + "'},'data':{'k':'v \u00e9'}}");
         }
-    }
-
-    @AfterAll
-    void stop() throws Exception {
-        server.close();
     }
 
     private byte[] create(String path, String object) throws Exception {
@@ -300,9 +297,9 @@ class WebSocketWatchTest {
                     seen.add("closed: " + cause);
                 }
             };
-            try (Watch watch = client.configMaps().inNamespace("default").watch(watcher)) {
+            try (Watch watch = client.configMaps().inNamespace("fabric8").watch(watcher)) {
                 for (int i = 0; i < MAP_COUNT; i++) {
-                    client.configMaps().inNamespace("default").resource(new ConfigMapBuilder().withNewMetadata()
+                    client.configMaps().inNamespace("fabric8").resource(new ConfigMapBuilder().withNewMetadata()
                             .withName("fabric8-" + i).endMetadata().addToData("k", "\u00e9").build()).create();
                 }
                 for (String expected : IntStream.range(0, MAP_COUNT).mapToObj(i -> "ADDED fabric8-" + i).toList()) {
