@@ -1,7 +1,6 @@
 package io.myriad.apiserver.authentication;
 
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -20,6 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
+import io.myriad.apiserver.TestKeys;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.certificates.KeyPairs;
 
@@ -171,9 +171,7 @@ class ServiceAccountTokensTest {
 
     @Test
     void rsaKeysSignToo() throws Exception {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-        generator.initialize(2048);
-        ServiceAccountTokens rsa = tokens(generator.generateKeyPair());
+        ServiceAccountTokens rsa = tokens(TestKeys.RSA);
         ObjectNode request = json("{\"spec\": {\"audiences\": [\"https://cluster\"], \"expirationSeconds\": 600}}");
         rsa.issue(request, account, warning -> {});
         assertThat(rsa.review(request.path("status").path("token").stringValue(), AUDIENCES)).isNotNull();

@@ -1,6 +1,7 @@
 package io.myriad.apiserver.cache;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -101,23 +102,22 @@ final class CacheFixture implements AutoCloseable {
 
     /** The selected objects at a version, as {@code namespace/name@version}, in key order. */
     List<String> expectedList(List<Change> history, Selection selection, long version) {
-        TreeMap<String, CachedObject> state = new TreeMap<>(KeyOrder::compare);
+        Map<String, Change> latest = new HashMap<>();
         for (Change change : history) {
             if (change.revision() <= version) {
-                if (change.value() == null) {
-                    state.remove(change.key());
-                } else {
-                    state.put(change.key(), object(change));
+                latest.put(change.key(), change);
+            }
+        }
+        TreeMap<String, CachedObject> state = new TreeMap<>(KeyOrder::compare);
+        for (Change change : latest.values()) {
+            if (change.value() != null) {
+                CachedObject object = object(change);
+                if (selects(selection, object)) {
+                    state.put(change.key(), object);
                 }
             }
         }
-        List<String> expected = new ArrayList<>();
-        for (CachedObject object : state.values()) {
-            if (selects(selection, object)) {
-                expected.add(show(object));
-            }
-        }
-        return expected;
+        return state.values().stream().map(CacheFixture::show).toList();
     }
 
     /** The events of a watch from a version on, as {@code TYPE namespace/name@version}. */

@@ -1,6 +1,7 @@
 package io.myriad.apiserver.cache;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
@@ -62,13 +63,15 @@ class ObjectTreeTest {
         List<CachedObject> objects = new ArrayList<>();
         tree.list().forEach(objects::add);
         assertThat(objects).isEqualTo(new ArrayList<>(model.values()));
+        List<String> keys = new ArrayList<>(model.keySet());
         for (int i = 0; i < 200; i++) {
             String namespace = "n" + random.nextInt(4);
             String name = "p" + random.nextInt(400);
             String key = namespace + "/" + name;
             assertThat(tree.get(namespace, name)).isSameAs(model.get(key));
             String text = random.nextBoolean() ? key : key.substring(0, random.nextInt(key.length() + 1));
-            assertThat(tree.rank(text)).as(text).isEqualTo(model.headMap(text, false).size());
+            int found = Collections.binarySearch(keys, text, model.comparator());
+            assertThat(tree.rank(text)).as(text).isEqualTo(found >= 0 ? found : -found - 1);
         }
         int from = random.nextInt(tree.size() + 1);
         int to = from + random.nextInt(tree.size() - from + 1);

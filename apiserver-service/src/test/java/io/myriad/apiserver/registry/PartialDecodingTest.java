@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.regex.Pattern;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
@@ -135,7 +136,14 @@ class PartialDecodingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @ValueSource(longs = {2, 3, 4})
+    @Tag("long")
+    void writesStoreTheBytesOfTheGeneralPathWithMoreSeeds(long seed) {
+        writesStoreTheBytesOfTheGeneralPath(seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = 1)
     void writesStoreTheBytesOfTheGeneralPath(long seed) {
         Server partial = new Server(seed, false);
         Server general = new Server(seed, true);

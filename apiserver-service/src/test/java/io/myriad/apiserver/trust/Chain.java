@@ -44,6 +44,7 @@ import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
+import io.myriad.apiserver.TestKeys;
 import io.myriad.apiserver.config.RecordedCase;
 import io.myriad.certificates.CredentialChain;
 import io.myriad.certificates.KeyPairs;
@@ -66,7 +67,6 @@ record Chain(String name, CredentialChain presented, String authorities, String 
     private static final Map<String, Integer> KEY_USAGES = Map.of("sign", KeyUsage.digitalSignature, "agree",
             KeyUsage.keyAgreement, "encipher", KeyUsage.keyEncipherment);
     private static final BouncyCastleProvider SIGNATURES = new BouncyCastleProvider();
-    private static final KeyPair RSA = generate("RSA", 2048);
 
     private record Issuer(X500Name name, KeyPair keys) {}
 
@@ -119,7 +119,7 @@ record Chain(String name, CredentialChain presented, String authorities, String 
 
     private static KeyPair keys(Map<String, String> options) {
         return switch (options.getOrDefault("key", "")) {
-            case "rsa" -> RSA;
+            case "rsa" -> TestKeys.RSA;
             case "rsa512" -> generate("RSA", 512);
             case "p521" -> generate("EC", 521);
             case "ed25519" -> generate("Ed25519", 255);

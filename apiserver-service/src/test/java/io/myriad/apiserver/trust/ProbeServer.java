@@ -28,6 +28,7 @@ final class ProbeServer implements AutoCloseable {
     final CompletableFuture<Void> alerted = new CompletableFuture<>();
     private final ServerSocket listener;
     private final SSLContext tls;
+    private volatile boolean handshakesEnded;
 
     ProbeServer(Chain chain) {
         try {
@@ -47,11 +48,20 @@ final class ProbeServer implements AutoCloseable {
         return "https://localhost:" + port();
     }
 
+    /** Closes further connections at once. The port stays bound, so that a client's retry cannot reach another probe. */
+    void endHandshakes() {
+        handshakesEnded = true;
+    }
+
     private void accept() {
         try {
             while (true) {
                 Socket client = listener.accept();
-                Thread.startVirtualThread(() -> serve(client));
+                if (handshakesEnded) {
+                    client.close();
+                } else {
+                    Thread.startVirtualThread(() -> serve(client));
+                }
             }
         } catch (IOException closed) {
             // The test has ended.

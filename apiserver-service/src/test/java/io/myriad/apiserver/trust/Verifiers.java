@@ -66,14 +66,19 @@ final class Verifiers implements AutoCloseable {
         store(plainPort);
         Map<Chain, ProbeServer> issuers = probes(chains);
         Map<Chain, ProbeServer> authorizers = probes(all);
-        startApiServer(plainPort, issuers, authorizers);
-        clients();
-        issuers(issuers);
-        assertThat(send("ann", "GET", "/api/v1/secrets", "").statusCode()).isIn(403, 500);
-        await("kubeconfig of a webhook", authorizers, false);
-        admissionWebhooks();
-        kubelets();
-        extensionServers();
+        // It ends early, because it would check all extension servers again and again.
+        try (AutoCloseable _ = startApiServer(plainPort, issuers, authorizers)) {
+            Await.until("the API server is ready", PATIENCE,
+                    () -> send("admin", "GET", "/readyz", "").statusCode() == 200
+                            && send("admin", "GET", "/api/v1/namespaces/default", "").statusCode() == 200);
+            issuers(issuers);
+            clients();
+            assertThat(send("ann", "GET", "/api/v1/secrets", "").statusCode()).isIn(403, 500);
+            await("kubeconfig of a webhook", authorizers, false);
+            admissionWebhooks();
+            kubelets();
+            extensionServers();
+        }
         kubeconfigClient();
         storeAsServer();
         peerAsServer();
@@ -125,7 +130,8 @@ final class Verifiers implements AutoCloseable {
                 "--service-cluster-ip-range=10.0.0.0/24", "--disable-admission-plugins=ServiceAccount");
     }
 
-    private void startApiServer(int storePort, Map<Chain, ProbeServer> issuers, Map<Chain, ProbeServer> authorizers)
+    private AutoCloseable startApiServer(int storePort, Map<Chain, ProbeServer> issuers,
+            Map<Chain, ProbeServer> authorizers)
             throws IOException {
         List<Object> modes = new ArrayList<>(List.of(Map.of("type", "RBAC", "name", "rbac")));
         for (Chain chain : all) {
@@ -139,15 +145,13 @@ final class Verifiers implements AutoCloseable {
                         chain.authorities()),
                 "claimMappings", Map.of("username", Map.of("claim", "sub", "prefix", "")))).toList();
         Path bundle = file("bundle.crt");
-        running.push(programs.apiServer(Stream.concat(apiServerFlags(apiPort).stream(), Stream.of(
+        return programs.apiServer(Stream.concat(apiServerFlags(apiPort).stream(), Stream.of(
                 "--etcd-servers=http://127.0.0.1:" + storePort, "--client-ca-file=" + bundle,
                 "--requestheader-client-ca-file=" + bundle, "--requestheader-username-headers=X-Remote-User",
                 "--requestheader-allowed-names=localhost", "--kubelet-certificate-authority=" + bundle,
                 "--token-auth-file=" + write("tokens.csv", "admin,admin,1,system:masters\nann,ann,2\n"),
                 "--authentication-config=" + configuration("Authentication", "jwt", jwt),
-                "--authorization-config=" + configuration("Authorization", "authorizers", modes))).toList()));
-        Await.until("the API server is ready", PATIENCE, () -> send("admin", "GET", "/readyz", "").statusCode() == 200
-                && send("admin", "GET", "/api/v1/namespaces/default", "").statusCode() == 200);
+                "--authorization-config=" + configuration("Authorization", "authorizers", modes))).toList());
     }
 
     private Path configuration(String subject, String field, List<?> items) throws IOException {
@@ -214,9 +218,12 @@ final class Verifiers implements AutoCloseable {
     /** The check for availability verifies no certificate, so only a forwarded request tells. */
     private void extensionServers() throws Exception {
         Map<Chain, ProbeServer> servers = probes(chains);
-        create("/api/v1/namespaces/default/services", "hook", "spec",
-                Map.of("type", "ExternalName", "externalName", "localhost"));
         for (Chain chain : chains) {
+            // Once the Service exists, each new APIService makes the server connect to all others.
+            if (chain.equals(chains.getLast())) {
+                create("/api/v1/namespaces/default/services", "hook", "spec",
+                        Map.of("type", "ExternalName", "externalName", "localhost"));
+            }
             String group = chain.name() + ".example.com";
             create("/apis/apiregistration.k8s.io/v1/apiservices", "v1." + group, "spec",
                     Map.of("group", group, "version", "v1", "groupPriorityMinimum", 1, "versionPriority", 1, "caBundle",
@@ -275,6 +282,7 @@ final class Verifiers implements AutoCloseable {
             Await.until(place + ": a verdict on " + chain.name(), PATIENCE,
                     () -> probe.accepted.isDone() || (reconnects ? probe.alerted : probe.abandoned).isDone());
             record(place, chain, probe.accepted.isDone());
+            probe.endHandshakes();
         });
     }
 

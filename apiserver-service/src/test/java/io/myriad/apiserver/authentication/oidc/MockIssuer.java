@@ -30,6 +30,7 @@ import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.util.Base64URL;
 import com.sun.net.httpserver.HttpExchange;
 
+import io.myriad.apiserver.TestKeys;
 import io.myriad.apiserver.client.LoopbackServer;
 import io.myriad.certificates.KeyPairs;
 
@@ -40,7 +41,7 @@ import io.myriad.certificates.KeyPairs;
 final class MockIssuer implements AutoCloseable {
     private static final Pattern NOW = Pattern.compile("\\$NOW([-+][0-9]{1,9})");
 
-    private final Map<String, KeyPair> keys = Map.of("rsa", KeyPairs.generateRsa(), "ec", KeyPairs.generate(), "new",
+    private final Map<String, KeyPair> keys = Map.of("rsa", TestKeys.RSA, "ec", KeyPairs.generate(), "new",
             KeyPairs.generate());
     private final Set<String> rotated = ConcurrentHashMap.newKeySet();
     private final AtomicInteger keyFetches = new AtomicInteger();

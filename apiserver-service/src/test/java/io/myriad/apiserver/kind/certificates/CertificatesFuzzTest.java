@@ -9,6 +9,7 @@ import java.util.List;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.apiserver.TestKeys;
 import io.myriad.apiserver.kind.validation.Certificates;
 import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.certificates.CertificateAuthority;
@@ -41,7 +42,7 @@ class CertificatesFuzzTest extends FuzzTarget {
     @Override
     protected List<byte[]> binaryExamples() throws Exception {
         return List.of(ParsedContentTest.request(KeyPairs.generate(), "SHA256withECDSA"),
-                ParsedContentTest.request(KeyPairs.generateRsa(), "SHA256withRSA"),
+                ParsedContentTest.request(TestKeys.RSA, "SHA256withRSA"),
                 KeyPairs.generate().getPublic().getEncoded(),
                 "0\u0080".repeat(30_000).getBytes(StandardCharsets.ISO_8859_1),
                 CertificateAuthority.create("ca", InstantSource.system()).credential().certificate().getEncoded());

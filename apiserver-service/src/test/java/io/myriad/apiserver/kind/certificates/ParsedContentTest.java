@@ -27,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
+import io.myriad.apiserver.TestKeys;
 import io.myriad.apiserver.kind.core.CoreStrategies;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.kind.validation.Certificates;
@@ -91,7 +92,7 @@ class ParsedContentTest {
     @CsvSource({"EC,SHA256withECDSA", "Ed25519,Ed25519", "RSA,SHA256withRSA", "RSA,SHA1withRSA"})
     void aSigningRequestIsParsedAndVerified(String type, String algorithm) throws Exception {
         KeyPair pair = type.equals("RSA")
-                ? KeyPairs.generateRsa()
+                ? TestKeys.RSA
                 : KeyPairGenerator.getInstance(type).generateKeyPair();
         byte[] request = request(pair, algorithm);
 
@@ -166,7 +167,7 @@ class ParsedContentTest {
         assertThat(podRequests.validateCreate(
                 withStub(request(KeyPairGenerator.getInstance("Ed25519").generateKeyPair(), "Ed25519")))).isEmpty();
         assertThat(podRequests.validateCreate(withSignatureOver("uid"))).isEmpty();
-        for (byte[] invalid : List.of(forged(stub), new byte[5], request(KeyPairs.generateRsa(), "SHA256withRSA"))) {
+        for (byte[] invalid : List.of(forged(stub), new byte[5], request(TestKeys.RSA, "SHA256withRSA"))) {
             assertThat(fields(podRequests.validateCreate(withStub(invalid)))).containsExactly("spec.stubPKCS10Request");
         }
         assertThat(fields(podRequests.validateCreate(withSignatureOver("other"))))
