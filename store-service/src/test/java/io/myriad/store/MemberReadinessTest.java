@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +84,7 @@ final class MemberReadinessTest {
     }
 
     @Test
+    @Tag("faults")
     void itHasWhatWasWrittenWithoutIt() throws Exception {
         restartAfterMissedWrites(2, 50);
         awaitReady(stores.get(2));

@@ -10,6 +10,7 @@ import java.util.List;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -257,7 +258,17 @@ final class SnapshotApiTest {
 
     /** A start that was killed while it read the file is forgotten by the next. */
     @Test
+    @Tag("faults")
     void aStartThatWasKilledBeginsAgain() throws Exception {
+        beginAgainAfterKills("applyAfterOpenSnapshot", "afterCommit", "raftBeforeWALSaveSnaphot");
+    }
+
+    @Test
+    void aStartThatLeftAnUnnamedStateBeginsAgain() throws Exception {
+        beginAgainAfterKills();
+    }
+
+    private void beginAgainAfterKills(String... moments) throws Exception {
         Path file;
         HashKVResponse hash;
         try (TestStore store = TestStore.start(directory.resolve("first"))) {
@@ -266,7 +277,7 @@ final class SnapshotApiTest {
             hash = hash(store);
         }
         Path member = directory.resolve("second");
-        for (String moment : List.of("applyAfterOpenSnapshot", "afterCommit", "raftBeforeWALSaveSnaphot")) {
+        for (String moment : moments) {
             try (StoreProcess killed = StoreProcess.start(directory.resolve("log"),
                     List.of("--data-dir", member.toString(), "--initial-snapshot", file.toString()),
                     List.of("env", "GOFAIL_FAILPOINTS=" + moment + "=panic"))) {

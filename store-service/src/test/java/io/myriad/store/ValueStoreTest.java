@@ -207,23 +207,11 @@ final class ValueStoreTest {
                 after.replaceWith(before.entries());
                 Files.writeString(hosts, "127.0.0.1 localhost\n127.0.0.2 values.test\n");
                 before.close();
-                assertThat(awaitValue(kv)).isEqualTo(value("a", 1));
+                Await.until("the value is read", () -> kv.range(get("key")).getKvsCount() == 1);
+                assertThat(kv.range(get("key")).getKvs(0).getValue().toStringUtf8()).isEqualTo(value("a", 1));
             } finally {
                 channel.shutdownNow();
                 process.close();
-            }
-        }
-    }
-
-    private static String awaitValue(KVGrpc.KVBlockingStub kv) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (true) {
-            try {
-                return kv.range(get("key")).getKvs(0).getValue().toStringUtf8();
-            } catch (StatusRuntimeException e) {
-                if (System.nanoTime() > deadline) {
-                    throw e;
-                }
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.myriad.store.lease;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -52,10 +53,9 @@ final class LeaseClockTest {
                 clock.revoked(each);
                 deadlines.remove(each);
             }
-            for (Map.Entry<Long, Long> left : deadlines.entrySet()) {
-                assertThat(left.getValue() + 2 * LeaseClock.TICK_NANOS).as("lease %d is overdue", left.getKey())
-                        .isGreaterThan(now);
-            }
+            Map.Entry<Long, Long> next = Collections.min(deadlines.entrySet(), Map.Entry.comparingByValue());
+            assertThat(next.getValue() + 2 * LeaseClock.TICK_NANOS).as("lease %d is overdue", next.getKey())
+                    .isGreaterThan(now);
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,7 +29,18 @@ abstract class RevisionStoreContractTest {
     void checkInvariants(RevisionStore store) {}
 
     static java.util.stream.LongStream seeds() {
-        return new Random(20260811).longs(60);
+        return new Random(20260811).longs(20);
+    }
+
+    static java.util.stream.LongStream moreSeeds() {
+        return new Random(20260811).longs(60).skip(seeds().count());
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("moreSeeds")
+    @Tag("long")
+    void agreesWithModelWithMoreSeeds(long seed) {
+        agreesWithModel(seed);
     }
 
     @ParameterizedTest(name = "seed {0}")

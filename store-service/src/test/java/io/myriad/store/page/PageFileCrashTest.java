@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,8 +24,18 @@ final class PageFileCrashTest {
     private final List<Committed> committed = new ArrayList<>();
 
     @Test
-    void aCrashLeavesTheStateBeforeOrTheNewOne() throws IOException {
-        for (long seed = firstSeed; seed < firstSeed + SEEDS; seed++) {
+    void aCrashLeavesTheStateBeforeOrTheNewOne() {
+        crash(Integer.getInteger("myriad.seeds", 16));
+    }
+
+    @Test
+    @Tag("long")
+    void aCrashLeavesTheStateBeforeOrTheNewOneWithMoreSeeds() {
+        crash(SEEDS);
+    }
+
+    private void crash(int seeds) {
+        for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
             try {
                 Random random = new Random(seed);
                 run(random, seed % 2 == 0 ? PageTransaction.SPILL_BYTES : SMALL_SPILL_BYTES);

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,12 +23,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 final class SimulationTest {
 
     private static final Long ONE_SEED = Long.getLong("myriad.seed");
-    private static final int SEEDS = Integer.getInteger("myriad.seeds", ONE_SEED == null ? 400 : 1);
+    private static final int SEEDS = Integer.getInteger("myriad.seeds", ONE_SEED == null ? 100 : 1);
+    private static final int MORE_SEEDS = 300;
     private static final long FIRST_SEED = ONE_SEED == null ? 1 : ONE_SEED;
 
     @Test
     void whatClientsSeeIsWhatOneStoreWouldShowThem() throws IOException {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+            run(seed);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void whatClientsSeeIsWhatOneStoreWouldShowThemWithMoreSeeds() throws IOException {
+        for (long seed = FIRST_SEED + SEEDS; seed < FIRST_SEED + SEEDS + MORE_SEEDS; seed++) {
             run(seed);
         }
     }

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,7 +71,14 @@ final class StateCheckpointTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {20, 20, 2000, 2000})
+    @ValueSource(ints = {20, 2000})
+    @Tag("long")
+    void whatIsReadIsWhatWasCapturedWithMoreSeeds(int keys) throws IOException {
+        whatIsReadIsWhatWasCaptured(keys);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20, 2000})
     void whatIsReadIsWhatWasCaptured(int keys) throws IOException {
         try {
             open("state.pages");
