@@ -68,7 +68,7 @@ public final class ControlPlane implements AutoCloseable {
         store = StoreApplication.start("--name", "s", "--data-dir", directory.resolve("store").toString(),
                 "--listen-client-urls", storeUrl, "--advertise-client-urls", storeUrl, "--listen-peer-urls", peerUrl,
                 "--initial-advertise-peer-urls", peerUrl, "--initial-cluster", "s=" + peerUrl, "--management-port", "0",
-                "--log-level", "error");
+                "--log-level", "error", "--unsafe-no-fsync");
         relay = new StoreRelay(storePort);
         apiserver = ApiserverApplication.start("--etcd-servers", relay.url(), "--bind-address", "127.0.0.1",
                 "--secure-port",

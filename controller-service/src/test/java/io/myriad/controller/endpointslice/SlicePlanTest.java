@@ -1,6 +1,7 @@
 package io.myriad.controller.endpointslice;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -161,6 +162,10 @@ class SlicePlanTest {
         }
     }
 
+    private static List<Endpoint> sorted(List<Endpoint> endpoints) {
+        return endpoints.stream().sorted(Comparator.comparing(Endpoint::address)).toList();
+    }
+
     private static void check(Map<String, Slice> there, Map<Group, List<Endpoint>> desired) {
         Map<Group, List<Endpoint>> found = new HashMap<>();
         for (Slice one : there.values()) {
@@ -168,8 +173,8 @@ class SlicePlanTest {
             assertThat(one.endpoints().isEmpty()).as("empty only when there is nothing").isEqualTo(desired.isEmpty());
             found.computeIfAbsent(one.group(), any -> new ArrayList<>()).addAll(one.endpoints());
         }
-        desired.forEach((group, endpoints) -> assertThat(found.getOrDefault(group, List.of()))
-                .containsExactlyInAnyOrderElementsOf(endpoints));
+        desired.forEach((group, endpoints) -> assertThat(sorted(found.getOrDefault(group, List.of())))
+                .isEqualTo(sorted(endpoints)));
         assertThat(plan(List.copyOf(there.values()), desired)).as("nothing left to do")
                 .isEqualTo(new SlicePlan(List.of(), List.of(), List.of()));
     }
