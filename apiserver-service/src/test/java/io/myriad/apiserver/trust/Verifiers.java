@@ -282,7 +282,10 @@ final class Verifiers implements AutoCloseable {
             Await.until(place + ": a verdict on " + chain.name(), PATIENCE,
                     () -> probe.accepted.isDone() || (reconnects ? probe.alerted : probe.abandoned).isDone());
             record(place, chain, probe.accepted.isDone());
-            probe.endHandshakes();
+            // A program that reconnects at once would spin on a probe that closes at once.
+            if (!reconnects) {
+                probe.endHandshakes();
+            }
         });
     }
 
