@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.Tag;
@@ -22,23 +23,35 @@ final class CertificateChainsTest {
     private static final Map<String, String> DIFFERENCES = Map.of("no-digital-signature",
             "rejected for clients, clients of the store, connecting peers, front proxy, listening peers, the store");
 
+    /** Each kind of verdict, and chains whose verdict depends on the checks of the root. */
+    private static final Set<String> SAMPLE = Set.of("direct", "intermediates-in-any-order", "unknown-root",
+            "expired-root", "root-is-no-ca", "unpermitted-name", "for-servers", "for-clients", "no-digital-signature",
+            "common-name-only", "other-name");
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
     @Test
+    void allChainsInSomePlacesAndSomeInAllGetTheRecordedVerdicts() throws Exception {
+        compare(new Programs.Myriad(), chain -> SAMPLE.contains(chain.name()), DIFFERENCES);
+    }
+
+    @Test
+    @Tag("long")
     void everyPlaceGivesTheRecordedVerdicts() throws Exception {
-        compare(new Programs.Myriad(), DIFFERENCES);
+        compare(new Programs.Myriad(), _ -> true, DIFFERENCES);
     }
 
     @Test
     @Tag("peers")
     void theVerdictsAreThoseOfUpstream() throws Exception {
-        compare(new Programs.Upstream(directory), Map.of());
+        compare(new Programs.Upstream(directory), _ -> true, Map.of());
     }
 
-    private void compare(Programs programs, Map<String, String> differences) throws Exception {
+    private void compare(Programs programs, Predicate<Chain> everywhere, Map<String, String> differences)
+            throws Exception {
         List<Chain> chains = RecordedCase.read(getClass(), TABLE).stream().map(Chain::of).toList();
-        try (Verifiers verifiers = new Verifiers(programs, chains, directory)) {
+        try (Verifiers verifiers = new Verifiers(programs, chains, everywhere, directory)) {
             Map<String, Map<String, Boolean>> verdicts = verifiers.run();
             RecordedCase.record(getClass(), TABLE, line -> {
                 String name = line.columns().getFirst();

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
@@ -41,7 +42,9 @@ final class Verifiers implements AutoCloseable {
     private final Programs programs;
     private final Path directory;
     private final List<Chain> all;
-    /** The chains for places that cannot be given a server name. */
+    /** The chains without a server name, which only kubeconfig files can give. */
+    private final List<Chain> unnamed;
+    /** Those of them that are presented in every place. */
     private final List<Chain> chains;
     private final CertificateAuthority authority = CertificateAuthority.create("own", InstantSource.system());
     private final TrustedAuthorities trust = TrustedAuthorities.of(List.of(authority.credential().certificate()));
@@ -50,14 +53,16 @@ final class Verifiers implements AutoCloseable {
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
     private final Map<String, Map<String, Boolean>> verdicts = new LinkedHashMap<>();
 
-    Verifiers(Programs programs, List<Chain> all, Path directory) throws IOException {
+    /** @param everywhere the chains for all places; others are tried only as API clients and in kubeconfig files */
+    Verifiers(Programs programs, List<Chain> all, Predicate<Chain> everywhere, Path directory) throws IOException {
         this.programs = programs;
         this.directory = directory;
         this.all = all;
-        this.chains = all.stream().filter(chain -> chain.serverName().isEmpty()).toList();
+        this.unnamed = all.stream().filter(chain -> chain.serverName().isEmpty()).toList();
+        this.chains = unnamed.stream().filter(everywhere).toList();
         authority.issuePeer("own", List.of("localhost", "127.0.0.1")).write(file("own.crt"), file("own.key"));
         write("bundle.crt", Pem.encode(authority.credential().certificate())
-                + chains.stream().map(Chain::authorities).collect(Collectors.joining()));
+                + unnamed.stream().map(Chain::authorities).collect(Collectors.joining()));
     }
 
     /** Returns, by the name of each chain, whether each place has accepted it. */
@@ -161,7 +166,7 @@ final class Verifiers implements AutoCloseable {
 
     private void clients() {
         String review = "POST /apis/authentication.k8s.io/v1/selfsubjectreviews";
-        for (Chain chain : chains) {
+        for (Chain chain : unnamed) {
             record("clients", chain, exchange(apiPort, chain, review, "").contains("\"username\":\"localhost\""));
             record("front proxy", chain,
                     exchange(apiPort, chain, review, "X-Remote-User: ann\r\n").contains("\"username\":\"ann\""));
