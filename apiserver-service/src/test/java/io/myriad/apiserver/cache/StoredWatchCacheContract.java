@@ -21,7 +21,7 @@ import io.myriad.apiserver.storage.testing.TestPods;
 /** The cache over a real server keeps the storage's contract. One server serves all tests, each below its own prefix. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class StoredWatchCacheContract extends ObjectStorageContract {
-    private static final CacheLimits LIMITS = new CacheLimits(128, 1 << 14, 75_000, 1 << 30, 1 << 20, 64, 400, 10_000,
+    private static final CacheLimits LIMITS = new CacheLimits(128, 1 << 14, 75_000, 1 << 30, 1 << 20, 64, 3_000, 10_000,
             1 << 20);
 
     private StoreServer server;
