@@ -32,16 +32,16 @@ import java.util.Arrays;
  * <p>Segregated fits are described in Wilson, Johnstone, Neely, Boles: Dynamic Storage Allocation, A Survey and
  * Critical Review (1995); boundary tags are Knuth's (The Art of Computer Programming 1, 2.5).
  */
-public final class FreeList {
+final class FreeList {
 
     /** Runs of at least this many pages are kept in {@link LongRuns} instead of a bucket. */
     static final int LONG = 127;
 
     /** Maximum file size in pages (8 TiB). */
-    public static final int MAX_PAGES = Integer.MAX_VALUE - 8;
+    static final int MAX_PAGES = Integer.MAX_VALUE - 8;
 
     /** The result of an allocation when no free run is long enough. */
-    public static final int NONE = -1;
+    static final int NONE = -1;
 
     private final PageSet[] buckets = new PageSet[LONG];
     private final LongRuns longRuns = new LongRuns();
@@ -53,23 +53,23 @@ public final class FreeList {
     private long freePages;
 
     /** Creates the free list of a file whose pages are all in use. */
-    public FreeList(int pages) {
+    FreeList(int pages) {
         this.pages = pages;
         this.tags = new byte[Math.max(pages, 1024)];
         Arrays.setAll(buckets, length -> new PageSet());
     }
 
     /** Returns the total number of pages in the file. */
-    public int pages() {
+    int pages() {
         return pages;
     }
 
-    public long freePages() {
+    long freePages() {
         return freePages;
     }
 
     /** Number of free runs. */
-    public int runs() {
+    int runs() {
         int runs = longRuns.size();
         for (PageSet bucket : buckets) {
             runs += bucket.size();
@@ -78,7 +78,7 @@ public final class FreeList {
     }
 
     /** Records that the file has grown, to at most {@link #MAX_PAGES}. The new pages are in use. */
-    public void extend(int newPages) {
+    void extend(int newPages) {
         if (newPages < pages || newPages > MAX_PAGES) {
             throw new IllegalArgumentException(
                     "cannot grow from " + pages + " to " + newPages + " pages, at most " + MAX_PAGES);
@@ -94,7 +94,7 @@ public final class FreeList {
      *
      * @return its first page, or {@link #NONE} if no free run is long enough
      */
-    public int allocate(int length) {
+    int allocate(int length) {
         checkLength(length);
         int bucket = firstFilled(length);
         int start = bucket == LONG ? longRuns.firstFitting(length) : buckets[bucket].first();
@@ -105,7 +105,7 @@ public final class FreeList {
      * Allocates the lowest candidate run that fits if it starts before page {@code limit}; otherwise returns
      * {@link #NONE}. Defragmentation uses this to move data toward the start of the file.
      */
-    public int allocateBelow(int length, int limit) {
+    int allocateBelow(int length, int limit) {
         checkLength(length);
         int lowest = lowest(length);
         return lowest >= limit ? NONE : take(lowest, length);
@@ -168,7 +168,7 @@ public final class FreeList {
      * @throws IllegalStateException if its first or last page is the boundary of a free run. Freeing pages inside a
      *         free run is not detected; the caller must prevent it
      */
-    public void release(int start, int length) {
+    void release(int start, int length) {
         checkLength(length);
         if (start < 0 || start > pages - length) {
             throw new IllegalArgumentException(
@@ -192,7 +192,7 @@ public final class FreeList {
     }
 
     /** Removes the free pages at the end of the file; returns the new number of pages. */
-    public int cutTail() {
+    int cutTail() {
         if (pages > 0 && tags[pages - 1] != 0) {
             int tag = tags[pages - 1];
             int start = tag == LONG ? longRuns.startOfRunEndingAt(pages - 1) : pages - tag;
@@ -204,12 +204,12 @@ public final class FreeList {
 
     /** Receives runs of contiguous pages. */
     @FunctionalInterface
-    public interface RunConsumer {
+    interface RunConsumer {
         void accept(int start, int length);
     }
 
     /** Visits all free runs in ascending order. */
-    public void forEach(RunConsumer consumer) {
+    void forEach(RunConsumer consumer) {
         for (int page = 0; page < pages;) {
             int length = lengthAt(page);
             if (length > 0) {
