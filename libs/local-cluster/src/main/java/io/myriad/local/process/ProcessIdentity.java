@@ -73,6 +73,15 @@ public record ProcessIdentity(long pid, String birth) {
         }
     }
 
+    /** Whether {@code /proc} shows that a process has the directory with this real path as its working directory. */
+    static boolean hasWorkingDirectory(long pid, Path directory) {
+        try {
+            return Files.readSymbolicLink(PROC.resolve(pid + "/cwd")).equals(directory);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Sends SIGTERM if the process is still running. */
     public void terminate() {
         if (isAlive()) {

@@ -31,14 +31,13 @@ import io.myriad.files.TextFile;
  */
 public final class Supervisor {
     private static final String SCRIPT = "supervisor.sh";
-    private static final String SUPERVISOR_PID = "supervisor.pid";
     private static final String STOPPED = "stopped";
     private static final String COMMAND = ".command";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     /** The shells need no cleanup on SIGTERM, so a short grace period suffices. */
     private static final Duration SHELL_GRACE = Duration.ofSeconds(2);
     private static final Duration KILL_LIMIT = Duration.ofSeconds(10);
-    private static final Duration START_LIMIT = Duration.ofSeconds(60);
+    private static final Duration RESTART_LIMIT = Duration.ofSeconds(60);
 
     private final Path runDirectory;
     private final Path logDirectory;
@@ -108,17 +107,12 @@ public final class Supervisor {
         builder.redirectInput(new File("/dev/null"));
         builder.redirectOutput(ProcessBuilder.Redirect.appendTo(logDirectory.resolve("supervisor.log").toFile()));
         builder.redirectErrorStream(true);
-        Process launched = builder.start();
-        // Until the supervisor has written its PID file, stop() would miss it, and start() would launch another one.
-        if (!await(START_LIMIT, () -> !launched.isAlive() || Files.exists(runDirectory.resolve(SUPERVISOR_PID)))) {
-            launched.destroyForcibly();
-            throw new IOException("the supervisor did not start within " + START_LIMIT.toSeconds() + " s");
-        }
+        builder.start();
     }
 
     /** Returns the supervisor's process, if it is running. */
     public Optional<ProcessIdentity> supervisor() throws IOException {
-        return running(SUPERVISOR_PID);
+        return running("supervisor.pid");
     }
 
     /** Returns the named process, if it is running. */
@@ -163,6 +157,7 @@ public final class Supervisor {
             running(name + ".watcher").ifPresent(watchers::add);
         }
         end(watchers, SHELL_GRACE);
+        awaitUnidentifiedShells();
         for (List<String> group : order) {
             endProcesses(group, grace);
         }
@@ -173,6 +168,22 @@ public final class Supervisor {
                 Files.deleteIfExists(file);
             }
         }
+    }
+
+    /**
+     * Waits for the script's shells that have no PID file: subshells, and those that have only just been launched. They
+     * start nothing any more, but still write files into a directory that the caller may be about to delete.
+     */
+    private void awaitUnidentifiedShells() throws IOException {
+        List<String> arguments = List.of(runDirectory.resolve(SCRIPT).toString(), runDirectory.toString());
+        Path directory = runDirectory.toRealPath();
+        await(KILL_LIMIT, () -> ProcessHandle.allProcesses().noneMatch(process -> {
+            ProcessHandle.Info info = process.info();
+            // In the middle of execve(2), a process has no command line.
+            return info.commandLine().isEmpty()
+                    ? ProcessIdentity.hasWorkingDirectory(process.pid(), directory)
+                    : info.arguments().map(List::of).orElse(List.of()).containsAll(arguments);
+        }));
     }
 
     private void forbidStarts() throws IOException {
@@ -206,7 +217,7 @@ public final class Supervisor {
             expectExit(name, reason);
             end(List.of(before.get()), grace);
         }
-        boolean again = await(START_LIMIT, () -> {
+        boolean again = await(RESTART_LIMIT, () -> {
             try {
                 return process(name).filter(now -> !Optional.of(now).equals(before)).isPresent();
             } catch (IOException e) {
@@ -214,7 +225,7 @@ public final class Supervisor {
             }
         });
         if (!again) {
-            throw new IOException(name + " was not restarted within " + START_LIMIT.toSeconds() + " s");
+            throw new IOException(name + " was not restarted within " + RESTART_LIMIT.toSeconds() + " s");
         }
     }
 

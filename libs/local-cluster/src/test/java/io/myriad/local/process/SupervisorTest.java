@@ -41,17 +41,18 @@ final class SupervisorTest {
     @AfterEach
     void leaveNothing() throws IOException {
         supervisor.stop(List.of(), Duration.ZERO);
-        awaitNoShell();
     }
 
     @Test
-    void canBeStoppedAsSoonAsItIsStarted() throws Exception {
-        supervisor.start();
-        ProcessIdentity shell = supervisor.supervisor().orElseThrow();
+    void leavesNothingWhenItIsStoppedWhileItStarts() throws Exception {
+        supervisor.define("store", sleeper("up"));
+        for (int round = 0; round < 30; round++) {
+            supervisor.start();
+            supervisor.stop(List.of(), Duration.ZERO);
 
-        supervisor.stop(List.of(), GRACE);
-
-        assertThat(shell.isAlive()).isFalse();
+            assertThat(shellsOf(run)).as("round " + round).isEmpty();
+            assertThat(run.toFile().list()).containsExactlyInAnyOrder("store.command", "supervisor.sh", "stopped");
+        }
     }
 
     @Test
@@ -123,7 +124,7 @@ final class SupervisorTest {
         assertThat(shell.isAlive()).isFalse();
         assertThat(supervisor.isAnythingAlive()).isFalse();
         assertThat(supervisor.exits()).as("an end that was asked for is none").isEmpty();
-        awaitNoShell();
+        assertThat(shellsOf(run)).isEmpty();
     }
 
     @Test
@@ -154,7 +155,7 @@ final class SupervisorTest {
         supervisor.stop(List.of(List.of("apiserver"), List.of("store")), GRACE);
 
         assertThat(List.of(store, apiserver)).noneMatch(ProcessIdentity::isAlive);
-        awaitNoShell();
+        assertThat(shellsOf(run)).isEmpty();
     }
 
     @Test
@@ -168,7 +169,7 @@ final class SupervisorTest {
         supervisor.stop(List.of(List.of("store")), GRACE);
 
         assertThat(store.isAlive()).isFalse();
-        awaitNoShell();
+        assertThat(shellsOf(run)).isEmpty();
     }
 
     @Test
@@ -320,15 +321,9 @@ final class SupervisorTest {
                 "trap 'echo " + name + " >> \"$0\"; kill $!; exit 0' TERM; echo up; sleep 300 & wait", file.toString());
     }
 
-    /** A subshell or a command such as {@code mv} outlives a killed supervisor for a moment, and may still write files. */
-    private void awaitNoShell() {
-        Await.until("no shell is left", GRACE, () -> shellsOf(run).isEmpty());
-    }
-
     private static List<String> shellsOf(Path run) {
         return ProcessHandle.allProcesses().map(ProcessHandle::info)
-                .filter(info -> info.arguments().stream().flatMap(Stream::of)
-                        .anyMatch(word -> word.startsWith(run.toString())))
+                .filter(info -> info.arguments().stream().flatMap(Stream::of).anyMatch(run.toString()::equals))
                 .flatMap(info -> info.commandLine().stream()).toList();
     }
 }
