@@ -78,7 +78,6 @@ class CheckOperatorTest {
     }
 
     @Test
-    @Tag("ci")
     void theCorrectOperatorPassesAllChecksBehindItsWebhook() throws Exception {
         int port;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

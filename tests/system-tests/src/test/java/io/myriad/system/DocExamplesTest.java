@@ -28,7 +28,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * cluster; the others run in a default one.
  */
 @Tag("examples")
-@Tag("ci")
 class DocExamplesTest {
     private static final String CREATE = "./myriad create cluster";
     private static final String CONTAINER = ".status.containerStatuses[0]";

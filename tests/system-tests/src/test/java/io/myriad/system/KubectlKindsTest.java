@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Objects of many kinds that the real kubectl creates, lists in the kind's columns, and describes. */
 @Tag("clients")
+@Tag("ci")
 @ExtendWith(SharedCluster.Resolver.class)
 class KubectlKindsTest {
     private static Program kubectl;
