@@ -91,6 +91,10 @@ final class CacheCore {
         return indexes;
     }
 
+    ResourceStore store() {
+        return store;
+    }
+
     Indexer indexer() {
         return store.indexer();
     }
@@ -228,9 +232,10 @@ final class CacheCore {
         CachedObject before = tree.get(place.namespace(), place.name());
         byte[] value = change.value();
         String name = before == null ? place.name() : before.name();
-        CachedObject after = value == null
+        CachedObject written = value == null
                 ? null
                 : store.object(place.namespace(), name, value, change.revision());
+        CachedObject after = written == null ? null : store.share(written, before);
         if (before == null && after == null) {
             return;
         }

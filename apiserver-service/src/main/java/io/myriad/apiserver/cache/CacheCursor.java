@@ -173,7 +173,7 @@ final class CacheCursor implements WatchCursor {
             return new Event(was ? EventType.MODIFIED : EventType.ADDED, after, event.revision(), false, null);
         }
         return was
-                ? new Event(EventType.DELETED, event.deletedObject(core.indexer()), event.revision(), false, null)
+                ? new Event(EventType.DELETED, event.deletedObject(core.store()), event.revision(), false, null)
                 : null;
     }
 

@@ -3,7 +3,6 @@ package io.myriad.apiserver.cache;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.apiserver.storage.CachedObject;
-import io.myriad.apiserver.storage.Indexer;
 
 /** A write to an object in the event history. Shared by all watches. */
 final class CacheEvent {
@@ -66,21 +65,20 @@ final class CacheEvent {
         return seconds;
     }
 
-    /** Returns the number of bytes that are retained only because this event is in the history. */
+    /** Returns the size of the version that only the history retains, whether or not it shares a base. */
     long retainedBytes() {
-        return before == null ? 0 : before.bytes().length;
+        return before == null ? 0 : before.size();
     }
 
     /** Returns the previous object with the event's resource version, as sent in a DELETED watch event. */
-    CachedObject deletedObject(Indexer indexer) {
+    CachedObject deletedObject(ResourceStore store) {
         CachedObject made = deletedObject;
         if (made == null) {
             CachedObject last = before;
             if (last == null) {
                 throw new IllegalStateException("no object existed before revision " + revision);
             }
-            made = new CachedObject(last.namespace(), last.name(),
-                    indexer.withResourceVersion(last.bytes(), revision), revision);
+            made = store.atRevision(last, revision);
             deletedObject = made;
         }
         return made;

@@ -88,9 +88,11 @@ final class CacheLoader {
             }
             long bytes = 1;
             for (CachedObject object : page.objects()) {
-                bytes += object.bytes().length;
+                bytes += object.size();
                 CachedObject old = known.get(object.namespace(), object.name());
-                objects.add(old != null && old.resourceVersion() == object.resourceVersion() ? old : object);
+                objects.add(old != null && old.resourceVersion() == object.resourceVersion()
+                        ? old
+                        : store.share(object, old));
             }
             progress = Math.max(progress, objects.size());
             if (page.next().isEmpty()) {

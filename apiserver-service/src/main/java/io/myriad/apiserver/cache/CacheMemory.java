@@ -16,6 +16,9 @@ import io.myriad.apiserver.storage.StorageStatus;
  * Tracks the heap used by all caches. Since every object is kept in memory, a write that would exceed the limit is
  * rejected before it reaches the store; otherwise the server could not load its objects after a restart. Deletes, and
  * updates that do not grow an object, are always accepted. Thread-safe.
+ *
+ * <p>Objects count with their full size even if they share a base: updates can make them differ, and a restart
+ * chooses other bases.
  */
 final class CacheMemory {
     private static final Logger log = LoggerFactory.getLogger(CacheMemory.class);
@@ -27,6 +30,8 @@ final class CacheMemory {
     private static final int RECOVERED_PERCENT = 95;
     /** The share of the limit for objects that expire, which are Events. A burst of them must not displace others. */
     private static final int EXPIRING_PERCENT = 40;
+    /** Objects that expire are rejected while all objects together use more than this percentage of the limit. */
+    private static final int EXPIRING_TOTAL_PERCENT = 95;
 
     private final long objectLimit;
     private final long historyLimit;
@@ -65,7 +70,7 @@ final class CacheMemory {
 
     /** Returns the estimated heap size of an object in bytes. */
     static long sizeOf(CachedObject object) {
-        return object.bytes().length + OBJECT_BYTES;
+        return object.size() + OBJECT_BYTES;
     }
 
     /** Returns the encoded size of objects whose {@link #sizeOf} adds up to {@code heapBytes}. */
@@ -77,7 +82,7 @@ final class CacheMemory {
      * Checks that a resource whose objects expire may grow.
      *
      * @param used the memory that its objects use
-     * @throws io.myriad.api.StatusException 507 if they exceed their share
+     * @throws io.myriad.api.StatusException 507 if they exceed their share, or the rest is reserved for others
      */
     void requireRoomForExpiring(String groupResource, long used) {
         long share = objectLimit / 100 * EXPIRING_PERCENT;
@@ -85,6 +90,12 @@ final class CacheMemory {
             rejected.increment();
             throw StorageStatus.insufficientStorage(groupResource + " use their limit of " + (share >> 20)
                     + " MiB of the API server's memory: lower --event-ttl or increase the API server's heap");
+        }
+        if (objects.get() > objectLimit / 100 * EXPIRING_TOTAL_PERCENT) {
+            rejected.increment();
+            throw StorageStatus.insufficientStorage("objects use " + (objects.get() >> 20) + " of "
+                    + (objectLimit >> 20) + " MiB of the API server's memory, and the rest is not available to "
+                    + groupResource + ": lower --event-ttl or increase the API server's heap");
         }
     }
 
@@ -123,7 +134,7 @@ final class CacheMemory {
 
     /** Reserves memory for the growth of an object that is about to be updated. */
     long reserve(CachedObject replaced, byte[] stored) {
-        long growth = (long) stored.length - replaced.bytes().length;
+        long growth = (long) stored.length - replaced.size();
         return growth <= FREE_GROWTH_BYTES ? 0 : reserve(growth);
     }
 

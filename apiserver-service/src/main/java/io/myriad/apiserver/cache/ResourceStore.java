@@ -19,6 +19,7 @@ import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.Indexer;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.KeyValueStore.CompactedException;
+import io.myriad.apiserver.storage.SharedBases;
 import io.myriad.apiserver.storage.StoredKind;
 import io.myriad.apiserver.storage.WriteFailedException;
 
@@ -38,6 +39,7 @@ final class ResourceStore {
     private final StoredKind kind;
     private final Indexer indexer;
     private final CacheMetrics metrics;
+    private final SharedBases bases = new SharedBases();
     private final Cache<String, String> namespaces = Caches.withMaximumSize(MAX_SHARED_NAMESPACES);
 
     ResourceStore(KeyValueStore store, StoredKind kind, Indexer indexer, CacheMetrics metrics) {
@@ -91,7 +93,7 @@ final class ResourceStore {
 
     /** Whether this version of an object is stored as exactly these bytes, so that an update would be a no-op. */
     boolean isStored(CachedObject version, byte[] stored) {
-        return version.bytes().length > stored.length
+        return version.size() > stored.length
                 && Arrays.equals(indexer.withResourceVersion(stored, version.resourceVersion()), version.bytes())
                 && !store.isOutdated(kind.key(version.namespace(), version.name()));
     }
@@ -201,7 +203,7 @@ final class ResourceStore {
                 offset = envelope.offset();
                 length = envelope.length();
             }
-            return new CachedObject(shared(namespace), name,
+            return new CachedObject(interned(namespace), name,
                     indexer.withResourceVersion(value, offset, length, revision), revision);
         } catch (RuntimeException | StackOverflowError e) {
             metrics.decodeErrors.increment();
@@ -211,7 +213,21 @@ final class ResourceStore {
         }
     }
 
-    private String shared(String namespace) {
+    /**
+     * Returns an object in the form in which it is cached.
+     *
+     * @param previous the cached version that it replaces, or null
+     */
+    CachedObject share(CachedObject object, @Nullable CachedObject previous) {
+        return kind.encoding() == StoredKind.Encoding.PROTOBUF ? bases.share(object, previous) : object;
+    }
+
+    /** Returns a cached object with another resource version. */
+    CachedObject atRevision(CachedObject object, long revision) {
+        return share(written(object.namespace(), object.name(), object.bytes(), revision), object);
+    }
+
+    private String interned(String namespace) {
         return namespaces.get(namespace, first -> first);
     }
 }

@@ -113,14 +113,20 @@ public final class ProtobufIndexer implements Indexer {
     @Override
     public String ownField(CachedObject object, String name) {
         Selectable field = selectable.get(name);
-        String value = field == null ? "" : value(object.bytes(), field);
+        String value = field == null ? "" : value(object, field);
         return field != null && field.fallback() != null && value.isEmpty()
-                ? value(object.bytes(), field.fallback())
+                ? value(object, field.fallback())
                 : value;
     }
 
-    private static String value(byte[] data, Selectable field) {
+    private static String value(CachedObject object, Selectable field) {
         int[] path = field.path();
+        byte[] found = object instanceof DeltaObject delta ? delta.field(path) : null;
+        if (found != null) {
+            WireReader reader = new WireReader(found);
+            return reader.next() ? text(found, reader, field.type()) : absent(field.type());
+        }
+        byte[] data = object.bytes();
         int offset = 0;
         int length = data.length;
         for (int depth = 0; depth < path.length - 1; depth++) {
@@ -166,25 +172,23 @@ public final class ProtobufIndexer implements Indexer {
 
     @Override
     public void labels(CachedObject object, LabelVisitor visitor) {
-        byte[] data = object.bytes();
-        WireReader meta = metadata(data);
+        WireReader meta = metadata(object);
         while (meta != null && meta.next()) {
             if (meta.fieldNumber() == labels) {
-                visitor.label(entryText(data, meta, MAP_KEY), entryText(data, meta, MAP_VALUE));
+                visitor.label(entryText(meta, MAP_KEY), entryText(meta, MAP_VALUE));
             }
         }
     }
 
     @Override
     public @Nullable String label(CachedObject object, String key) {
-        byte[] data = object.bytes();
-        WireReader meta = metadata(data);
+        WireReader meta = metadata(object);
         while (meta != null && meta.next()) {
             if (meta.fieldNumber() == labels) {
-                WireReader entry = new WireReader(data, meta.offset(), meta.length());
+                WireReader entry = meta.message();
                 while (entry.next()) {
-                    if (entry.fieldNumber() == MAP_KEY && equals(data, entry.offset(), entry.length(), key)) {
-                        return entryText(data, meta, MAP_VALUE);
+                    if (entry.fieldNumber() == MAP_KEY && equals(entry.array(), entry.offset(), entry.length(), key)) {
+                        return entryText(meta, MAP_VALUE);
                     }
                 }
             }
@@ -192,7 +196,12 @@ public final class ProtobufIndexer implements Indexer {
         return null;
     }
 
-    private @Nullable WireReader metadata(byte[] data) {
+    private @Nullable WireReader metadata(CachedObject object) {
+        WireReader first = ProtobufMetadata.fields(object);
+        if (first != null) {
+            return first;
+        }
+        byte[] data = object.bytes();
         WireReader reader = new WireReader(data, 0, data.length);
         while (reader.next()) {
             if (reader.fieldNumber() == metadata) {
@@ -202,11 +211,11 @@ public final class ProtobufIndexer implements Indexer {
         return null;
     }
 
-    private static String entryText(byte[] data, WireReader at, int part) {
-        WireReader entry = new WireReader(data, at.offset(), at.length());
+    private static String entryText(WireReader at, int part) {
+        WireReader entry = at.message();
         while (entry.next()) {
             if (entry.fieldNumber() == part) {
-                return new String(data, entry.offset(), entry.length(), StandardCharsets.UTF_8);
+                return new String(entry.array(), entry.offset(), entry.length(), StandardCharsets.UTF_8);
             }
         }
         return "";

@@ -59,6 +59,12 @@ final class ListWriter {
                 resource.kind().kind() + "List");
     }
 
+    private static GroupVersionKind listKind(ServedResource resource, OutputFormat format) {
+        return format.view() == OutputFormat.View.METADATA
+                ? new GroupVersionKind(ObjectEncoder.META_GROUP, format.viewVersion(), "PartialObjectMetadataList")
+                : listKind(resource);
+    }
+
     /** Writes the list and ends the response. */
     void write(HttpCall call, ServedResource resource, ListResult list, OutputFormat format) {
         call.responseHeaders().set("Content-Type", format.encoding().mediaType());
@@ -67,7 +73,7 @@ final class ListWriter {
         long estimate = 0;
         for (Iterator<CachedObject> items = list.items().iterator(); items.hasNext()
                 && estimate < SMALL_LIST_BYTES;) {
-            estimate += (items.next().bytes().length + 16L) * (longer ? JSON_FACTOR : 1);
+            estimate += (items.next().size() + 16L) * (longer ? JSON_FACTOR : 1);
         }
         if (estimate < SMALL_LIST_BYTES) {
             ByteArraySink out = new ByteArraySink((int) Math.max(estimate, 512));
@@ -87,7 +93,7 @@ final class ListWriter {
             call.responseHeaders().set("Content-Encoding", "gzip").set("Vary", "Accept-Encoding");
         } else if (format.encoding() == OutputFormat.Encoding.PROTOBUF
                 && format.view() == OutputFormat.View.PLAIN && resource.form().servesStoredProtobuf()) {
-            stored = new Layout(resource, list, sizes.getSum());
+            stored = new Layout(resource, list, format, sizes.getSum());
         }
         ChunkedBody body = new ChunkedBody(call.stream(200, stored == null ? -1 : stored.totalLength()), call.memory());
         boolean whole = false;
@@ -120,8 +126,7 @@ final class ListWriter {
         int factor = protobuf ? 1 : JSON_FACTOR;
         long total = sizes.getSum() * factor;
         // Converted items are collected, since their total length is sent first.
-        boolean collected = protobuf
-                && (format.view() != OutputFormat.View.PLAIN || !resource.form().servesStoredProtobuf());
+        boolean collected = protobuf && !ObjectEncoder.copiesStoredMessage(resource, format);
         long buffered = ChunkedBody.BUFFER_BYTES + sizes.getMax() * factor * ITEMS_AHEAD;
         AuditedResponse audit = call.audit();
         return (collected ? total : Math.min(total, buffered)) + (audit == null ? 0 : audit.bufferedBytes(total));
@@ -150,10 +155,12 @@ final class ListWriter {
         } else if (format.encoding() != OutputFormat.Encoding.PROTOBUF) {
             writeJson(resource, list, format, out);
         } else if (format.view() == OutputFormat.View.PLAIN && resource.form().servesStoredProtobuf()) {
-            Layout layout = new Layout(resource, list, StoredItems.sizes(list.items()).getSum());
+            Layout layout = new Layout(resource, list, format, StoredItems.sizes(list.items()).getSum());
             layout.begin(out);
             StoredItems.write(list.items(), out);
             layout.end(out);
+        } else if (ObjectEncoder.copiesStoredMessage(resource, format)) {
+            writeMetadata(resource, list, format, out);
         } else {
             writeConverted(resource, list, format, out);
         }
@@ -161,9 +168,7 @@ final class ListWriter {
 
     private void writeJson(ServedResource resource, ListResult list, OutputFormat format, ByteSink out) {
         boolean partial = format.view() == OutputFormat.View.METADATA;
-        GroupVersionKind kind = partial
-                ? new GroupVersionKind(ObjectEncoder.META_GROUP, format.viewVersion(), "PartialObjectMetadataList")
-                : listKind(resource);
+        GroupVersionKind kind = listKind(resource, format);
         ObjectEncoder.text("{\"kind\":\"" + kind.kind() + "\",\"apiVersion\":\"" + kind.apiVersion()
                 + "\",\"metadata\":", out);
         ObjectEncoder.write(listMeta(resource, list, partial), out);
@@ -172,7 +177,7 @@ final class ListWriter {
             ObjectEncoder.text(",\"items\":null}", out);
         } else {
             ObjectEncoder.text(",\"items\":[", out);
-            JsonItems.write(list.items(), object -> object.bytes().length, (object, item) -> {
+            JsonItems.write(list.items(), CachedObject::size, (object, item) -> {
                 if (partial) {
                     encoder.partialJson(resource, object, format.viewVersion(), item);
                 } else {
@@ -205,9 +210,9 @@ final class ListWriter {
         private final StreamingEnvelope envelope;
         private final long listLength;
 
-        Layout(ServedResource resource, ListResult list, long itemBytes) {
+        Layout(ServedResource resource, ListResult list, OutputFormat format, long itemBytes) {
             metadata = ProtobufWriter.write(listMeta(resource, list, true), listMetaType);
-            envelope = new StreamingEnvelope(listKind(resource));
+            envelope = new StreamingEnvelope(listKind(resource, format));
             listLength = Protobuf.fieldSize(metadata.length) + itemBytes;
         }
 
@@ -225,23 +230,22 @@ final class ListWriter {
         }
     }
 
-    /** Writes a list whose items must be converted first, to partial metadata or to another version. */
+    /** Writes the metadata of objects that are stored as protobuf. */
+    private void writeMetadata(ServedResource resource, ListResult list, OutputFormat format, ByteSink out) {
+        Layout layout = new Layout(resource, list, format,
+                list.items().stream().mapToLong(item -> Protobuf.fieldSize(StoredMessage.METADATA.size(item))).sum());
+        layout.begin(out);
+        list.items().forEach(item -> StoredItems.write(StoredMessage.METADATA, item, out));
+        layout.end(out);
+    }
+
+    /** Writes a list whose items must be converted first, from JSON or to another version. */
     private void writeConverted(ServedResource resource, ListResult list, OutputFormat format, ByteSink out) {
-        boolean partial = format.view() == OutputFormat.View.METADATA;
-        List<byte[]> items = list.items().stream().map(
-                item -> partial ? encoder.partialMessage(resource, item) : encoder.message(resource, item)).toList();
-        byte[] metadata = ProtobufWriter.write(listMeta(resource, list, true), listMetaType);
-        GroupVersionKind kind = partial
-                ? new GroupVersionKind(ObjectEncoder.META_GROUP, format.viewVersion(), "PartialObjectMetadataList")
-                : listKind(resource);
-        long length = Protobuf.fieldSize(metadata.length);
-        for (byte[] item : items) {
-            length += Protobuf.fieldSize(item.length);
-        }
-        StreamingEnvelope envelope = new StreamingEnvelope(kind);
-        envelope.begin(length, out);
-        Protobuf.field(METADATA_FIELD, metadata, out);
+        List<byte[]> items = list.items().stream().map(item -> encoder.convert(resource, item, format)).toList();
+        Layout layout = new Layout(resource, list, format,
+                items.stream().mapToLong(item -> Protobuf.fieldSize(item.length)).sum());
+        layout.begin(out);
         items.forEach(item -> Protobuf.field(StoredItems.FIELD, item, out));
-        envelope.end(out);
+        layout.end(out);
     }
 }

@@ -6,18 +6,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
-import io.myriad.api.codec.ByteArraySink;
 import io.myriad.api.codec.ByteSink;
 import io.myriad.api.codec.Envelope;
 import io.myriad.api.codec.FieldPath;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.codec.ObjectView;
-import io.myriad.api.codec.Protobuf;
 import io.myriad.api.codec.ProtobufWriter;
-import io.myriad.api.codec.Varints;
-import io.myriad.api.codec.WireReader;
-import io.myriad.api.codec.output.Omission;
 import io.myriad.api.codec.output.ProtobufToJson;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
@@ -33,8 +28,6 @@ import io.myriad.apiserver.storage.StoredKind.Encoding;
 public final class ObjectEncoder {
     public static final String META_GROUP = "meta.k8s.io";
     public static final String PARTIAL = "PartialObjectMetadata";
-    private static final int METADATA_FIELD = 1;
-    private static final int MANAGED_FIELDS_FIELD = 17;
 
     private final ObjectType partialType;
     private final FieldPath metadata;
@@ -61,10 +54,10 @@ public final class ObjectEncoder {
     public void json(ServedResource resource, CachedObject object, boolean typed, ByteSink out) {
         boolean asStored = resource.form().servesStoredBytes();
         if (asStored && resource.form().encoding() == Encoding.PROTOBUF) {
-            ProtobufToJson.transcode(object.bytes(), 0, object.bytes().length, resource.type(),
+            ProtobufToJson.transcode(object.bytes(), 0, object.size(), resource.type(),
                     typed ? resource.kind().apiVersion() : "", typed ? resource.kind().kind() : "", out);
         } else if (asStored && (typed || resource.custom())) {
-            out.write(object.bytes(), 0, object.bytes().length);
+            object.writeTo(0, object.size(), out);
         } else {
             ObjectNode tree = resource.form().decode(object);
             if (!typed && !resource.custom()) {
@@ -85,8 +78,7 @@ public final class ObjectEncoder {
     /** Writes an object as PartialObjectMetadata in JSON. */
     public void partialJson(ServedResource resource, CachedObject object, String version, ByteSink out) {
         if (resource.form().encoding() == Encoding.PROTOBUF) {
-            ProtobufToJson.transcode(object.bytes(), 0, object.bytes().length, partialType,
-                    META_GROUP + "/" + version, PARTIAL, out);
+            ProtobufToJson.transcode(object.bytes(), 0, object.size(), partialType, META_GROUP + "/" + version, PARTIAL, out);
         } else if (resource.form().servesStoredBytes()) {
             byte[] bytes = object.bytes();
             long place = ObjectBytes.of(bytes).find(metadata);
@@ -112,55 +104,32 @@ public final class ObjectEncoder {
         return tree;
     }
 
-    /** Returns the protobuf message of an object in the served version, without envelope. */
-    public byte[] message(ServedResource resource, CachedObject object) {
-        return resource.form().servesStoredProtobuf()
-                ? object.bytes()
-                : ProtobufWriter.write(resource.form().decode(object), resource.type());
+    /** Whether the protobuf message of a response is a part of the stored one, so that nothing is converted. */
+    public static boolean copiesStoredMessage(ServedResource resource, OutputFormat format) {
+        return format.view() == OutputFormat.View.METADATA
+                ? resource.form().encoding() == Encoding.PROTOBUF
+                : resource.form().servesStoredProtobuf();
     }
 
-    /** Returns an object's PartialObjectMetadata as a protobuf message. */
-    public byte[] partialMessage(ServedResource resource, CachedObject object) {
-        if (resource.form().encoding() != Encoding.PROTOBUF) {
-            return ProtobufWriter.write(partial(resource.form().decode(object), "v1"), partialType);
-        }
-        byte[] bytes = object.bytes();
-        WireReader.Slice metadata = WireReader.find(bytes, 0, bytes.length, METADATA_FIELD);
-        ByteArraySink out = new ByteArraySink((metadata == null ? 0 : metadata.length()) + 8);
-        if (metadata != null) {
-            out.write(Protobuf.lengthDelimitedTag(METADATA_FIELD));
-            Varints.write(metadata.length(), out);
-            out.write(bytes, metadata.offset(), metadata.length());
-        }
-        return out.toByteArray();
+    /** Decodes an object, and encodes its served version or its PartialObjectMetadata as a protobuf message. */
+    byte[] convert(ServedResource resource, CachedObject object, OutputFormat format) {
+        ObjectNode served = resource.form().decode(object);
+        return format.view() == OutputFormat.View.METADATA
+                ? ProtobufWriter.write(partial(served, "v1"), partialType)
+                : ProtobufWriter.write(served, resource.type());
+    }
+
+    /** Returns the object as protobuf, from which {@link StoredMessage#of} takes the message in this format. */
+    public CachedObject asProtobuf(ServedResource resource, CachedObject object, OutputFormat format) {
+        return copiesStoredMessage(resource, format)
+                ? object
+                : new CachedObject(object.namespace(), object.name(), convert(resource, object, format),
+                        object.resourceVersion());
     }
 
     /** Returns the protobuf message of an object or of its PartialObjectMetadata, as the format requires. */
-    public byte[] message(ServedResource resource, CachedObject object, OutputFormat format) {
-        byte[] message = format.view() == OutputFormat.View.METADATA
-                ? partialMessage(resource, object)
-                : message(resource, object);
-        return format.omission() == Omission.MANAGED_FIELDS ? withoutManagedFields(message) : message;
-    }
-
-    /** Removes the managed fields from a message that starts with its metadata, as all encoders write it. */
-    private static byte[] withoutManagedFields(byte[] message) {
-        WireReader top = new WireReader(message);
-        if (!top.next() || top.fieldNumber() != METADATA_FIELD) {
-            return message;
-        }
-        ByteArraySink metadata = new ByteArraySink(512);
-        for (WireReader field = top.message(); field.next();) {
-            if (field.fieldNumber() != MANAGED_FIELDS_FIELD) {
-                metadata.write(message, field.fieldOffset(), field.end() - field.fieldOffset());
-            }
-        }
-        int rest = message.length - top.end();
-        byte[] shorter = new byte[1 + Varints.size(metadata.size()) + metadata.size() + rest];
-        shorter[0] = (byte) Protobuf.lengthDelimitedTag(METADATA_FIELD);
-        System.arraycopy(metadata.array(), 0, shorter, Varints.put(shorter, 1, metadata.size()), metadata.size());
-        System.arraycopy(message, top.end(), shorter, shorter.length - rest, rest);
-        return shorter;
+    byte[] message(ServedResource resource, CachedObject object, OutputFormat format) {
+        return StoredMessage.of(format).bytes(asProtobuf(resource, object, format));
     }
 
     /** Encodes a tree as protobuf, wrapped in the {@code runtime.Unknown} envelope. */

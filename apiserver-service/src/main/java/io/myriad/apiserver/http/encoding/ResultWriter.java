@@ -130,7 +130,7 @@ public final class ResultWriter {
     private void writeStored(HttpCall call, Result.Stored stored, OutputFormat format) {
         ServedResource resource = stored.resource();
         boolean protobuf = format.encoding() == OutputFormat.Encoding.PROTOBUF;
-        call.memory().expect((long) stored.object().bytes().length * (protobuf ? 1 : ListWriter.JSON_FACTOR));
+        call.memory().expect((long) stored.object().size() * (protobuf ? 1 : ListWriter.JSON_FACTOR));
         switch (format.view()) {
             case TABLE -> {
                 ByteArraySink out = new ByteArraySink(4096);
@@ -158,7 +158,7 @@ public final class ResultWriter {
                     body = Envelope.wrap(resource.kind().apiVersion(), resource.kind().kind(),
                             encoder.message(resource, stored.object(), format));
                 } else {
-                    ByteArraySink out = new ByteArraySink(stored.object().bytes().length * 3 + 256);
+                    ByteArraySink out = new ByteArraySink(stored.object().size() * 3 + 256);
                     encoder.json(resource, stored.object(), true, out);
                     out.write('\n');
                     body = out.toByteArray();

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.codec.ByteSink;
 import io.myriad.api.codec.Protobuf;
+import io.myriad.api.codec.Varints;
 import io.myriad.apiserver.http.stream.BodyChunk;
 import io.myriad.apiserver.http.stream.ChunkSink;
 import io.myriad.apiserver.http.stream.ChunkedBody;
@@ -36,7 +37,7 @@ final class StoredItems {
     }
 
     private static long size(CachedObject item) {
-        return Protobuf.fieldSize(item.bytes().length);
+        return Protobuf.fieldSize(item.size());
     }
 
     /** Returns the encoded sizes of the items in a list. */
@@ -49,8 +50,15 @@ final class StoredItems {
     /** Writes the items sequentially into any sink. */
     static void write(List<CachedObject> items, ByteSink out) {
         for (CachedObject item : items) {
-            Protobuf.field(FIELD, item.bytes(), out);
+            write(StoredMessage.WHOLE, item, out);
         }
+    }
+
+    /** Writes a part of an object as an item. */
+    static void write(StoredMessage part, CachedObject item, ByteSink out) {
+        out.write(Protobuf.lengthDelimitedTag(FIELD));
+        Varints.write(part.size(item), out);
+        part.write(item, out);
     }
 
     /** Writes the items of a long list, filling chunks in parallel. */

@@ -54,7 +54,7 @@ public final class TableWriter {
             String version, String included, boolean withColumns, ByteSink out) {
         head(withColumns ? printed : null, metadata, version, out);
         Instant now = columns.now();
-        JsonItems.write(objects, object -> object.bytes().length,
+        JsonItems.write(objects, CachedObject::size,
                 (object, row) -> writeRow(resource, object, printed, now, version, included, row), out);
         ObjectEncoder.text("]}", out);
     }

@@ -21,6 +21,7 @@ import io.myriad.apiserver.http.call.StatusTree;
 import io.myriad.apiserver.http.encoding.ObjectEncoder;
 import io.myriad.apiserver.http.encoding.OutputFormat;
 import io.myriad.apiserver.http.encoding.ResultWriter;
+import io.myriad.apiserver.http.encoding.StoredMessage;
 import io.myriad.apiserver.http.encoding.StreamingEnvelope;
 import io.myriad.apiserver.http.metrics.WatchMetrics;
 import io.myriad.apiserver.registry.ServedResource;
@@ -39,6 +40,7 @@ public final class WatchFrames {
 
     private final ServedResource resource;
     private final OutputFormat format;
+    private final StoredMessage part;
     private final ResultWriter results;
     private final String included;
     private final boolean delimited;
@@ -56,6 +58,7 @@ public final class WatchFrames {
             WatchMetrics.Meters counted) {
         this.resource = resource;
         this.format = format;
+        this.part = StoredMessage.of(format);
         this.results = results;
         this.included = ResultWriter.included(call);
         this.delimited = delimited;
@@ -155,7 +158,10 @@ public final class WatchFrames {
         CachedObject object = event.object();
         boolean partial = format.view() == OutputFormat.View.METADATA;
         if (object != null) {
-            appendProtobuf(event.type(), envelope, results.encoder().message(resource, object, format), out);
+            CachedObject message = results.encoder().asProtobuf(resource, object, format);
+            beginProtobuf(event.type(), envelope, part.size(message), out);
+            part.write(message, out);
+            envelope.end(out);
         } else if (event.type() == EventType.ERROR) {
             appendProtobuf(event.type(), new StreamingEnvelope(StatusTree.KIND),
                     ProtobufWriter.write(tree(event), statusType), out);
@@ -166,8 +172,15 @@ public final class WatchFrames {
     }
 
     private void appendProtobuf(EventType type, StreamingEnvelope around, byte[] message, ByteArraySink out) {
+        beginProtobuf(type, around, message.length, out);
+        out.write(message, 0, message.length);
+        around.end(out);
+    }
+
+    /** Writes everything that precedes a message of this size. */
+    private void beginProtobuf(EventType type, StreamingEnvelope around, int size, ByteArraySink out) {
         byte[] name = type.name().getBytes(StandardCharsets.US_ASCII);
-        long object = around.size(message.length);
+        long object = around.size(size);
         long extension = Protobuf.fieldSize(object);
         long length = Protobuf.fieldSize(name.length) + Protobuf.fieldSize(extension);
         if (delimited) {
@@ -181,8 +194,6 @@ public final class WatchFrames {
         Varints.write(extension, out);
         out.write(Protobuf.lengthDelimitedTag(RAW_FIELD));
         Varints.write(object, out);
-        around.begin(message.length, out);
-        out.write(message, 0, message.length);
-        around.end(out);
+        around.begin(size, out);
     }
 }

@@ -8,7 +8,7 @@ import java.util.Arrays;
  * of the metadata, and possibly the size of its length prefix, so the message is copied in pieces:
  *
  * <pre>
- * fields before metadata | metadata tag, length | earlier metadata fields | resourceVersion | the rest
+ * metadata tag, length | earlier metadata fields | resourceVersion | later metadata fields | all other fields
  * </pre>
  */
 public final class ResourceVersionSplice {
@@ -16,7 +16,7 @@ public final class ResourceVersionSplice {
 
     /**
      * A copy of the protobuf message in {@code data[offset, offset + length)} with this resource version; 0 unsets it.
-     * Metadata is added if the message has none.
+     * The result starts with the metadata, which is added if the message has none.
      */
     public static byte[] protobuf(byte[] data, int offset, int length, long resourceVersion) {
         int end = offset + length;
@@ -48,14 +48,16 @@ public final class ResourceVersionSplice {
         int metadataLength = metadataTo - metadataFrom - (fieldTo - fieldFrom) + 2 + digits;
         byte[] out = new byte[metadataField - offset + 1 + Varints.size(metadataLength) + metadataLength
                 + end - metadataTo];
-        int at = copy(data, offset, metadataField, out, 0);
+        int at = 0;
         out[at++] = ObjectBytes.METADATA << 3 | WireReader.LENGTH_DELIMITED;
         at = Varints.put(out, at, metadataLength);
         at = copy(data, metadataFrom, fieldFrom, out, at);
         out[at++] = ObjectBytes.RESOURCE_VERSION << 3 | WireReader.LENGTH_DELIMITED;
         out[at++] = (byte) digits;
         at = decimal(resourceVersion, digits, out, at);
-        copy(data, fieldTo, end, out, at);
+        at = copy(data, fieldTo, metadataTo, out, at);
+        at = copy(data, offset, metadataField, out, at);
+        copy(data, metadataTo, end, out, at);
         return out;
     }
 
