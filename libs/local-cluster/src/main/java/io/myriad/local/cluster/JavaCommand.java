@@ -41,6 +41,13 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     private static final List<String> FIRST_COMPILER = List.of("-XX:TieredStopAtLevel=1", "-XX:C1MaxInlineSize=12");
     /** The percentage of the machine's memory that all heaps of a cluster may use together. */
     private static final int HEAP_PERCENT = 60;
+    /**
+     * The further percentage for separate API servers. They charge objects with their full size, and with it can cache
+     * as many as one process does.
+     */
+    private static final int APISERVER_EXTRA_PERCENT = 19;
+    /** The memory that {@link #APISERVER_EXTRA_PERCENT} leaves outside all heaps. */
+    private static final long RESERVED_MEBIBYTES = 4 << 10;
     /** The lower bound of a process's heap limit, even on the smallest machine. */
     private static final long MIN_HEAP_MEBIBYTES = 320;
     private static final String LOAD_HEAP = "-Xmx1g";
@@ -268,6 +275,11 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
                         .mapToInt(component -> component.kind().heapPercent(process.kubemark()) / component.count())
                         .sum();
         long heap = machineMebibytes * HEAP_PERCENT / 100 * percent / 100;
+        Component first = process.components().getFirst();
+        if (!process.name().equals(Cluster.ALL_IN_ONE) && first.kind() == ServiceKind.APISERVER) {
+            long spare = machineMebibytes * (100 - HEAP_PERCENT) / 100 - RESERVED_MEBIBYTES;
+            heap += Math.clamp(spare, 0, machineMebibytes * APISERVER_EXTRA_PERCENT / 100) / first.count();
+        }
         return Math.max(heap, MIN_HEAP_MEBIBYTES);
     }
 

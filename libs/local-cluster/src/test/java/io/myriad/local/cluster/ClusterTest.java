@@ -346,7 +346,9 @@ final class ClusterTest {
         assertThat(heaps("modest", new ClusterSize(3, 1, 1, 1, 1, false), 2)).containsExactly(1_228L);
         assertThat(heaps("huge", new ClusterSize(3, 1, 1, 1, 1, false), 512)).containsExactly(314_572L);
         assertThat(heaps("apart", new ClusterSize(3, 3, 2, 1, 1, true), 24).stream().mapToLong(Long::longValue).sum())
-                .as("all processes together").isBetween(14_000L, 14_745L);
+                .as("all processes together").isBetween(19_000L, 19_415L);
+        assertThat(heaps("tight", new ClusterSize(3, 3, 2, 1, 1, true), 8).stream().mapToLong(Long::longValue).sum())
+                .as("a small machine has nothing to spare for API servers").isBetween(4_800L, 4_915L);
     }
 
     /** What the heap of each process may take, in MiB, on a machine with so many GiB. */
