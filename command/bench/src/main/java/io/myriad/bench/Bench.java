@@ -10,6 +10,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import io.myriad.api.StatusException;
+import io.myriad.bench.rollout.ProductionNodes;
+import io.myriad.bench.rollout.RolloutLoad;
+import io.myriad.bench.rollout.RolloutResult;
 import io.myriad.control.client.TransportException;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.Terminal;
@@ -75,6 +78,7 @@ public final class Bench {
             Report report = switch (load) {
                 case CLEAN -> {
                     long removed = progress.step("Removing objects", step -> Workspace.removeAll(target.client()));
+                    ProductionNodes.restore(target.client());
                     progress.line(removed + " objects removed");
                     yield new Report(target.server().toString(), List.of());
                 }

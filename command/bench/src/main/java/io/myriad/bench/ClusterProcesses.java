@@ -7,30 +7,30 @@ import java.util.Optional;
 import io.myriad.local.process.ProcessIdentity;
 
 /** The processes of a cluster on this machine. There are no figures if they are unknown, or if one has exited. */
-final class ClusterProcesses {
+public final class ClusterProcesses {
     private final int count;
     private final List<ProcessIdentity> processes;
 
-    ClusterProcesses(List<Long> pids) {
+    public ClusterProcesses(List<Long> pids) {
         this.count = pids.size();
         this.processes = pids.stream().flatMap(pid -> ProcessIdentity.of(pid).stream()).toList();
     }
 
-    int exited() {
+    public int exited() {
         return count - (int) processes.stream().filter(ProcessIdentity::isAlive).count();
     }
 
     /** Returns their CPU time so far; 0 if the operating system does not report it. */
-    long cpuMillis() {
+    public long cpuMillis() {
         return processes.stream().flatMap(process -> ProcessHandle.of(process.pid()).stream())
                 .flatMap(process -> process.info().totalCpuDuration().stream()).mapToLong(Duration::toMillis).sum();
     }
 
-    Optional<Figure> processorTime(String phase, long cpuMillis, int pods) {
+    public Optional<Figure> processorTime(String phase, long cpuMillis, int pods) {
         return figure("processor time per pod, " + phase, (double) cpuMillis / pods, Figure.Unit.MILLIS);
     }
 
-    Optional<Figure> memory(String phase) {
+    public Optional<Figure> memory(String phase) {
         double bytes = processes.stream().mapToDouble(process -> (double) process.proportionalBytes().orElse(0)).sum();
         return figure("memory, " + phase, bytes / (1 << 20), Figure.Unit.MEBIBYTES);
     }

@@ -16,7 +16,7 @@ import io.myriad.terminal.TextTable;
  * @param rows the results
  * @param details further fields of the JSON format
  */
-record Report(String server, List<Row> rows, Map<String, Object> details) {
+public record Report(String server, List<Row> rows, Map<String, Object> details) {
     Report(String server, List<Row> rows) {
         this(server, rows, Map.of());
     }
@@ -27,23 +27,23 @@ record Report(String server, List<Row> rows, Map<String, Object> details) {
      * @param load the load that measured it
      * @param peer the other server's result; empty if there is only one server
      */
-    record Row(Load load, Figure figure, List<Figure> peer) {}
+    public record Row(Load load, Figure figure, List<Figure> peer) {}
 
     /** Creates a report for a single server. */
-    static Report of(String server, Load load, List<Figure> figures) {
+    public static Report of(String server, Load load, List<Figure> figures) {
         return new Report(server, figures.stream().map(figure -> new Row(load, figure, List.of())).toList());
     }
 
-    Report withDetails(Map<String, Object> fields) {
+    public Report withDetails(Map<String, Object> fields) {
         return new Report(server, rows, fields);
     }
 
     /** Whether every service level objective is met. */
-    boolean isMet() {
+    public boolean isMet() {
         return rows.stream().allMatch(row -> row.figure.isMet());
     }
 
-    String text(boolean asJson) {
+    public String text(boolean asJson) {
         return asJson ? json() + "\n" : table();
     }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.terminal.UserError;
 
 /** Limits the number of in-flight requests and records their latencies. Closing waits for all responses. */
-final class Requests implements AutoCloseable {
+public final class Requests implements AutoCloseable {
     /** A safety limit; each request has its own, shorter timeout. */
     private static final long ANSWER_LIMIT_SECONDS = 120;
 
@@ -23,19 +23,19 @@ final class Requests implements AutoCloseable {
     private final LongAdder failures = new LongAdder();
     private volatile @Nullable Throwable failure;
 
-    Requests(int limit) {
+    public Requests(int limit) {
         this.limit = limit;
         this.free = new Semaphore(limit);
     }
 
     /** Sends a request as soon as the limit allows, and measures its latency from then. */
-    void send(Supplier<? extends CompletableFuture<?>> request) throws InterruptedException {
+    public void send(Supplier<? extends CompletableFuture<?>> request) throws InterruptedException {
         free.acquire();
         start(System.nanoTime(), request);
     }
 
     /** Sends a request as soon as the limit allows, and measures its latency from its scheduled time. */
-    void send(long dueNanos, Supplier<? extends CompletableFuture<?>> request) throws InterruptedException {
+    public void send(long dueNanos, Supplier<? extends CompletableFuture<?>> request) throws InterruptedException {
         free.acquire();
         start(dueNanos, request);
     }
@@ -75,7 +75,7 @@ final class Requests implements AutoCloseable {
     }
 
     /** Throws a {@link UserError} if a request has failed. */
-    void requireSuccess(String what) {
+    public void requireSuccess(String what) {
         if (failures.sum() > 0) {
             throw new UserError(what + " failed: " + reason());
         }

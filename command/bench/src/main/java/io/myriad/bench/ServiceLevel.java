@@ -1,7 +1,7 @@
 package io.myriad.bench;
 
 /** The service level objectives. Those for latency are upstream's SLOs for a cluster, at the 99th percentile. */
-enum ServiceLevel {
+public enum ServiceLevel {
     /** The latency of mutating API calls. */
     WRITE(1_000, "1 s"),
     /** The latency of list calls. */

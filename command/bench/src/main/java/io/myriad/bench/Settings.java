@@ -27,6 +27,8 @@ public final class Settings {
     public static final String JSON = "json";
     /** {@code true} to end a rollout without the rolling update. */
     public static final String SKIP_UPDATE = "skip-update";
+    /** What a rollout deploys. */
+    public static final String SHAPE = "shape";
     /** The processes of the clusters on this machine, one per line: an API server's URL, a PID, and possibly a name. */
     public static final String PROCESSES = "processes";
     /** The file to which a rollout of a comparison writes its result, instead of printing a report. */
@@ -46,7 +48,7 @@ public final class Settings {
     }
 
     /** Parses the arguments of this process: the load, followed by the settings. */
-    static Settings parse(List<String> arguments) {
+    public static Settings parse(List<String> arguments) {
         Settings settings = new Settings(Load.valueOf(arguments.getFirst()));
         for (String argument : arguments.subList(1, arguments.size())) {
             String[] parts = argument.split("=", 2);
@@ -80,11 +82,11 @@ public final class Settings {
         return load;
     }
 
-    long get(LoadOption option) {
+    public long get(LoadOption option) {
         return sizes.getOrDefault(option, 0L);
     }
 
-    int count(LoadOption option) {
+    public int count(LoadOption option) {
         return Math.toIntExact(get(option));
     }
 
@@ -97,7 +99,7 @@ public final class Settings {
     }
 
     /** Returns the PIDs of the cluster with this API server; empty if they are unknown. */
-    List<Long> processes(URI server) {
+    public List<Long> processes(URI server) {
         return List.copyOf(processNames(server).keySet());
     }
 
@@ -110,6 +112,11 @@ public final class Settings {
         return names;
     }
 
+    /** Returns the value of a setting that is not a number. */
+    public String text(String name, String preset) {
+        return others.getOrDefault(name, preset);
+    }
+
     boolean has(String name) {
         return others.containsKey(name);
     }
@@ -120,7 +127,7 @@ public final class Settings {
                 .toList();
     }
 
-    boolean isSet(String name) {
+    public boolean isSet(String name) {
         return others.getOrDefault(name, "").equals("true");
     }
 }

@@ -9,7 +9,7 @@ import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 
 /** Builds the objects that a load creates. */
-final class StoredObjects {
+public final class StoredObjects {
     /** A realistic pod spec. With server-side defaults, the pod has 2.6 kB. */
     private static final String POD_SPEC = """
             {"volumes":[{"name":"config","configMap":{"name":"web"}}],
@@ -26,11 +26,12 @@ final class StoredObjects {
     private final String workspace;
     private final ObjectNode podSpec = (ObjectNode) JsonMapper.shared().readTree(POD_SPEC);
 
-    StoredObjects(String workspace) {
+    public StoredObjects(String workspace) {
         this.workspace = workspace;
     }
 
-    private ObjectNode object(String apiVersion, String kind, String name) {
+    /** Builds an object that has only a name and the label of the workspace. */
+    public ObjectNode object(String apiVersion, String kind, String name) {
         ObjectNode object = JsonNodes.FACTORY.objectNode().put("apiVersion", apiVersion).put("kind", kind);
         object.putObject("metadata").put("name", name).putObject("labels").put(Workspace.LABEL, workspace);
         return object;
@@ -77,12 +78,12 @@ final class StoredObjects {
         return pod;
     }
 
-    static String deploymentName(int number) {
+    public static String deploymentName(int number) {
         return "web-" + number;
     }
 
     /** Builds a Deployment as kubectl would, with realistic resource requests. */
-    ObjectNode deployment(int number, int replicas) {
+    public ObjectNode deployment(int number, int replicas) {
         String name = deploymentName(number);
         ObjectNode deployment = object("apps/v1", "Deployment", name);
         ObjectNode spec = deployment.putObject("spec").put("replicas", replicas);
@@ -95,7 +96,7 @@ final class StoredObjects {
     }
 
     /** Builds a merge patch that replaces a Deployment's pods, as {@code kubectl rollout restart} does. */
-    static ObjectNode rollingUpdate() {
+    public static ObjectNode rollingUpdate() {
         ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("spec").putObject("template").putObject("metadata").putObject("annotations")
                 .put(Workspace.LABEL, "updated");

@@ -18,7 +18,7 @@ import io.myriad.control.client.ClientOptions;
 import io.myriad.local.kubeconfig.UserKubeconfig;
 
 /** The API server under test. */
-final class Target implements AutoCloseable {
+public final class Target implements AutoCloseable {
     private static final String USER_AGENT = "myriad-bench";
     /** Below the 100 streams per connection that servers accept. */
     private static final int STREAMS_PER_CONNECTION = 90;
@@ -43,7 +43,7 @@ final class Target implements AutoCloseable {
         return new Target(kubeconfig, options.withRoute(options.route().withoutCompression()), random);
     }
 
-    URI server() {
+    public URI server() {
         return options.servers().getFirst();
     }
 
@@ -52,7 +52,7 @@ final class Target implements AutoCloseable {
     }
 
     /** Returns the client for unmeasured requests. */
-    ApiClient client() {
+    public ApiClient client() {
         return client;
     }
 
@@ -77,7 +77,7 @@ final class Target implements AutoCloseable {
     }
 
     /** Creates a namespace for a load's objects. */
-    Workspace workspace() throws InterruptedException {
+    public Workspace workspace() throws InterruptedException {
         return Workspace.create(client, random);
     }
 

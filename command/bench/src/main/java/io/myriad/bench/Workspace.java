@@ -29,11 +29,12 @@ import io.myriad.control.client.Selection;
  * The namespace of one load. Every object that the load creates, including cluster-scoped ones, has the label
  * {@value #LABEL} with the namespace's name as its value. Closing deletes them all.
  */
-final class Workspace implements AutoCloseable {
-    static final String LABEL = "myriad.io/bench";
+public final class Workspace implements AutoCloseable {
+    public static final String LABEL = "myriad.io/bench";
     /** The resources that loads create, in deletion order. */
     private static final List<GroupVersionResource> KINDS = List.of(Resources.DEPLOYMENTS, Resources.PODS,
-            Resources.LEASES, Resources.EVENTS, Resources.CONFIG_MAPS, Resources.NODES, Resources.SERVICE_ACCOUNTS,
+            Resources.SERVICES, Resources.POD_DISRUPTION_BUDGETS, Resources.LEASES, Resources.EVENTS,
+            Resources.CONFIG_MAPS, Resources.SECRETS, Resources.NODES, Resources.SERVICE_ACCOUNTS,
             Resources.NAMESPACES);
     /** The smallest name suffix with four base-36 digits. */
     private static final int SUFFIX_MIN = 36 * 36 * 36;
@@ -80,22 +81,22 @@ final class Workspace implements AutoCloseable {
         }
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
     /** Returns the builder of objects for this namespace. */
-    StoredObjects objects() {
+    public StoredObjects objects() {
         return objects;
     }
 
     /** Returns the path of a collection: within the namespace, except for nodes. */
-    ApiPath path(GroupVersionResource resource) {
+    public ApiPath path(GroupVersionResource resource) {
         return resource.equals(Resources.NODES) ? ApiPath.of(resource) : ApiPath.of(resource).in(name);
     }
 
     /** Creates an object with a load's own client. The response is not decoded. */
-    CompletableFuture<ApiResponse> create(ApiClient loaded, GroupVersionResource resource, ObjectNode object) {
+    public CompletableFuture<ApiResponse> create(ApiClient loaded, GroupVersionResource resource, ObjectNode object) {
         return write(loaded, "POST", path(resource), ApiRequest.JSON, JsonWriter.write(object));
     }
 

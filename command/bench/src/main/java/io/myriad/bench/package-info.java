@@ -4,8 +4,8 @@
  *
  * <p>It runs in a separate JVM with more memory than the command. The command uses only the classes that describe the
  * options: {@link io.myriad.bench.Load}, {@link io.myriad.bench.LoadOption} and
- * {@link io.myriad.bench.Settings}; and {@link io.myriad.bench.RolloutComparison}, which combines the results of
- * several such JVMs.
+ * {@link io.myriad.bench.Settings}; and {@link io.myriad.bench.rollout.RolloutComparison}, which combines the results
+ * of several such JVMs.
  */
 @NullMarked
 package io.myriad.bench;

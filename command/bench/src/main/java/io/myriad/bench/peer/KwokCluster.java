@@ -15,6 +15,7 @@ import java.util.random.RandomGenerator;
 
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.Ports;
+import io.myriad.local.cluster.ServiceRange;
 import io.myriad.local.process.ProcessIdentity;
 import io.myriad.terminal.Json;
 import io.myriad.terminal.UserError;
@@ -26,6 +27,9 @@ public final class KwokCluster implements AutoCloseable {
             "kube-scheduler", "kwok", "kwokctl");
 
     private static final String NAME = "bench";
+    /** Gives the cluster Myriad's range, because kube-apiserver's default has room for only 254 Services. */
+    private static final Map<String, Object> SERVICE_RANGE = Map.of("name", "kube-apiserver", "extraArgs",
+            List.of(Map.of("key", ServiceRange.FLAG, "value", ServiceRange.DEFAULT.text())));
     private static final Duration COMMAND_LIMIT = Duration.ofMinutes(30);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
     private static final Duration STOP_INTERVAL = Duration.ofMillis(50);
@@ -64,7 +68,8 @@ public final class KwokCluster implements AutoCloseable {
         // These options have no flags. By default, all programs listen on all interfaces.
         Path config = Files.writeString(directory.resolve("config.json"),
                 Json.of(Map.of("apiVersion", "config.kwok.x-k8s.io/v1alpha1", "kind", "KwokctlConfiguration", "options",
-                        Map.of("bindAddress", Cluster.ADDRESS, "kubectlBinary", program("kubectl")))));
+                        Map.of("bindAddress", Cluster.ADDRESS, "kubectlBinary", program("kubectl")),
+                        "componentsPatches", List.of(SERVICE_RANGE))));
         try {
             kwokctl(List.of("create", "cluster", "--runtime=binary", "--disable-qps-limits", "--wait=5m",
                     "--config=" + config, "--kubeconfig=" + kubeconfig(), "--kube-apiserver-port=" + port,

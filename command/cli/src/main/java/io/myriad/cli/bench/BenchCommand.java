@@ -14,6 +14,7 @@ import picocli.CommandLine.ParseResult;
 import io.myriad.bench.Load;
 import io.myriad.bench.LoadOption;
 import io.myriad.bench.Settings;
+import io.myriad.bench.rollout.Shape;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.command.ProgramFailure;
@@ -66,6 +67,7 @@ final class BenchCommand implements Action {
                 settings.put(option.key(), value);
             }
         }
+        settings.put(Settings.SHAPE, Shape.parse(arguments.matchedOptionValue(Shape.FLAG, Shape.BARE.key())).key());
         settings.put(Settings.YES, Boolean.toString(Arguments.isSet(arguments, BenchCommands.YES)));
         settings.put(Settings.KEEP, Boolean.toString(Arguments.isSet(arguments, BenchCommands.KEEP)));
         settings.put(Settings.SKIP_UPDATE, Boolean.toString(Arguments.isSet(arguments, BenchCommands.SKIP_UPDATE)));

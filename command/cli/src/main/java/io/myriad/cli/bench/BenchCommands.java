@@ -10,6 +10,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import io.myriad.bench.Load;
 import io.myriad.bench.LoadOption;
 import io.myriad.bench.peer.KwokCluster;
+import io.myriad.bench.rollout.Shape;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.command.CommandRunner;
 
@@ -43,7 +44,7 @@ public final class BenchCommands {
             switch (load) {
                 case FILL -> spec.addOption(flag(KEEP, "keep the objects in the cluster for later loads"));
                 case KUBECTL -> spec.addOption(program(KUBECTL));
-                case ROLLOUT -> spec.addOption(flag(SKIP_UPDATE, "do not make the rolling update"))
+                case ROLLOUT -> addRolloutOptions(spec, "")
                         .addOption(flag(KEEP, "keep the Deployments in the cluster"));
                 case COMPARE -> addCompareOptions(spec);
                 default -> {
@@ -72,9 +73,15 @@ public final class BenchCommands {
                         + ")")));
     }
 
+    private static CommandSpec addRolloutOptions(CommandSpec spec, String prefix) {
+        return spec.addOption(flag(SKIP_UPDATE, prefix + "do not make the rolling update"))
+                .addOption(text(Shape.FLAG, "bare|production", prefix + "pods with one small container, or whole "
+                        + "applications with large pods, on simulated nodes that get images and zones (bare)"));
+    }
+
     private static void addCompareOptions(CommandSpec spec) {
         addLoadOptions(spec, Load.ROLLOUT, "rollout: ");
-        spec.addOption(flag(SKIP_UPDATE, "rollout: do not make the rolling update"))
+        addRolloutOptions(spec, "rollout: ")
                 .addOption(flag(SEPARATE, "rollout: run each service of Myriad in its own process"))
                 .addOption(OptionSpec.builder(CHART).type(Path.class).paramLabel("FILE")
                         .description("rollout: write an SVG chart of the ready pods over time").build())

@@ -15,10 +15,11 @@ import picocli.CommandLine.ParseResult;
 import io.myriad.bench.Bench;
 import io.myriad.bench.Load;
 import io.myriad.bench.LoadOption;
-import io.myriad.bench.RolloutComparison;
-import io.myriad.bench.RolloutComparison.Side;
 import io.myriad.bench.Settings;
 import io.myriad.bench.peer.KwokCluster;
+import io.myriad.bench.rollout.RolloutComparison;
+import io.myriad.bench.rollout.RolloutComparison.Side;
+import io.myriad.bench.rollout.Shape;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.command.CommandRunner;
 import io.myriad.cli.command.ProgramFailure;
@@ -36,7 +37,7 @@ final class BenchCompareRollout {
     static final String DEFAULT_ROUNDS = "3";
     /** The flags of {@code bench compare} that other loads do not have. */
     static final List<String> OWN_FLAGS = Stream.concat(Load.ROLLOUT.defaults().keySet().stream().map(LoadOption::flag),
-            Stream.of(BenchCommands.SKIP_UPDATE, BenchCommands.SEPARATE, BenchCommands.CHART)).toList();
+            Stream.of(Shape.FLAG, BenchCommands.SKIP_UPDATE, BenchCommands.SEPARATE, BenchCommands.CHART)).toList();
 
     private static final int PODS_PER_NODE = 110;
     private static final Map<String, String> NODE_RESOURCES = Map.of("cpu", "32", "memory", "256Gi", "pods",

@@ -1,9 +1,11 @@
-package io.myriad.bench;
+package io.myriad.bench.rollout;
 
 import java.util.List;
 import java.util.OptionalLong;
 
 import tools.jackson.databind.JsonNode;
+
+import io.myriad.bench.Figure;
 
 /** Finds the time at which the number of stored Events stops growing. Components write them behind their other work. */
 final class EventGrowth {

@@ -1,4 +1,4 @@
-package io.myriad.bench;
+package io.myriad.bench.rollout;
 
 import tools.jackson.databind.JsonNode;
 

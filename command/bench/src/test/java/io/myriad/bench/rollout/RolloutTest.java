@@ -1,4 +1,4 @@
-package io.myriad.bench;
+package io.myriad.bench.rollout;
 
 import java.net.URI;
 import java.util.List;
@@ -8,9 +8,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.bench.NodeReadiness.State;
-import io.myriad.bench.RolloutProgress.Status;
-import io.myriad.bench.RolloutResult.Sample;
+import io.myriad.bench.ClusterProcesses;
+import io.myriad.bench.Figure;
+import io.myriad.bench.Settings;
+import io.myriad.bench.StoredObjects;
+import io.myriad.bench.rollout.NodeReadiness.State;
+import io.myriad.bench.rollout.RolloutProgress.Status;
+import io.myriad.bench.rollout.RolloutResult.Sample;
 import io.myriad.control.informer.ObjectKey;
 
 import static org.assertj.core.api.Assertions.assertThat;

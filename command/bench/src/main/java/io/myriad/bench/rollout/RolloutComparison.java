@@ -1,4 +1,4 @@
-package io.myriad.bench;
+package io.myriad.bench.rollout;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,6 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+
+import io.myriad.bench.Figure;
+import io.myriad.bench.Load;
+import io.myriad.bench.Report;
+import io.myriad.bench.Rounds;
+import io.myriad.bench.Settings;
+import io.myriad.bench.TimeChart;
 
 /** Combines the runs of the rollout load on Myriad and on kwokctl's cluster into a report and a chart. */
 public final class RolloutComparison {

@@ -1,4 +1,4 @@
-package io.myriad.bench;
+package io.myriad.bench.rollout;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -12,8 +12,17 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
+import io.myriad.bench.ClusterProcesses;
+import io.myriad.bench.Figure;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.Requests;
+import io.myriad.bench.Settings;
+import io.myriad.bench.StoredObjects;
+import io.myriad.bench.Target;
+import io.myriad.bench.Workspace;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
@@ -30,7 +39,7 @@ import io.myriad.terminal.UserError;
  * Creates Deployments, waits until their pods are ready, and makes a rolling update. It reads no pods, because it may
  * share its cores with the cluster.
  */
-final class RolloutLoad {
+public final class RolloutLoad {
     private static final int WRITES_AT_A_TIME = 32;
     /** The interval for conditions that need no request. */
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
@@ -42,6 +51,7 @@ final class RolloutLoad {
     private final ApiClient client;
     private final Settings settings;
     private final Progress progress;
+    private final Shape shape;
     private final int deployments;
     private final int pods;
     private final Duration timeout;
@@ -50,11 +60,12 @@ final class RolloutLoad {
     private final NodeReadiness nodes = new NodeReadiness();
     private final List<Figure> figures = new ArrayList<>();
 
-    RolloutLoad(Target target, Settings settings, Progress progress) {
+    public RolloutLoad(Target target, Settings settings, Progress progress) {
         this.target = target;
         this.client = target.client();
         this.settings = settings;
         this.progress = progress;
+        this.shape = Shape.parse(settings.text(Settings.SHAPE, Shape.BARE.key()));
         this.deployments = settings.count(LoadOption.DEPLOYMENTS);
         this.pods = deployments * settings.count(LoadOption.REPLICAS);
         this.timeout = Duration.ofMillis(settings.get(LoadOption.TIMEOUT));
@@ -62,7 +73,7 @@ final class RolloutLoad {
         this.rollout = new RolloutProgress(pods, System::nanoTime);
     }
 
-    RolloutResult run() throws IOException, InterruptedException {
+    public RolloutResult run() throws IOException, InterruptedException {
         Workspace workspace = target.workspace();
         if (settings.isSet(Settings.KEEP)) {
             return measure(workspace);
@@ -70,6 +81,10 @@ final class RolloutLoad {
         RolloutResult result;
         try (workspace) {
             result = measure(workspace);
+        } finally {
+            if (shape == Shape.PRODUCTION) {
+                ProductionNodes.restore(client);
+            }
         }
         // The cluster's controllers delete the pods, which would slow down a run that follows.
         ApiPath namespace = ApiPath.of(Resources.NAMESPACES).named(workspace.name());
@@ -81,7 +96,14 @@ final class RolloutLoad {
 
     private RolloutResult measure(Workspace workspace) throws IOException, InterruptedException {
         try (InformerFactory informers = new InformerFactory(client, new CompositeMeterRegistry())) {
+            if (shape == Shape.PRODUCTION) {
+                progress.step("Giving the simulated nodes images and zones", step -> {
+                    ProductionNodes.prepare(client, deployments);
+                    return true;
+                });
+            }
             watch(informers, workspace);
+            ProductionNodes.size(client).ifPresent(figures::add);
             long cpuMillis = processes.cpuMillis();
             List<RolloutResult.Sample> series = create(workspace);
             if (series.getLast().pods() >= pods) {
@@ -126,8 +148,7 @@ final class RolloutLoad {
     private List<RolloutResult.Sample> create(Workspace workspace) throws IOException, InterruptedException {
         nodes.start();
         rollout.start();
-        write(number -> workspace.create(client, Resources.DEPLOYMENTS,
-                workspace.objects().deployment(number, settings.count(LoadOption.REPLICAS))));
+        write(number -> deploy(workspace, number));
         await("Waiting for " + pods + " pods in " + workspace.name(), timeout, CHECK_INTERVAL, rollout::wereAllReady,
                 () -> "(" + rollout.readyPods() + " ready)");
         List<RolloutResult.Sample> series = rollout.series();
@@ -143,6 +164,19 @@ final class RolloutLoad {
         }
         figures.add(Figure.of("pods", last.pods() / last.seconds(), Figure.Unit.PER_SECOND));
         return series;
+    }
+
+    private CompletableFuture<?> deploy(Workspace workspace, int number) {
+        int replicas = settings.count(LoadOption.REPLICAS);
+        if (shape == Shape.BARE) {
+            return workspace.create(client, Resources.DEPLOYMENTS, workspace.objects().deployment(number, replicas));
+        }
+        ProductionApplication application = new ProductionApplication(workspace.objects(), number);
+        ObjectNode deployment = application.deployment(replicas);
+        return CompletableFuture.allOf(application.dependencies().entrySet().stream()
+                .map(object -> workspace.create(client, object.getKey(), object.getValue()))
+                .toArray(CompletableFuture<?>[]::new))
+                .thenCompose(created -> workspace.create(client, Resources.DEPLOYMENTS, deployment));
     }
 
     private void awaitEvents(Workspace workspace, double readySeconds, long startCpuMillis)

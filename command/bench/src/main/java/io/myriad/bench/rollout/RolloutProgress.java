@@ -1,4 +1,4 @@
-package io.myriad.bench;
+package io.myriad.bench.rollout;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,6 +6,7 @@ import java.util.function.LongSupplier;
 
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.bench.Workspace;
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
 

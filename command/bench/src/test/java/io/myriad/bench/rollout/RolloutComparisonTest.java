@@ -1,4 +1,4 @@
-package io.myriad.bench;
+package io.myriad.bench.rollout;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,8 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.myriad.bench.RolloutComparison.Side;
-import io.myriad.bench.RolloutResult.Sample;
+import io.myriad.bench.Figure;
+import io.myriad.bench.rollout.RolloutComparison.Side;
+import io.myriad.bench.rollout.RolloutResult.Sample;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,32 @@
+package io.myriad.bench.rollout;
+
+import java.util.Locale;
+import java.util.stream.Stream;
+
+import io.myriad.terminal.UserError;
+
+/** What a rollout deploys. */
+public enum Shape {
+    /** Deployments whose pods have one container with nothing but resource requests. */
+    BARE,
+    /** {@link ProductionApplication}s, on {@link ProductionNodes}. */
+    PRODUCTION;
+
+    /** The flag that selects a shape. */
+    public static final String FLAG = "--shape";
+
+    /** Returns the flag's value for this shape. */
+    public String key() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Parses the flag's value.
+     *
+     * @throws UserError if there is no such shape
+     */
+    public static Shape parse(String text) {
+        return Stream.of(values()).filter(shape -> shape.key().equals(text)).findFirst()
+                .orElseThrow(() -> new UserError(FLAG + ": '" + text + "' is neither bare nor production"));
+    }
+}
