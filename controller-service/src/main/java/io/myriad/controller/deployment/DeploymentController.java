@@ -99,11 +99,9 @@ public final class DeploymentController implements LoopController {
                     loop.enqueue(new ObjectKey(replicaSet.meta().namespace(), controller.name()));
                 }
             } else if (offer && !replicaSet.meta().terminating()) {
-                for (CachedObject one : deployments.byIndex(ClusterInformers.WORKLOADS_BY_NAMESPACE,
-                        replicaSet.meta().namespace())) {
-                    if (one.selector().matches(replicaSet.meta().labels())) {
-                        loop.enqueue(one.meta().key());
-                    }
+                for (CachedObject one : deployments.selecting(ClusterInformers.BY_SELECTOR,
+                        replicaSet.meta().namespace(), replicaSet.meta().labels())) {
+                    loop.enqueue(one.meta().key());
                 }
             }
         }
@@ -200,8 +198,7 @@ public final class DeploymentController implements LoopController {
     private List<CachedObject> claim(ObjectKey key, CachedObject deployment) {
         List<CachedObject> candidates = new ArrayList<>(
                 replicaSets.byIndex(ClusterInformers.WORKLOADS_BY_CONTROLLER, deployment.meta().uid()));
-        candidates.addAll(replicaSets.byIndex(ClusterInformers.WORKLOADS_BY_CONTROLLER,
-                ClusterInformers.orphansOf(key.namespace())));
+        candidates.addAll(replicaSets.selectedBy(ClusterInformers.ORPHANS, key.namespace(), deployment.selector()));
         ControllerRefClaims<CachedObject> claims = ControllerRefClaims.of(deployment, candidates, CachedObject::meta);
         for (CachedObject released : claims.released()) {
             ObjectNode metadata = JsonNodes.FACTORY.objectNode().put("uid", released.meta().uid());

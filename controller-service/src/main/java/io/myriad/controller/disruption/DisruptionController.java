@@ -1,6 +1,5 @@
 package io.myriad.controller.disruption;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -29,7 +28,7 @@ import io.myriad.controller.model.PrintedSelector;
 
 /** Maintains the status of PodDisruptionBudgets: counts their healthy pods and the allowed disruptions. */
 public final class DisruptionController implements Controller {
-    /** A sync scans all pods of the namespace, so it is delayed by one millisecond for each this many pods. */
+    /** To batch the status writes of large rollouts, a sync waits 1 ms for each this many pods of the namespace. */
     private static final int COUNTED_IN_A_MILLISECOND = 20;
     private static final long COUNT_MAX_MILLIS = 500;
 
@@ -100,12 +99,8 @@ public final class DisruptionController implements Controller {
 
         private void wake(Pod pod) {
             String namespace = pod.meta().namespace();
-            List<CachedObject> matching = new ArrayList<>(1);
-            for (CachedObject budget : budgets.byIndex(ClusterInformers.BUDGETS_BY_NAMESPACE, namespace)) {
-                if (budget.selector().matches(pod.meta().labels())) {
-                    matching.add(budget);
-                }
-            }
+            List<CachedObject> matching = budgets.selecting(ClusterInformers.BY_SELECTOR, namespace,
+                    pod.meta().labels());
             if (matching.isEmpty()) {
                 return;
             }
@@ -148,12 +143,7 @@ public final class DisruptionController implements Controller {
     }
 
     private Requeue count(ObjectKey key, CachedObject budget, ObjectNode tree) throws Scales.UncountableException {
-        List<Pod> selected = new ArrayList<>();
-        for (Pod pod : pods.byIndex(ClusterInformers.PODS_BY_NAMESPACE, key.namespace())) {
-            if (budget.selector().matches(pod.meta().labels())) {
-                selected.add(pod);
-            }
-        }
+        List<Pod> selected = pods.selectedBy(ClusterInformers.PODS_BY_LABELS, key.namespace(), budget.selector());
         if (selected.isEmpty()) {
             recorder.record(Event.normal(budget.reference(), "NoPods", "No matching pods found"));
         }

@@ -133,8 +133,8 @@ public final class EndpointsController implements LoopController {
         }
         deletedServices.remove(key);
         if (service.selectsPods()) {
-            write(key, service, known,
-                    Subsets.of(service, pods.byIndex(ClusterInformers.PODS_BY_NAMESPACE, key.namespace())));
+            write(key, service, known, Subsets.of(service,
+                    pods.selectedBy(ClusterInformers.PODS_BY_LABELS, key.namespace(), service.selector())));
         }
         return Requeue.NONE;
     }

@@ -148,8 +148,9 @@ public final class EndpointSliceController implements LoopController {
      */
     private boolean collect(Service service, String family, Map<Slice.Group, List<Endpoint>> desired) {
         boolean complete = true;
-        for (Pod pod : pods.byIndex(ClusterInformers.PODS_BY_NAMESPACE, service.meta().namespace())) {
-            if (!service.selects(pod) || pod.finished()) {
+        for (Pod pod : pods.selectedBy(ClusterInformers.PODS_BY_LABELS, service.meta().namespace(),
+                service.selector())) {
+            if (pod.finished()) {
                 continue;
             }
             for (String address : pod.addresses()) {

@@ -117,8 +117,7 @@ public final class RevisionHistory {
         ObjectKey key = workload.meta().key();
         List<CachedObject> candidates = new ArrayList<>(
                 informer.byIndex(ClusterInformers.WORKLOADS_BY_CONTROLLER, workload.meta().uid()));
-        candidates.addAll(informer.byIndex(ClusterInformers.WORKLOADS_BY_CONTROLLER,
-                ClusterInformers.orphansOf(key.namespace())));
+        candidates.addAll(informer.selectedBy(ClusterInformers.ORPHANS, key.namespace(), workload.selector()));
         ControllerRefClaims<CachedObject> claims = ControllerRefClaims.of(workload, candidates, CachedObject::meta);
         if (!claims.adoptable().isEmpty() && Ownership.mayAdopt(client, resource, workload)) {
             for (CachedObject orphan : claims.adoptable()) {

@@ -70,9 +70,8 @@ final class OrphanPodFinalizerRemover implements InformerHandler<Pod> {
                 loop.enqueue(pod.meta().key());
             }
         }
-        for (Pod pod : pods.byIndex(ClusterInformers.PODS_BY_CONTROLLER,
-                ClusterInformers.orphansOf(job.meta().namespace()))) {
-            if (pod.tracked() && job.selector().matches(pod.meta().labels())) {
+        for (Pod pod : pods.selectedBy(ClusterInformers.ORPHAN_PODS, job.meta().namespace(), job.selector())) {
+            if (pod.tracked()) {
                 loop.enqueue(pod.meta().key());
             }
         }
@@ -124,9 +123,8 @@ final class OrphanPodFinalizerRemover implements InformerHandler<Pod> {
     /** Whether a Job is about to adopt the pod and count it. */
     private boolean adoptable(Pod pod) {
         return !pod.meta().terminating() && jobs
-                .byIndex(ClusterInformers.WORKLOADS_BY_NAMESPACE, pod.meta().namespace()).stream()
-                .anyMatch(job -> !job.meta().terminating() && job.selector().matches(pod.meta().labels())
-                        && counts(job.tree()));
+                .selecting(ClusterInformers.BY_SELECTOR, pod.meta().namespace(), pod.meta().labels()).stream()
+                .anyMatch(job -> !job.meta().terminating() && counts(job.tree()));
     }
 
     /** Whether the Job is unfinished and managed by this controller. */

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.GroupVersionResource;
@@ -15,15 +16,17 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.informer.Index;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerFactory;
+import io.myriad.control.informer.InformerIndex.ByLabels;
+import io.myriad.control.informer.InformerIndex.BySelector;
 import io.myriad.control.informer.InformerSpec;
 
 /** The informers that controllers share. Controllers request them in their constructors, before the factory starts. */
 public final class ClusterInformers {
-    /** Indexes pods by controller UID, and orphans by {@link #orphansOf}. */
-    public static final Index<Pod> PODS_BY_CONTROLLER = new Index<>("controller", (key, pod) -> {
-        String controller = pod.meta().controllerUid();
-        return List.of(controller.isEmpty() ? orphansOf(key.namespace()) : controller);
-    });
+    /** Indexes pods by controller UID. */
+    public static final Index<Pod> PODS_BY_CONTROLLER = new Index<>("controller", (key, pod) -> controller(pod.meta()));
+    public static final ByLabels<Pod> PODS_BY_LABELS = new ByLabels<>(pod -> pod.meta().labels());
+    /** Indexes the pods that have no controller. */
+    public static final ByLabels<Pod> ORPHAN_PODS = new ByLabels<>(pod -> orphanLabels(pod.meta()));
     public static final Index<Pod> PODS_BY_NODE = new Index<>("node",
             (key, pod) -> pod.nodeName().isEmpty() ? List.of() : List.of(pod.nodeName()));
     public static final Index<Pod> PODS_BY_NAMESPACE = Index.byNamespace();
@@ -42,21 +45,20 @@ public final class ClusterInformers {
                     ? List.of()
                     : pod.devices().claims().stream().filter(ClaimingPod.Claim::isGenerated)
                             .map(claim -> key.namespace() + "/" + claim.template()).distinct().toList());
-    /** Indexes workloads by controller UID, and orphans by {@link #orphansOf}. */
-    public static final Index<CachedObject> WORKLOADS_BY_CONTROLLER = new Index<>("controller", (key, workload) -> {
-        String controller = workload.meta().controllerUid();
-        return List.of(controller.isEmpty() ? orphansOf(key.namespace()) : controller);
-    });
-    public static final Index<CachedObject> WORKLOADS_BY_NAMESPACE = Index.byNamespace();
-
-    public static final Index<Service> SERVICES_BY_NAMESPACE = Index.byNamespace();
+    /** Indexes workloads by controller UID. */
+    public static final Index<CachedObject> WORKLOADS_BY_CONTROLLER = new Index<>("controller",
+            (key, workload) -> controller(workload.meta()));
+    /** Indexes the workloads and revisions that have no controller. */
+    public static final ByLabels<CachedObject> ORPHANS = new ByLabels<>(object -> orphanLabels(object.meta()));
+    /** Indexes workloads and PodDisruptionBudgets. */
+    public static final BySelector<CachedObject> BY_SELECTOR = new BySelector<>(CachedObject::selector);
+    public static final BySelector<Service> SERVICES_BY_SELECTOR = new BySelector<>(Service::selector);
     /** Indexes EndpointSlices by {@code namespace/name} of the Service in their service-name label. */
     public static final Index<CachedObject> SLICES_BY_SERVICE = new Index<>("service", (key, slice) -> {
         String service = slice.meta().labels().get("kubernetes.io/service-name");
         return service == null ? List.of() : List.of(key.namespace() + "/" + service);
     });
 
-    public static final Index<CachedObject> BUDGETS_BY_NAMESPACE = Index.byNamespace();
 
     /** Indexes unclaimed volumes by storage class name. */
     public static final Index<CachedVolume> FREE_VOLUMES_BY_CLASS = new Index<>("class",
@@ -81,16 +83,17 @@ public final class ClusterInformers {
     private final MetaReader metadata = new MetaReader();
     private final PodReader podReader = new PodReader(metadata);
     private final InformerSpec<Pod> pods = InformerSpec.of(Resources.PODS, podReader)
-            .indexed(PODS_BY_CONTROLLER, PODS_BY_NODE, PODS_BY_NAMESPACE, PODS_BY_CLAIM,
+            .indexed(PODS_BY_CONTROLLER, PODS_BY_NODE, PODS_BY_NAMESPACE, PODS_BY_LABELS, ORPHAN_PODS, PODS_BY_CLAIM,
                     PODS_BY_RESOURCE_CLAIM, PODS_BY_RESOURCE_TEMPLATE);
-    private final InformerSpec<CachedObject> replicaSets = workloads(Resources.REPLICA_SETS);
+    private final InformerSpec<CachedObject> replicaSets = workloads(Resources.REPLICA_SETS)
+            .indexed(WORKLOADS_BY_CONTROLLER, BY_SELECTOR, ORPHANS);
     private final InformerSpec<CachedObject> replicationControllers = workloads(Resources.REPLICATION_CONTROLLERS);
     private final InformerSpec<CachedObject> deployments = workloads(Resources.DEPLOYMENTS);
     private final InformerSpec<CachedObject> statefulSets = workloads(Resources.STATEFUL_SETS);
     private final InformerSpec<CachedObject> daemonSets = workloads(Resources.DAEMON_SETS);
     private final InformerSpec<CachedObject> controllerRevisions = InformerSpec
             .of(Resources.CONTROLLER_REVISIONS, this::unselecting)
-            .indexed(WORKLOADS_BY_CONTROLLER);
+            .indexed(WORKLOADS_BY_CONTROLLER, ORPHANS);
     private final InformerSpec<CachedObject> horizontalPodAutoscalers = InformerSpec
             .of(Resources.HORIZONTAL_POD_AUTOSCALERS, this::unselecting);
     private final InformerSpec<CachedObject> jobs = workloads(Resources.JOBS);
@@ -98,7 +101,7 @@ public final class ClusterInformers {
     private final InformerSpec<CachedObject> clusterRoles = InformerSpec.of(Resources.CLUSTER_ROLES, this::unselecting);
     private final InformerSpec<Node> nodes = InformerSpec.of(Resources.NODES, new NodeReader(metadata));
     private final InformerSpec<Service> services = InformerSpec.of(Resources.SERVICES, new ServiceReader(metadata))
-            .indexed(SERVICES_BY_NAMESPACE);
+            .indexed(SERVICES_BY_SELECTOR);
     private final InformerSpec<CachedObject> ingresses = InformerSpec.of(Resources.INGRESSES, this::unselecting);
     private final InformerSpec<CachedObject> endpoints = InformerSpec.of(Resources.ENDPOINTS, this::unselecting);
     private final InformerSpec<CachedObject> endpointSlices = InformerSpec
@@ -106,7 +109,7 @@ public final class ClusterInformers {
             .indexed(SLICES_BY_SERVICE);
     private final InformerSpec<CachedObject> disruptionBudgets = InformerSpec
             .of(Resources.POD_DISRUPTION_BUDGETS, this::budget)
-            .indexed(BUDGETS_BY_NAMESPACE);
+            .indexed(BY_SELECTOR);
     private final VolumeReader volumeReader = new VolumeReader(metadata);
     private final InformerSpec<CachedVolume> volumes = InformerSpec
             .of(Resources.PERSISTENT_VOLUMES, volumeReader::volume)
@@ -124,9 +127,13 @@ public final class ClusterInformers {
         this.factory = factory;
     }
 
-    /** Returns the key under which the controller indexes hold a namespace's orphans. */
-    public static String orphansOf(String namespace) {
-        return "orphans/" + namespace;
+    private static List<String> controller(ObjectMeta meta) {
+        String controller = meta.controllerUid();
+        return controller.isEmpty() ? List.of() : List.of(controller);
+    }
+
+    private static @Nullable Map<String, String> orphanLabels(ObjectMeta meta) {
+        return meta.controllerUid().isEmpty() ? meta.labels() : null;
     }
 
     public Informer<Pod> pods() {
@@ -271,7 +278,7 @@ public final class ClusterInformers {
     private InformerSpec<CachedObject> workloads(GroupVersionResource resource) {
         return InformerSpec.<CachedObject>of(resource,
                 object -> new CachedObject(metadata.read(object), selector(object.tree().path("spec")), object))
-                .indexed(WORKLOADS_BY_CONTROLLER, WORKLOADS_BY_NAMESPACE);
+                .indexed(WORKLOADS_BY_CONTROLLER, BY_SELECTOR);
     }
 
     /**

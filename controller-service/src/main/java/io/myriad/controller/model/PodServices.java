@@ -12,8 +12,8 @@ import io.myriad.control.informer.ObjectKey;
  * Enqueues the Services affected by a pod change: those that select it now and those that did before.
  *
  * <p>While few pods change, Services are enqueued immediately, so that their endpoints are written before a Deployment
- * reports its pods as ready. During a burst, changes are batched for {@value #BATCH_MILLIS} ms, since each sync reads
- * all pods of a namespace.
+ * reports its pods as ready. During a burst, changes are batched for {@value #BATCH_MILLIS} ms, since each sync rewrites
+ * all endpoints of a Service.
  */
 public final class PodServices implements InformerHandler<Pod> {
     /** The batching delay during a burst. */
@@ -66,10 +66,9 @@ public final class PodServices implements InformerHandler<Pod> {
     }
 
     private void wake(Pod pod) {
-        for (Service service : services.byIndex(ClusterInformers.SERVICES_BY_NAMESPACE, pod.meta().namespace())) {
-            if (service.selects(pod)) {
-                wake.accept(service.meta().key(), nextDelayMillis());
-            }
+        for (Service service : services.selecting(ClusterInformers.SERVICES_BY_SELECTOR, pod.meta().namespace(),
+                pod.meta().labels())) {
+            wake.accept(service.meta().key(), nextDelayMillis());
         }
     }
 

@@ -1,7 +1,6 @@
 package io.myriad.controller.model;
 
 import java.util.List;
-import java.util.Map;
 
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.control.events.ObjectReference;
@@ -9,14 +8,14 @@ import io.myriad.control.events.ObjectReference;
 /**
  * The cached fields of a Service.
  *
- * @param selector its pod selector; empty if its endpoints are managed externally
+ * @param selector its pod selector, which matches nothing if its endpoints are managed externally
  * @param headless whether it has no cluster IP
  * @param families IPv4, IPv6 or both, primary first
  * @param publishNotReady its {@code publishNotReadyAddresses}
  * @param trafficDistribution its {@code spec.trafficDistribution}, or empty
  * @param unbalancedAddress its cluster IP while it waits for a load balancer address, otherwise empty
  */
-public record Service(ObjectMeta meta, Map<String, String> selector, boolean headless, List<String> families,
+public record Service(ObjectMeta meta, LabelSelector selector, boolean headless, List<String> families,
         boolean publishNotReady, List<Port> ports, String trafficDistribution, String unbalancedAddress) {
     /**
      * A Service port.
@@ -40,11 +39,11 @@ public record Service(ObjectMeta meta, Map<String, String> selector, boolean hea
 
     /** Whether the Service has a selector. */
     public boolean selectsPods() {
-        return !selector.isEmpty();
+        return !selector.isNothing();
     }
 
     public boolean selects(Pod pod) {
-        return selectsPods() && LabelSelector.includes(pod.meta().labels(), selector);
+        return selector.matches(pod.meta().labels());
     }
 
     /** Returns a reference to this Service for events. */

@@ -7,6 +7,7 @@ import java.util.Map;
 
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.selector.LabelSelector;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.informer.Extractor;
 
@@ -37,7 +38,9 @@ final class ServiceReader implements Extractor<Service> {
             ports.add(new Service.Port(port.path("name").asString(""), port.path("protocol").asString("TCP"),
                     port.path("appProtocol").asString(""), target.asString("")));
         }
-        return new Service(metadata.read(object), Map.copyOf(selector), clusterIp.isEmpty() || clusterIp.equals("None"),
+        return new Service(metadata.read(object),
+                selector.isEmpty() ? LabelSelector.nothing() : LabelSelector.ofLabels(selector),
+                clusterIp.isEmpty() || clusterIp.equals("None"),
                 List.copyOf(families), spec.path("publishNotReadyAddresses").asBoolean(false), List.copyOf(ports),
                 spec.path("trafficDistribution").asString(""), awaitsLoadBalancer(object.tree()) ? clusterIp : "");
     }

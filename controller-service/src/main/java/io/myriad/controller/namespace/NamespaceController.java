@@ -72,7 +72,7 @@ public final class NamespaceController implements LoopController {
             public void deleted(ObjectKey key, Pod last) {
                 NamespaceInfo namespace = namespaces.get("", key.namespace());
                 if (namespace != null && namespace.meta().terminating()
-                        && pods.byIndex(ClusterInformers.PODS_BY_NAMESPACE, key.namespace()).isEmpty()) {
+                        && pods.countByIndex(ClusterInformers.PODS_BY_NAMESPACE, key.namespace()) == 0) {
                     loop.enqueue(namespace.meta().key());
                 }
             }

@@ -63,7 +63,7 @@ public final class HorizontalPodAutoscalerController implements LoopController {
             }
         });
         context.registry().gauge("horizontal_pod_autoscaler_controller_num_horizontal_pod_autoscalers", autoscalers,
-                informer -> informer.keys().size());
+                Informer::size);
     }
 
     @Override

@@ -1,12 +1,15 @@
 package io.myriad.controller.podautoscaler;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.selector.LabelSelector;
+import io.myriad.api.selector.SelectorIndex;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
@@ -33,7 +36,9 @@ final class TargetPods {
     }
 
     private final ApiClient client;
-    private final SelectorIndex selectors = new SelectorIndex();
+    /** The selector of each autoscaler's target, as last read. Guarded by this, as is the index. */
+    private final Map<ObjectKey, LabelSelector> selectors = new HashMap<>();
+    private final SelectorIndex<ObjectKey> index = new SelectorIndex<>();
 
     TargetPods(ApiClient client) {
         this.client = client;
@@ -47,7 +52,7 @@ final class TargetPods {
         }
         ObjectKey key = new ObjectKey(autoscaler.namespace(), autoscaler.name());
         try {
-            selectors.put(key, LabelSelector.parse(selector));
+            remember(key, LabelSelector.parse(selector));
         } catch (IllegalArgumentException | StatusException e) {
             String message = "couldn't convert selector into a corresponding internal selector object: "
                     + e.getMessage();
@@ -58,7 +63,7 @@ final class TargetPods {
         for (ApiObject pod : client.list(ApiPath.of(Resources.PODS).in(key.namespace()), Selection.labels(selector), 0,
                 "").items()) {
             pods.add(ScaledPod.of(pod.tree()));
-            selecting.addAll(selectors.selecting(key.namespace(), pod.labels()));
+            selecting.addAll(selecting(key.namespace(), pod.labels()));
         }
         if (selecting.size() > 1) {
             List<String> examples = selecting.stream().limit(2).map(one -> one.namespace() + "/" + one.name()).toList();
@@ -69,8 +74,21 @@ final class TargetPods {
         return pods;
     }
 
+    private synchronized void remember(ObjectKey autoscaler, LabelSelector selector) {
+        forget(autoscaler);
+        selectors.put(autoscaler, selector);
+        index.add(autoscaler.namespace(), selector, autoscaler);
+    }
+
+    private synchronized List<ObjectKey> selecting(String namespace, Map<String, String> labels) {
+        return index.selecting(namespace, labels);
+    }
+
     /** Drops the selector of a deleted autoscaler. */
-    void forget(ObjectKey autoscaler) {
-        selectors.remove(autoscaler);
+    synchronized void forget(ObjectKey autoscaler) {
+        LabelSelector before = selectors.remove(autoscaler);
+        if (before != null) {
+            index.remove(autoscaler.namespace(), before, autoscaler);
+        }
     }
 }

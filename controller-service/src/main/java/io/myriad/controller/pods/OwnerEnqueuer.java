@@ -66,11 +66,9 @@ public final class OwnerEnqueuer implements InformerHandler<Pod> {
                 changed.accept(new ObjectKey(pod.meta().namespace(), controller.name()));
             }
         } else if (adoptable && pod.active()) {
-            for (CachedObject one : workloads.byIndex(ClusterInformers.WORKLOADS_BY_NAMESPACE,
-                    pod.meta().namespace())) {
-                if (one.selector().matches(pod.meta().labels())) {
-                    changed.accept(one.meta().key());
-                }
+            for (CachedObject one : workloads.selecting(ClusterInformers.BY_SELECTOR, pod.meta().namespace(),
+                    pod.meta().labels())) {
+                changed.accept(one.meta().key());
             }
         }
     }

@@ -61,8 +61,7 @@ public final class PodClaimer {
         ObjectKey key = workload.meta().key();
         List<Pod> candidates = new ArrayList<>(
                 pods.byIndex(ClusterInformers.PODS_BY_CONTROLLER, workload.meta().uid()));
-        for (Pod orphan : pods.byIndex(ClusterInformers.PODS_BY_CONTROLLER,
-                ClusterInformers.orphansOf(key.namespace()))) {
+        for (Pod orphan : pods.selectedBy(ClusterInformers.ORPHAN_PODS, key.namespace(), workload.selector())) {
             if (orphan.active() || !finalizer.isEmpty()) {
                 candidates.add(orphan);
             }

@@ -62,6 +62,16 @@ public record Requirement(String key, Operator operator, Set<String> values) {
         };
     }
 
+    /** Whether only objects that have the label can match. */
+    boolean needsLabel() {
+        return !matches(null);
+    }
+
+    /** Whether only objects whose label has one of the values can match. */
+    boolean needsValue() {
+        return operator == Operator.EQUALS || operator == Operator.IN;
+    }
+
     /**
      * Compares a label's value with the requirement's number. Returns 0, which matches neither operator, if the value
      * is not a number.

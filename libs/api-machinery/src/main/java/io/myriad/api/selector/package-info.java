@@ -1,4 +1,4 @@
-/** Label and field selectors: parsing and matching. */
+/** Label and field selectors: parsing, matching and indexes. */
 @NullMarked
 package io.myriad.api.selector;
 

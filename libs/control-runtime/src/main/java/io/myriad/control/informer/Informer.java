@@ -14,12 +14,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.selector.LabelSelector;
 import io.myriad.control.client.ApiObject;
 import io.myriad.process.LogMarkers;
 
@@ -27,8 +29,9 @@ import io.myriad.process.LogMarkers;
  * A local cache of a collection, kept current by a watch. For each object it stores the value that the
  * {@link Extractor} returns.
  *
- * <p>Reads are lock-free and weakly consistent: every value was once returned by the server, but two values may be from
- * slightly different times. One thread at a time writes; handlers are called after the cache is updated.
+ * <p>Reads are weakly consistent: every value was once returned by the server, but two values may be from slightly
+ * different times. Only lookups by labels and selectors take a lock. One thread at a time writes; handlers are called
+ * after the cache is updated.
  *
  * <p>A controller that must observe its own writes keeps a {@link Write} for the resourceVersion that the server
  * returned.
@@ -55,11 +58,13 @@ public final class Informer<T> {
     private final FailureListener failures;
     private final Map<ObjectKey, T> store = new ConcurrentHashMap<>();
     private final Map<Index<T>, Map<String, Map<ObjectKey, T>>> indexes = new HashMap<>();
+    private final SelectorLookups<T> lookups;
     private final List<InformerHandler<T>> handlers = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> synced = new CompletableFuture<>();
     private final ReentrantLock writer = new ReentrantLock();
     private final LongAdder events = new LongAdder();
     private final LongAdder faults = new LongAdder();
+    private final LongAdder examined = new LongAdder();
     private @Nullable Set<ObjectKey> unlisted;
     private volatile long seenVersion;
     /** The version of the last event in the cache. It is ahead of {@link #seenVersion} while the handlers run. */
@@ -73,8 +78,11 @@ public final class Informer<T> {
     Informer(InformerSpec<T> spec, FailureListener failures) {
         this.spec = spec;
         this.failures = failures;
-        for (Index<T> index : spec.indexes()) {
-            indexes.put(index, new ConcurrentHashMap<>());
+        this.lookups = new SelectorLookups<>(spec.indexes());
+        for (InformerIndex<T> index : spec.indexes()) {
+            if (index instanceof Index<T> byKeys) {
+                indexes.put(byKeys, new ConcurrentHashMap<>());
+            }
         }
     }
 
@@ -99,11 +107,13 @@ public final class Informer<T> {
 
     /** Returns a live view of all values. */
     public Collection<T> values() {
+        examined.add(store.size());
         return Collections.unmodifiableCollection(store.values());
     }
 
     /** Returns a live view of all keys. */
     public Set<ObjectKey> keys() {
+        examined.add(store.size());
         return Collections.unmodifiableSet(store.keySet());
     }
 
@@ -114,7 +124,46 @@ public final class Informer<T> {
     /** Returns a snapshot of the values under an index key. */
     public List<T> byIndex(Index<T> index, String value) {
         Map<ObjectKey, T> found = buckets(index).get(value);
-        return found == null ? List.of() : new ArrayList<>(found.values());
+        if (found == null) {
+            return List.of();
+        }
+        examined.add(found.size());
+        return new ArrayList<>(found.values());
+    }
+
+    /** Returns a snapshot of the values in a namespace whose labels the selector matches. */
+    public List<T> selectedBy(InformerIndex.ByLabels<T> index, String namespace, LabelSelector selector) {
+        return current(lookups.selectedBy(index, namespace, selector), value -> {
+            Map<String, String> labels = index.labels().apply(value);
+            return labels != null && selector.matches(labels);
+        });
+    }
+
+    /** Returns a snapshot of the values in a namespace whose selector matches the labels. */
+    public List<T> selecting(InformerIndex.BySelector<T> index, String namespace, Map<String, String> labels) {
+        return current(lookups.selecting(index, namespace, labels),
+                value -> index.selector().apply(value).matches(labels));
+    }
+
+    /** Returns the values of the keys that still match, since an object may have changed after the lookup. */
+    private List<T> current(List<ObjectKey> keys, Predicate<T> matches) {
+        examined.add(keys.size());
+        List<T> values = new ArrayList<>(keys.size());
+        for (ObjectKey key : keys) {
+            T value = store.get(key);
+            if (value != null && matches.test(value)) {
+                values.add(value);
+            }
+        }
+        return values;
+    }
+
+    /**
+     * Returns the number of objects that lookups have tested or returned, apart from those by key. A view of all values
+     * or keys counts as a scan.
+     */
+    public long examined() {
+        return examined.sum() + lookups.examined();
     }
 
     /** Returns the number of values under an index key. */
@@ -231,7 +280,7 @@ public final class Informer<T> {
             return;
         }
         store.put(key, now);
-        indexes.forEach((index, buckets) -> reindex(index, buckets, key, before, now));
+        reindex(key, before, now);
         cachedVersion = Math.max(cachedVersion, version);
         for (InformerHandler<T> handler : handlers) {
             try {
@@ -249,8 +298,17 @@ public final class Informer<T> {
     private void remove(ObjectKey key) {
         T last = store.remove(key);
         if (last != null) {
-            indexes.forEach((index, buckets) -> reindex(index, buckets, key, last, null));
+            reindex(key, last, null);
             handlers.forEach(handler -> guarded(key, () -> handler.deleted(key, last)));
+        }
+    }
+
+    private void reindex(ObjectKey key, @Nullable T before, @Nullable T now) {
+        indexes.forEach((index, buckets) -> reindex(index, buckets, key, before, now));
+        try {
+            lookups.update(key, before, now);
+        } catch (RuntimeException | Error e) {
+            fault("Cannot index", key, e);
         }
     }
 

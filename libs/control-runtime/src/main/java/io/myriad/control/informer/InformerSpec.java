@@ -16,7 +16,7 @@ import io.myriad.control.client.Selection;
  * @param indexes the indexes to maintain
  */
 public record InformerSpec<T>(GroupVersionResource resource, String namespace, Selection selection,
-        Extractor<T> extractor, List<Index<T>> indexes) {
+        Extractor<T> extractor, List<InformerIndex<T>> indexes) {
     public InformerSpec {
         indexes = List.copyOf(indexes);
     }
@@ -35,7 +35,7 @@ public record InformerSpec<T>(GroupVersionResource resource, String namespace, S
     }
 
     @SafeVarargs
-    public final InformerSpec<T> indexed(Index<T>... newIndexes) {
+    public final InformerSpec<T> indexed(InformerIndex<T>... newIndexes) {
         return new InformerSpec<>(resource, namespace, selection, extractor, List.of(newIndexes));
     }
 }
