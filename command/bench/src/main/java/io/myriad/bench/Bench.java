@@ -99,6 +99,7 @@ public final class Bench {
         RolloutResult result = new RolloutLoad(target, settings, progress).run();
         if (settings.has(Settings.RESULT)) {
             result.write(settings.file(Settings.RESULT));
+            progress.line(result.report().table());
         }
         return result.report();
     }

@@ -1,12 +1,15 @@
 package io.myriad.bench;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
+import io.myriad.api.StatusException;
+import io.myriad.control.client.TransportException;
 import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 
 /** Runs the same load against two servers in alternating rounds, so that both see the same machine conditions. */
 final class Comparison {
@@ -38,25 +41,46 @@ final class Comparison {
     Report run(Target myriad, Target upstream) throws IOException, InterruptedException {
         Side ours = new Side("Myriad", myriad);
         Side theirs = new Side("kube-apiserver", upstream);
-        Workspace stored = myriad.workspace();
+        if (settings.loads().equals(List.of(Load.CUSTOM))) {
+            measureCustomResources(ours, theirs);
+        } else {
+            fillAndMeasure(ours, theirs);
+        }
+        return new Report(myriad.server().toString(), Stream.of(Load.values())
+                .flatMap(load -> Report.compared(load, ours.medians(load), theirs.medians(load)).stream()).toList());
+    }
+
+    private void fillAndMeasure(Side ours, Side theirs) throws IOException, InterruptedException {
+        Workspace stored = ours.target.workspace();
         try {
             fill(ours, stored);
-            fill(theirs, upstream.workspace()); // no cleanup: the server is deleted with its data
+            fill(theirs, theirs.target.workspace()); // no cleanup: the server is deleted with its data
             measure(ours, theirs);
         } finally {
             if (!settings.isSet(Settings.KEEP)) {
                 stored.close();
             }
         }
-        List<Report.Row> rows = new ArrayList<>();
-        for (Load load : Load.values()) {
-            List<Figure> peers = theirs.medians(load);
-            for (Figure figure : ours.medians(load)) {
-                rows.add(new Report.Row(load, figure,
-                        peers.stream().filter(peer -> peer.name().equals(figure.name())).toList()));
+    }
+
+    /** This load creates its own objects, and is long enough to need no warm-up. */
+    private void measureCustomResources(Side ours, Side theirs) throws IOException, InterruptedException {
+        int rounds = settings.count(LoadOption.ROUNDS);
+        for (int round = 1; round <= rounds; round++) {
+            for (Side side : round % 2 == 1 ? List.of(ours, theirs) : List.of(theirs, ours)) {
+                boolean deletedWithItsData = side.equals(theirs) || settings.isSet(Settings.KEEP);
+                Settings own = settings.of(Load.CUSTOM).with(Settings.KEEP, round == rounds && deletedWithItsData);
+                List<Figure> figures;
+                try {
+                    figures = progress.step(side.name + ": custom, round " + round + " of " + rounds,
+                            step -> LoadGenerator.of(Load.CUSTOM).run(side.target, own, step));
+                } catch (UserError | StatusException | TransportException e) {
+                    figures = List.of(Figure.failure("the load", e));
+                }
+                progress.line(Report.of("", Load.CUSTOM, figures).table());
+                side.add(Load.CUSTOM, figures);
             }
         }
-        return new Report(myriad.server().toString(), rows);
     }
 
     private void fill(Side side, Workspace workspace) throws IOException, InterruptedException {

@@ -12,7 +12,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.terminal.Progress;
 
 /** Creates objects as fast as the server accepts them. */
-final class FillLoad implements LoadGenerator {
+public final class FillLoad implements LoadGenerator {
     static final int WRITES_AT_A_TIME = 64;
     private static final int PROGRESS_INTERVAL = 500;
 
@@ -35,7 +35,7 @@ final class FillLoad implements LoadGenerator {
     }
 
     /** Creates all objects in the given workspace. */
-    static List<Figure> fill(Workspace workspace, Target target, Settings settings, Progress.Step step)
+    public static List<Figure> fill(Workspace workspace, Target target, Settings settings, Progress.Step step)
             throws InterruptedException {
         StoredObjects objects = workspace.objects();
         int apps = settings.count(LoadOption.APPS);

@@ -1,53 +1,58 @@
 package io.myriad.bench;
 
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
+import io.myriad.control.client.ApiObject;
+import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.Resources;
+import io.myriad.control.client.Selection;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
 
-/**
- * Runs {@code kubectl get pods --all-namespaces} repeatedly and sequentially. Most of the time is spent in kubectl
- * itself.
- */
-final class KubectlLoad implements LoadGenerator {
-    private static final String NAME = "get pods";
+/** Runs commands of kubectl one after the other. Their times include kubectl's own, which dominates large lists. */
+final class KubectlLoad {
+    private KubectlLoad() {}
 
-    @Override
-    public List<Figure> run(Target target, Settings settings, Progress.Step step)
+    static List<Figure> getPods(Target target, Settings settings, Progress.Step step)
             throws IOException, InterruptedException {
-        int lists = settings.count(LoadOption.LISTS);
-        Optional<ServerUsage> before = target.usage();
-        Latencies latencies = new Latencies();
-        for (int i = 1; i <= lists; i++) {
-            step.detail(i + " of " + lists);
-            long start = System.nanoTime();
-            getPods(settings.file(Settings.KUBECTL), target.kubeconfig());
-            latencies.add(System.nanoTime() - start);
-        }
-        List<Figure> figures = new ArrayList<>(latencies.figures(NAME, null));
-        ServerUsage.processorTime(NAME, before, target.usage(), lists).ifPresent(figures::add);
-        return figures;
+        return run("get pods",
+                Collections.nCopies(settings.count(LoadOption.LISTS), List.of("get", "pods", "--all-namespaces")),
+                target, settings, step);
     }
 
-    private static void getPods(Path kubectl, List<Path> kubeconfig) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(kubectl.toString(), "get", "pods", "--all-namespaces").inheritIO()
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().put("KUBECONFIG",
-                kubeconfig.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
-        Process process = builder.start();
-        try {
-            int exitCode = process.waitFor();
-            if (exitCode != 0) {
-                throw new UserError(kubectl + " exited with code " + exitCode);
-            }
-        } finally {
-            process.destroy();
+    /** Describes another node each time, as long as the cluster has one. */
+    static List<Figure> describeNodes(Target target, Settings settings, Progress.Step step)
+            throws IOException, InterruptedException {
+        int count = settings.count(LoadOption.LISTS);
+        List<ApiObject> nodes = target.client().list(ApiPath.of(Resources.NODES), Selection.METADATA, count, "")
+                .items();
+        if (nodes.isEmpty()) {
+            throw new UserError("the cluster has no nodes. To store some with pods: myriad bench fill --keep");
         }
+        return run("describe node",
+                IntStream.range(0, count).mapToObj(i -> List.of("describe", "node", nodes.get(i % nodes.size()).name()))
+                        .toList(),
+                target, settings, step);
+    }
+
+    private static List<Figure> run(String name, List<List<String>> commands, Target target, Settings settings,
+            Progress.Step step) throws IOException, InterruptedException {
+        Kubectl kubectl = new Kubectl(settings.file(Settings.KUBECTL), target);
+        Optional<ServerUsage> before = target.usage();
+        Latencies latencies = new Latencies();
+        for (List<String> command : commands) {
+            step.detail((latencies.count() + 1) + " of " + commands.size());
+            long start = System.nanoTime();
+            kubectl.run(command.toArray(String[]::new));
+            latencies.add(System.nanoTime() - start);
+        }
+        List<Figure> figures = new ArrayList<>(latencies.figures(name, null));
+        ServerUsage.processorTime(name, before, target.usage(), commands.size()).ifPresent(figures::add);
+        return figures;
     }
 }

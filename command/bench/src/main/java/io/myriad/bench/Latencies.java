@@ -8,29 +8,29 @@ import org.HdrHistogram.Recorder;
 import org.jspecify.annotations.Nullable;
 
 /** A latency histogram of constant size. Thread-safe. */
-final class Latencies {
+public final class Latencies {
     private static final int DIGITS = 3;
     private static final long MAX_MICROS = TimeUnit.HOURS.toMicros(2);
 
     private final Recorder micros = new Recorder(MAX_MICROS, DIGITS);
     private Histogram measured = new Histogram(MAX_MICROS, DIGITS);
 
-    void add(long nanos) {
+    public void add(long nanos) {
         micros.recordValue(Math.clamp(TimeUnit.NANOSECONDS.toMicros(nanos), 0, MAX_MICROS));
     }
 
     /** Discards the samples so far, at the end of the warm-up. */
-    synchronized void reset() {
+    public synchronized void reset() {
         micros.reset();
         measured = new Histogram(MAX_MICROS, DIGITS);
     }
 
-    synchronized long count() {
+    public synchronized long count() {
         return all().getTotalCount();
     }
 
     /** Returns the latency at a percentile, in milliseconds. */
-    synchronized double millis(double percentile) {
+    public synchronized double millis(double percentile) {
         return all().getValueAtPercentile(percentile) / 1e3;
     }
 

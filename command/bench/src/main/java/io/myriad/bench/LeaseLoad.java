@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -35,17 +37,12 @@ final class LeaseLoad implements LoadGenerator {
         try (Workspace workspace = target.workspace();
                 ApiClient client = target.connect(settings.count(LoadOption.CONNECTIONS));
                 renewals) {
-            BlockingQueue<ApiObject> idle = create(count, workspace, client);
+            Leases leases = Leases.create(count, workspace, client);
             Optional<ServerUsage> before = target.usage();
             achieved = OpenLoop.inRealTime().run(settings.get(LoadOption.RATE), settings.get(LoadOption.DURATION),
                     renewals.latencies()::reset, (number, dueNanos) -> {
-                        ApiObject lease = idle.poll(ANSWER_LIMIT_SECONDS, TimeUnit.SECONDS);
-                        if (lease == null) {
-                            throw new UserError("no renewal was answered within " + ANSWER_LIMIT_SECONDS + " s");
-                        }
                         sent.increment();
-                        renewals.send(dueNanos, () -> workspace.replace(client, Resources.LEASES, renewed(lease))
-                                .thenAccept(answer -> idle.add(answer.object())));
+                        renewals.send(dueNanos, leases.nextRenewal());
                     });
             processorTime = ServerUsage.processorTime("renewal", before, target.usage(), sent.sum());
         }
@@ -55,22 +52,32 @@ final class LeaseLoad implements LoadGenerator {
         return figures;
     }
 
-    private static ObjectNode renewed(ApiObject lease) {
-        ObjectNode renewed = lease.copy();
-        renewed.withObject("spec").put("renewTime", Timestamps.formatMicro(Instant.now()));
-        return renewed;
-    }
-
-    private static BlockingQueue<ApiObject> create(int count, Workspace workspace, ApiClient client)
-            throws InterruptedException {
-        BlockingQueue<ApiObject> created = new LinkedBlockingQueue<>();
-        try (Requests creations = new Requests(FillLoad.WRITES_AT_A_TIME)) {
-            for (int i = 0; i < count; i++) {
-                int number = i;
-                creations.send(() -> workspace.create(client, Resources.LEASES, workspace.objects().lease(number))
-                        .thenAccept(answer -> created.add(answer.object())));
+    /** The Leases of a load. {@code idle} has those that are not being renewed, as the server last returned them. */
+    record Leases(Workspace workspace, ApiClient client, BlockingQueue<ApiObject> idle) {
+        static Leases create(int count, Workspace workspace, ApiClient client) throws InterruptedException {
+            BlockingQueue<ApiObject> created = new LinkedBlockingQueue<>();
+            try (Requests creations = new Requests(FillLoad.WRITES_AT_A_TIME)) {
+                for (int i = 0; i < count; i++) {
+                    int number = i;
+                    creations.send(() -> workspace.create(client, Resources.LEASES, workspace.objects().lease(number))
+                            .thenAccept(answer -> created.add(answer.object())));
+                }
             }
+            return new Leases(workspace, client, created);
         }
-        return created;
+
+        /** Waits for an idle Lease, and returns the request that renews it. */
+        Supplier<CompletableFuture<?>> nextRenewal() throws InterruptedException {
+            ApiObject lease = idle.poll(ANSWER_LIMIT_SECONDS, TimeUnit.SECONDS);
+            if (lease == null) {
+                throw new UserError("no renewal was answered within " + ANSWER_LIMIT_SECONDS + " s");
+            }
+            return () -> {
+                ObjectNode renewed = lease.copy();
+                renewed.withObject("spec").put("renewTime", Timestamps.formatMicro(Instant.now()));
+                return workspace.replace(client, Resources.LEASES, renewed)
+                        .thenAccept(answer -> idle.add(answer.object()));
+            };
+        }
     }
 }

@@ -15,17 +15,19 @@ public enum LoadOption {
     LEASES(0, 100_000, "number of leases to create"),
     EVENTS(0, 1_000_000, "number of events to create"),
     CONFIGMAPS(0, 1_000_000, "number of ConfigMaps to create"),
+    OBJECTS(1, 10_000_000, "number of custom resources to create"),
     PADDING(0, 1 << 20, "bytes of padding in each pod and ConfigMap"),
     DEPLOYMENTS(1, 10_000, "number of Deployments to create"),
     REPLICAS(1, 100_000, "number of pods of each Deployment"),
-    LISTS(1, 10_000, "number of list requests in each format"),
+    LISTS(1, 10_000, "number of list requests in each format, or of runs of kubectl"),
     ROUNDS(1, 1_000, "number of rounds of all loads"),
     RATE(1, 20_000, "operations per second"),
     WATCHES(1, 20_000, "number of concurrent watches"),
     CONNECTIONS(1, 1_000, "number of connections to the API server"),
     DURATION(1, Duration.ofHours(24).toMillis(), "duration of the measurement, such as 30s"),
-    TIMEOUT(1, Duration.ofHours(24).toMillis(), "time limit for all pods to become ready, and again for the update"),
-    SETTLE(1, Duration.ofHours(24).toMillis(), "time limit for the number of Events to stop growing");
+    TIMEOUT(1, Duration.ofHours(24).toMillis(), "time limit for each phase, such as for all pods to become ready"),
+    SETTLE(1, Duration.ofHours(24).toMillis(), "time limit for the number of Events to stop growing"),
+    COMPACTION(1, Duration.ofHours(24).toMillis(), "time limit for compacting and defragmenting a local store");
 
     private final long min;
     private final long max;
@@ -70,7 +72,9 @@ public enum LoadOption {
                         : "a number from " + min + " to " + max)));
     }
 
-    private boolean isDuration() { return this == DURATION || this == TIMEOUT || this == SETTLE; }
+    private boolean isDuration() {
+        return this == DURATION || this == TIMEOUT || this == SETTLE || this == COMPACTION;
+    }
 
     private static Optional<Long> number(String text) {
         return text.matches("[0-9]{1,9}") ? Optional.of(Long.parseLong(text)) : Optional.empty();

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  * An open-loop load: starts operations at a constant rate, whether or not earlier ones have completed. Each gets its
  * scheduled start time, so latencies include the delay behind a stalled server (no coordinated omission).
  */
-final class OpenLoop {
+public final class OpenLoop {
     /** The length of the unmeasured warm-up, as a fraction of the measured duration. */
     private static final double WARM_UP_SHARE = 0.25;
 
@@ -22,12 +22,12 @@ final class OpenLoop {
     }
 
     /** Returns an instance that uses the system clock. */
-    static OpenLoop inRealTime() {
+    public static OpenLoop inRealTime() {
         return new OpenLoop(System::nanoTime, LockSupport::parkNanos);
     }
 
     /** The operation to repeat. */
-    interface Operation {
+    public interface Operation {
         /** Starts the operation. May block if too many are in flight. */
         void start(int number, long dueNanos) throws InterruptedException;
     }
@@ -38,7 +38,7 @@ final class OpenLoop {
      * @param warm called once, when the warm-up ends
      * @return the number of operations started per second after the warm-up
      */
-    double run(long ratePerSecond, long millis, Runnable warm, Operation operation) throws InterruptedException {
+    public double run(long ratePerSecond, long millis, Runnable warm, Operation operation) throws InterruptedException {
         long count = Math.max(1, ratePerSecond * millis / 1_000);
         long warmUp = (long) (count * WARM_UP_SHARE);
         long start = nanoTime.getAsLong();

@@ -17,7 +17,7 @@ import io.myriad.terminal.TextTable;
  * @param details further fields of the JSON format
  */
 public record Report(String server, List<Row> rows, Map<String, Object> details) {
-    Report(String server, List<Row> rows) {
+    public Report(String server, List<Row> rows) {
         this(server, rows, Map.of());
     }
 
@@ -32,6 +32,21 @@ public record Report(String server, List<Row> rows, Map<String, Object> details)
     /** Creates a report for a single server. */
     public static Report of(String server, Load load, List<Figure> figures) {
         return new Report(server, figures.stream().map(figure -> new Row(load, figure, List.of())).toList());
+    }
+
+    /** Pairs the results of two servers. A failure that only the other server has gets a row too. */
+    public static List<Row> compared(Load load, List<Figure> ours, List<Figure> theirs) {
+        List<Figure> figures = new ArrayList<>(ours);
+        for (Figure figure : theirs) {
+            if (figure.unit() == Figure.Unit.FAILURES && namesakes(figure, ours).isEmpty()) {
+                figures.add(Figure.of(figure.name(), 0, figure.unit()));
+            }
+        }
+        return figures.stream().map(figure -> new Row(load, figure, namesakes(figure, theirs))).toList();
+    }
+
+    private static List<Figure> namesakes(Figure figure, List<Figure> others) {
+        return others.stream().filter(other -> other.name().equals(figure.name())).toList();
     }
 
     public Report withDetails(Map<String, Object> fields) {

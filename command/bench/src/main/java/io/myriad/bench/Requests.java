@@ -63,7 +63,7 @@ public final class Requests implements AutoCloseable {
     }
 
     /** Returns the latencies, and the number of failed requests if there are any. */
-    List<Figure> figures(String what, ServiceLevel level) {
+    List<Figure> figures(String what, @Nullable ServiceLevel level) {
         if (latencies.count() == 0) {
             throw new UserError(what + " failed: " + reason());
         }
@@ -83,10 +83,7 @@ public final class Requests implements AutoCloseable {
 
     private String reason() {
         Throwable cause = failure;
-        while (cause != null && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause == null ? "no answer" : String.valueOf(cause.getMessage());
+        return cause == null ? "no answer" : Figure.reason(cause);
     }
 
     /** Waits for all responses. */

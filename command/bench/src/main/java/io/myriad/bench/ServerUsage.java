@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param openFiles its number of open file descriptors
  * @param storageBytes the size of its store on disk
  */
-record ServerUsage(double cpuSeconds, double residentBytes, double openFiles, double storageBytes) {
+public record ServerUsage(double cpuSeconds, double residentBytes, double openFiles, double storageBytes) {
     /** Parses the Prometheus text format. Returns empty if CPU time or memory is missing. */
     static Optional<ServerUsage> parse(String metrics) {
         ServerUsage usage = new ServerUsage(sum(metrics, "process_cpu_seconds_total"),
@@ -22,7 +22,7 @@ record ServerUsage(double cpuSeconds, double residentBytes, double openFiles, do
     }
 
     /** Returns the sum of a metric over all label values. */
-    private static double sum(String metrics, String name) {
+    public static double sum(String metrics, String name) {
         return metrics.lines()
                 .filter(line -> line.startsWith(name) && (line.charAt(name.length()) == ' ' || line.charAt(name
                         .length()) == '{'))

@@ -15,7 +15,7 @@ public final class Settings {
     public static final String KUBECONFIG = "kubeconfig";
     /** The kubeconfig file of the server to compare with. */
     public static final String PEER = "peer";
-    /** The path of kubectl, for the load of that name. */
+    /** The path of kubectl, for the loads that run it. */
     public static final String KUBECTL = "kubectl";
     /** The loads of a comparison, separated by commas; empty for all. */
     public static final String LOADS = "loads";
@@ -31,6 +31,8 @@ public final class Settings {
     public static final String SHAPE = "shape";
     /** The processes of the clusters on this machine, one per line: an API server's URL, a PID, and possibly a name. */
     public static final String PROCESSES = "processes";
+    /** The directories of the running Myriad clusters of this machine, one per line. */
+    public static final String CLUSTERS = "clusters";
     /** The file to which a rollout of a comparison writes its result, instead of printing a report. */
     public static final String RESULT = "result";
 
@@ -64,7 +66,7 @@ public final class Settings {
     }
 
     /** Returns a copy for another load, with that load's defaults for options that are not set here. */
-    Settings of(Load other) {
+    public Settings of(Load other) {
         Settings settings = new Settings(other);
         settings.others.putAll(others);
         sizes.forEach(settings.sizes::replace);
@@ -72,9 +74,16 @@ public final class Settings {
     }
 
     /** Returns a copy with another value for an option. */
-    Settings with(LoadOption option, long value) {
+    public Settings with(LoadOption option, long value) {
         Settings settings = of(load);
         settings.sizes.put(option, value);
+        return settings;
+    }
+
+    /** Returns a copy in which a switch is on or off. */
+    Settings with(String name, boolean value) {
+        Settings settings = of(load);
+        settings.others.put(name, Boolean.toString(value));
         return settings;
     }
 
@@ -90,11 +99,11 @@ public final class Settings {
         return Math.toIntExact(get(option));
     }
 
-    Path file(String name) {
+    public Path file(String name) {
         return Path.of(others.getOrDefault(name, ""));
     }
 
-    List<Path> files(String name) {
+    public List<Path> files(String name) {
         return others.getOrDefault(name, "").lines().map(Path::of).toList();
     }
 
@@ -117,7 +126,7 @@ public final class Settings {
         return others.getOrDefault(name, preset);
     }
 
-    boolean has(String name) {
+    public boolean has(String name) {
         return others.containsKey(name);
     }
 

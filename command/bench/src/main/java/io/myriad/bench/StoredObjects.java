@@ -45,7 +45,7 @@ public final class StoredObjects {
         return object("v1", "ServiceAccount", "default");
     }
 
-    String nodeName(int number) {
+    public String nodeName(int number) {
         return workspace + "-" + number;
     }
 
@@ -56,11 +56,22 @@ public final class StoredObjects {
         return node;
     }
 
+    public static String podName(int number) {
+        return "web-" + number;
+    }
+
+    /** Builds a merge patch that annotates an object with a time. */
+    public static ObjectNode stamp(long nanos) {
+        ObjectNode patch = JsonNodes.FACTORY.objectNode();
+        patch.putObject("metadata").putObject("annotations").put(Workspace.LABEL, Long.toString(nanos));
+        return patch;
+    }
+
     /**
      * Builds a pod that is already bound to a node. {@code apps} and {@code nodes} are the total counts to spread over.
      */
     ObjectNode pod(int number, int apps, int nodes, int padding) {
-        ObjectNode pod = padded(object("v1", "Pod", "web-" + number), padding);
+        ObjectNode pod = padded(object("v1", "Pod", podName(number)), padding);
         pod.withObject("metadata").withObject("labels").put("app", "web-" + number % apps);
         ObjectNode spec = podSpec.deepCopy();
         if (nodes > 0) {

@@ -57,12 +57,12 @@ public final class Target implements AutoCloseable {
     }
 
     /** Creates a client that spreads its requests over its own connections. It opens more if its watches need them. */
-    ApiClient connect(int connections) {
+    public ApiClient connect(int connections) {
         return connect(connections, connections * STREAMS_PER_CONNECTION);
     }
 
     /** @param atOnce the maximum number of concurrent requests, and of watches being established */
-    ApiClient connect(int connections, int atOnce) {
+    public ApiClient connect(int connections, int atOnce) {
         return ApiClient.create(options
                 .withConnections(connections).withRequestsMax(atOnce)
                 .withStreamsPerConnection(STREAMS_PER_CONNECTION),
@@ -70,7 +70,7 @@ public final class Target implements AutoCloseable {
     }
 
     /** Creates a client with one connection and no retries, so that each measurement covers one request. */
-    ApiClient connectWithoutRetries(Duration timeout) {
+    public ApiClient connectWithoutRetries(Duration timeout) {
         return ApiClient.create(
                 options.withConnections(1).withRetriesMax(0).withRequestTimeoutMillis(timeout.toMillis()),
                 new CompositeMeterRegistry());

@@ -32,10 +32,10 @@ import io.myriad.control.client.Selection;
 public final class Workspace implements AutoCloseable {
     public static final String LABEL = "myriad.io/bench";
     /** The resources that loads create, in deletion order. */
-    private static final List<GroupVersionResource> KINDS = List.of(Resources.DEPLOYMENTS, Resources.PODS,
-            Resources.SERVICES, Resources.POD_DISRUPTION_BUDGETS, Resources.LEASES, Resources.EVENTS,
-            Resources.CONFIG_MAPS, Resources.SECRETS, Resources.NODES, Resources.SERVICE_ACCOUNTS,
-            Resources.NAMESPACES);
+    private static final List<GroupVersionResource> KINDS = List.of(Resources.CUSTOM_RESOURCE_DEFINITIONS,
+            Resources.DEPLOYMENTS, Resources.REPLICA_SETS, Resources.PODS, Resources.SERVICES,
+            Resources.POD_DISRUPTION_BUDGETS, Resources.LEASES, Resources.EVENTS, Resources.CONFIG_MAPS,
+            Resources.SECRETS, Resources.NODES, Resources.SERVICE_ACCOUNTS, Resources.NAMESPACES);
     /** The smallest name suffix with four base-36 digits. */
     private static final int SUFFIX_MIN = 36 * 36 * 36;
     private static final int DELETIONS_AT_A_TIME = 64;

@@ -578,9 +578,14 @@ final class MyriadTest {
         assertThat(complaint("bench", "compare", "--etcd", "/none")).contains("--etcd FILE");
         assertThat(complaint("bench", "compare", "churn"))
                 .isEqualTo(
-                        "myriad: loads that can be compared: list, kubectl, node, label, lease, watch, storm; or rollout alone\n");
+                        "myriad: loads that can be compared: list, kubectl, node, label, lease, watch, storm; or custom or rollout alone\n");
         assertThat(complaint("bench", "compare", "rollout", "list")).contains("or rollout alone");
         assertThat(complaint("bench", "compare", "--separate")).contains("--separate applies only to");
+        assertThat(complaint("bench", "compare", "--objects", "5")).contains("--objects applies only to");
+        assertThat(complaint("bench", "compare", "custom", "--pods", "5")).contains("--pods does not apply");
+        assertThat(complaint("bench", "compare", "custom", "--shape", "bare")).contains("--shape applies only to");
+        assertThat(complaint("bench", "compare", "rollout", "--shape", "big"))
+                .isEqualTo("myriad: --shape: 'big' is neither bare nor production\n");
         assertThat(complaint("bench", "compare", "rollout", "--pods", "5")).contains("--pods does not apply");
         assertThat(complaint("bench", "compare", "rollout", "--timeout", "soon")).contains("is not a duration");
         assertThat(complaint("bench", "compare", "rollout", "--nodes", "90"))

@@ -85,6 +85,33 @@ class BenchTest {
     }
 
     @Test
+    void rollsOutApplicationsAndRestoresTheNodes() throws IOException, InterruptedException {
+        assertThat(bench("rollout", "--shape", "production", "--deployments", "2", "--replicas", "1", "--timeout", "2m",
+                "--settle", "1ms", "--skip-update")).contains("\"name\": \"all pods ready\"",
+                        "\"name\": \"Events dropped\"", "\"name\": \"disk space, peak\"",
+                        "\"name\": \"disk space, after compaction and defragmentation\"");
+        assertThat(cluster.kubectl().run("get", "nodes", "--output=json")).doesNotContain("bench-added", "sizeBytes");
+    }
+
+    @Test
+    void describesNodes() throws IOException, InterruptedException {
+        assertThat(bench("describe", "--lists", "1", "--kubectl", Peers.program("kubectl").toString()))
+                .contains("\"name\": \"describe node, p50\"");
+    }
+
+    @Test
+    void comparesHeartbeats() throws IOException, InterruptedException {
+        assertThat(bench("heartbeat", "--rate", "10", "--duration", "200ms"))
+                .contains("\"name\": \"log, Node status against Lease\"");
+    }
+
+    @Test
+    void givesCustomResourcesAStatusAndRemovesThem() throws IOException, InterruptedException {
+        assertThat(bench("custom", "--objects", "5")).contains("\"name\": \"all objects have a status\"");
+        assertThat(cluster.kubectl().run("get", "customresourcedefinitions")).doesNotContain("myriad-bench");
+    }
+
+    @Test
     void measuresAnIdleCluster() throws IOException, InterruptedException {
         assertThat(bench("idle", "--duration", "200ms")).contains(
                 "\"name\": \"processor time per second, all processes\"", "\"name\": \"memory, all processes\"");

@@ -47,6 +47,7 @@ public final class UpstreamServer implements AutoCloseable {
     private final Path directory;
     private final Pki pki;
     private final List<Process> processes = new ArrayList<>();
+    private String url = "";
 
     /** Creates a server, not yet started, with its files in this directory. */
     public UpstreamServer(Path directory) {
@@ -59,12 +60,23 @@ public final class UpstreamServer implements AutoCloseable {
         return pki.kubeconfig(Pki.Identity.ADMIN);
     }
 
+    /** Returns the API server's URL, once it has started. */
+    public String url() {
+        return url;
+    }
+
+    /** Returns the processes of both programs. */
+    public List<ProcessIdentity> processes() {
+        return processes.stream().flatMap(Process::descendants)
+                .flatMap(process -> ProcessIdentity.of(process.pid()).stream()).toList();
+    }
+
     /** Starts both programs and returns when the API server is ready. */
     public void start(Path etcd, Path apiserver, RandomGenerator random, InstantSource clock)
             throws IOException, InterruptedException {
         Files.createDirectories(directory);
         List<Integer> ports = Ports.free(3, random);
-        String url = "https://" + Cluster.ADDRESS + ":" + ports.get(0);
+        url = "https://" + Cluster.ADDRESS + ":" + ports.get(0);
         String client = "http://" + Cluster.ADDRESS + ":" + ports.get(1);
         String peer = "http://" + Cluster.ADDRESS + ":" + ports.get(2);
         pki.ensure(new Pki.Request(List.of(), List.of(), url, "upstream"), clock);
@@ -123,9 +135,7 @@ public final class UpstreamServer implements AutoCloseable {
     private void limitMemory() {
         try {
             while (processes.stream().anyMatch(Process::isAlive)) {
-                long mebibytes = processes.stream().flatMap(Process::descendants)
-                        .flatMap(process -> ProcessIdentity.of(process.pid()).stream())
-                        .mapToLong(process -> process.residentBytes().orElse(0)).sum() >> 20;
+                long mebibytes = processes().stream().mapToLong(process -> process.residentBytes().orElse(0)).sum() >> 20;
                 if (mebibytes > MEMORY_LIMIT_MEBIBYTES) {
                     System.err.println(
                             "myriad: stopping etcd and kube-apiserver: " + mebibytes + " MiB exceed the limit of "

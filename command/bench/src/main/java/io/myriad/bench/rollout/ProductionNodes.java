@@ -120,15 +120,20 @@ public final class ProductionNodes {
                 .withBody(PatchType.MERGE.mediaType(), JsonWriter.write(patch)).withAccept(ApiRequest.PROTOBUF)));
     }
 
-    /** Returns the size of the cluster's first Node as protobuf. */
+    /** Returns the size of the cluster's first Node. */
     static Optional<Figure> size(ApiClient client) {
         return client.list(NODES, Selection.METADATA, 1, "").items().stream().findFirst()
-                .map(node -> Figure.of("size of a Node",
-                        client.getAndDiscard(NODES.named(node.name()).text(), ApiRequest.PROTOBUF) / 1e3,
-                        Figure.Unit.KILOBYTES));
+                .map(node -> size(client, node.name()));
     }
 
-    private static void addImages(ArrayNode images, int position, int applications) {
+    /** Returns the size of a Node as protobuf. */
+    public static Figure size(ApiClient client, String node) {
+        return Figure.of("size of a Node", client.getAndDiscard(NODES.named(node).text(), ApiRequest.PROTOBUF) / 1e3,
+                Figure.Unit.KILOBYTES);
+    }
+
+    /** Adds the images of the Node at a position: those that all Nodes have, and those of some applications. */
+    public static void addImages(ArrayNode images, int position, int applications) {
         for (int i = 0; i < PLATFORM_IMAGES; i++) {
             String image = ".example.com/platform/node-agents/agent-" + i + ":v1." + i + ".0-build.20";
             addImage(images, "registry" + image, "mirror.eu-central" + image);

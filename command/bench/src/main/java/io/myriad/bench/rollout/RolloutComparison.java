@@ -41,6 +41,11 @@ public final class RolloutComparison {
         runs.add(new Run(side, RolloutResult.read(result)));
     }
 
+    /** Whether there is a run to report. Myriad's is the first. */
+    public boolean hasRuns() {
+        return !runs.isEmpty();
+    }
+
     /** Whether Myriad completed all its runs. */
     public boolean isMet() { return report().isMet(); }
 
@@ -50,20 +55,9 @@ public final class RolloutComparison {
     }
 
     private Report report() {
-        List<Figure> ours = new ArrayList<>(medians(Side.MYRIAD));
-        List<Figure> theirs = medians(Side.UPSTREAM);
-        for (Figure figure : theirs) {
-            if (!figure.isMet() && namesakes(figure, ours).isEmpty()) {
-                ours.add(Figure.of(figure.name(), 0, figure.unit()));
-            }
-        }
         return new Report(medianRun(Side.MYRIAD).server(),
-                ours.stream().map(figure -> new Report.Row(Load.ROLLOUT, figure, namesakes(figure, theirs))).toList(),
+                Report.compared(Load.ROLLOUT, medians(Side.MYRIAD), medians(Side.UPSTREAM)),
                 Map.of("runs", runs.stream().map(RolloutComparison::json).toList()));
-    }
-
-    private static List<Figure> namesakes(Figure figure, List<Figure> others) {
-        return others.stream().filter(other -> other.name().equals(figure.name())).toList();
     }
 
     private static Map<String, Object> json(Run run) {
@@ -77,10 +71,11 @@ public final class RolloutComparison {
     }
 
     /** Returns an SVG chart of the ready pods over time, in each system's run of median length. */
-    public String chart() {
+    public String chart(Shape shape) {
         return new TimeChart(List.of("Myriad", "Kubernetes with KWOK (kwokctl)"), List.of(),
                 List.of(new TimeChart.Panel(
-                        String.format(Locale.ROOT, "Ready pods in a rollout of %,d pods on %,d nodes", pods, nodes),
+                        String.format(Locale.ROOT, "Ready pods in a rollout of %,d %s on %,d nodes", pods,
+                                shape == Shape.BARE ? "pods" : "production-sized pods", nodes),
                         List.of(line(Side.MYRIAD), line(Side.UPSTREAM)))))
                 .svg();
     }

@@ -18,12 +18,13 @@ final class RolloutProgress implements InformerHandler<RolloutProgress.Status> {
     /**
      * The progress of one Deployment.
      *
+     * @param created its pods
      * @param ready its ready pods
      * @param updated its pods with the updated template
      * @param complete whether the update is complete, by the rules of {@code kubectl rollout status}
      */
-    record Status(int ready, int updated, boolean complete) {
-        static final Status NONE = new Status(0, 0, false);
+    record Status(int created, int ready, int updated, boolean complete) {
+        static final Status NONE = new Status(0, 0, 0, false);
 
         static Status of(JsonNode deployment) {
             JsonNode spec = deployment.path("spec");
@@ -33,8 +34,9 @@ final class RolloutProgress implements InformerHandler<RolloutProgress.Status> {
             boolean updating = spec.path("template").path("metadata").path("annotations").has(Workspace.LABEL)
                     && status.path("observedGeneration").asLong(0) >= generation;
             int updated = updating ? status.path("updatedReplicas").asInt(0) : 0;
-            return new Status(Math.min(replicas, status.path("readyReplicas").asInt(0)), updated,
-                    updated == replicas && status.path("replicas").asInt(0) == replicas
+            int created = status.path("replicas").asInt(0);
+            return new Status(created, Math.min(replicas, status.path("readyReplicas").asInt(0)), updated,
+                    replicas > 0 && updated == replicas && created == replicas
                             && status.path("availableReplicas").asInt(0) == replicas);
         }
     }
@@ -44,6 +46,7 @@ final class RolloutProgress implements InformerHandler<RolloutProgress.Status> {
     private final List<RolloutResult.Sample> samples = new ArrayList<>(List.of(new RolloutResult.Sample(0, 0)));
     private long startNanos;
     private double mergeUntilSeconds;
+    private int created;
     private int ready;
     private int updated;
     private int complete;
@@ -74,6 +77,7 @@ final class RolloutProgress implements InformerHandler<RolloutProgress.Status> {
 
     @Override
     public synchronized void updated(ObjectKey key, Status before, Status now) {
+        created += now.created - before.created;
         ready += now.ready - before.ready;
         updated += now.updated - before.updated;
         complete += Boolean.compare(now.complete, before.complete);
@@ -103,6 +107,10 @@ final class RolloutProgress implements InformerHandler<RolloutProgress.Status> {
             series.add(new RolloutResult.Sample(seconds(), ready));
         }
         return series;
+    }
+
+    synchronized int createdPods() {
+        return created;
     }
 
     synchronized int readyPods() {

@@ -1,8 +1,13 @@
 package io.myriad.bench.rollout;
 
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.GroupVersionResource;
+import io.myriad.bench.StoredObjects;
 import io.myriad.terminal.UserError;
 
 /** What a rollout deploys. */
@@ -18,6 +23,17 @@ public enum Shape {
     /** Returns the flag's value for this shape. */
     public String key() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    ObjectNode deployment(StoredObjects objects, int number, int replicas) {
+        return this == BARE
+                ? objects.deployment(number, replicas)
+                : new ProductionApplication(objects, number).deployment(replicas);
+    }
+
+    /** Returns the objects that are created before a Deployment. */
+    Map<GroupVersionResource, ObjectNode> dependencies(StoredObjects objects, int number) {
+        return this == BARE ? Map.of() : new ProductionApplication(objects, number).dependencies();
     }
 
     /**

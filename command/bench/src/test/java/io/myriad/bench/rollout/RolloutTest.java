@@ -30,7 +30,7 @@ final class RolloutTest {
 
     private void report(RolloutProgress progress, long millis, int ready) {
         nanos = millis * 1_000_000;
-        progress.updated(KEY, new Status(progress.readyPods(), 0, false), new Status(ready, 0, false));
+        progress.updated(KEY, new Status(0, progress.readyPods(), 0, false), new Status(0, ready, 0, false));
     }
 
     @Test
@@ -67,11 +67,16 @@ final class RolloutTest {
 
     @Test
     void anUpdateIsCompleteWhenOnlyNewAvailablePodsAreLeft() {
-        assertThat(status(new StoredObjects("bench").deployment(0, 4), 2, 4, 4)).isEqualTo(new Status(4, 0, false));
-        assertThat(status(StoredObjects.rollingUpdate(), 1, 4, 4)).isEqualTo(new Status(4, 0, false));
-        assertThat(status(StoredObjects.rollingUpdate(), 2, 5, 4)).isEqualTo(new Status(4, 4, false));
-        assertThat(status(StoredObjects.rollingUpdate(), 2, 4, 3)).isEqualTo(new Status(3, 4, false));
-        assertThat(status(StoredObjects.rollingUpdate(), 2, 4, 4)).isEqualTo(new Status(4, 4, true));
+        assertThat(status(new StoredObjects("bench").deployment(0, 4), 2, 4, 4)).isEqualTo(new Status(4, 4, 0, false));
+        assertThat(status(StoredObjects.rollingUpdate(), 1, 4, 4)).isEqualTo(new Status(4, 4, 0, false));
+        assertThat(status(StoredObjects.rollingUpdate(), 2, 5, 4)).isEqualTo(new Status(5, 4, 4, false));
+        assertThat(status(StoredObjects.rollingUpdate(), 2, 4, 3)).isEqualTo(new Status(4, 3, 4, false));
+        assertThat(status(StoredObjects.rollingUpdate(), 2, 4, 4)).isEqualTo(new Status(4, 4, 4, true));
+    }
+
+    @Test
+    void aDeploymentWithoutPodsIsNotAnUpdatedOne() {
+        assertThat(Status.of(new StoredObjects("bench").deployment(0, 0))).isEqualTo(Status.NONE);
     }
 
     @Test

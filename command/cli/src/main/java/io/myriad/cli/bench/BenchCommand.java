@@ -46,12 +46,12 @@ final class BenchCommand implements Action {
         }
         Map<String, String> settings = settings(load, arguments);
         settings.put(Settings.KUBECONFIG, kubeconfig.stream().map(Path::toString).collect(Collectors.joining("\n")));
-        if (load == Load.KUBECTL) {
+        if (load == Load.KUBECTL || load == Load.DESCRIBE) {
             settings.put(Settings.KUBECTL, program(arguments, BenchCommands.KUBECTL, session).toString());
+        } else if (load == Load.ROLLOUT) {
+            addKubectlIfAny(settings, arguments, session);
         }
-        if (load == Load.ROLLOUT || load == Load.IDLE) {
-            settings.put(Settings.PROCESSES, processes(session.clusters()));
-        }
+        addClusters(settings, session.clusters());
         try (Undo undo = new Undo()) {
             start(load, settings, session, undo);
         }
@@ -67,7 +67,7 @@ final class BenchCommand implements Action {
                 settings.put(option.key(), value);
             }
         }
-        settings.put(Settings.SHAPE, Shape.parse(arguments.matchedOptionValue(Shape.FLAG, Shape.BARE.key())).key());
+        settings.put(Settings.SHAPE, shape(arguments).key());
         settings.put(Settings.YES, Boolean.toString(Arguments.isSet(arguments, BenchCommands.YES)));
         settings.put(Settings.KEEP, Boolean.toString(Arguments.isSet(arguments, BenchCommands.KEEP)));
         settings.put(Settings.SKIP_UPDATE, Boolean.toString(Arguments.isSet(arguments, BenchCommands.SKIP_UPDATE)));
@@ -75,37 +75,58 @@ final class BenchCommand implements Action {
         return settings;
     }
 
-    /** Returns the value of {@link Settings#PROCESSES} for the clusters that are running. */
-    static String processes(Clusters clusters) throws IOException {
-        StringBuilder lines = new StringBuilder();
+    static Shape shape(ParseResult arguments) {
+        return Shape.parse(arguments.matchedOptionValue(Shape.FLAG, Shape.BARE.key()));
+    }
+
+    /** Lets a rollout measure kubectl if there is one. One that the user has named must exist. */
+    static void addKubectlIfAny(Map<String, String> settings, ParseResult arguments, Session session) {
+        Optional<Path> kubectl = arguments.hasMatchedOption(BenchCommands.KUBECTL)
+                ? Optional.of(program(arguments, BenchCommands.KUBECTL, session))
+                : findProgram(arguments, BenchCommands.KUBECTL, session);
+        kubectl.ifPresent(path -> settings.put(Settings.KUBECTL, path.toString()));
+    }
+
+    /** Adds the running clusters to {@link Settings#CLUSTERS}, and their processes to {@link Settings#PROCESSES}. */
+    static void addClusters(Map<String, String> settings, Clusters clusters) throws IOException {
         for (String name : clusters.names()) {
             try {
                 Cluster cluster = clusters.loadRunning(name).cluster();
+                settings.merge(Settings.CLUSTERS, cluster.directory().root() + "\n", String::concat);
                 for (Cluster.ProcessSpec process : cluster.processes()) {
                     cluster.directory().supervisor().process(process.name()).ifPresent(running -> cluster
-                            .apiServerUrls()
-                            .forEach(url -> lines.append(url + " " + running.pid() + " " + process.name() + "\n")));
+                            .apiServerUrls().forEach(url -> addProcess(settings, url, running, process.name())));
                 }
             } catch (UserError | IOException e) {
                 // A stopped or damaged cluster must not prevent a load on another one.
             }
         }
-        return lines.toString();
     }
 
-    /** Returns the value of {@link Settings#PROCESSES} for the cluster with this API server. */
-    static String processes(String url, List<ProcessIdentity> processes) {
-        return processes.stream().map(process -> url + " " + process.pid() + "\n").collect(Collectors.joining());
+    /** Adds upstream's programs to {@link Settings#PROCESSES}, for the cluster with this API server. */
+    static void addProcesses(Map<String, String> settings, String url, List<ProcessIdentity> processes) {
+        processes.forEach(process -> addProcess(settings, url, process, Long.toString(process.pid())));
+    }
+
+    private static void addProcess(Map<String, String> settings, String url, ProcessIdentity process, String name) {
+        settings.merge(Settings.PROCESSES, url + " " + process.pid() + " " + name + "\n", String::concat);
     }
 
     /** Locates the upstream binary that a flag is named after. */
     static Path program(ParseResult arguments, String flag, Session session) {
-        String name = flag.substring("--".length());
+        return findProgram(arguments, flag, session).orElseThrow(() -> new UserError("no program " + programName(flag)
+                + " was found. Name it with " + flag + " FILE, or build it: tests/upstream/build.sh"));
+    }
+
+    private static Optional<Path> findProgram(ParseResult arguments, String flag, Session session) {
         Path built = Path.of(session.environment().getOrDefault("MYRIAD_PEERS",
-                System.getProperty("user.home") + "/.cache/myriad-peers"), "bin", name);
-        return Arguments.file(arguments, flag).or(() -> session.findOnPath(name)).or(() -> Optional.of(built))
-                .filter(Files::isExecutable).orElseThrow(() -> new UserError("no program " + name
-                        + " was found. Name it with " + flag + " FILE, or build it: tests/upstream/build.sh"));
+                System.getProperty("user.home") + "/.cache/myriad-peers"), "bin", programName(flag));
+        return Arguments.file(arguments, flag).or(() -> session.findOnPath(programName(flag)))
+                .or(() -> Optional.of(built)).filter(Files::isExecutable);
+    }
+
+    private static String programName(String flag) {
+        return flag.substring("--".length());
     }
 
     /** Runs the load generator and waits for it to exit. */

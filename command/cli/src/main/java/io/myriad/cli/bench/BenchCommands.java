@@ -30,6 +30,8 @@ public final class BenchCommands {
     static final String ETCD = "--etcd";
     static final String KUBECTL = "--kubectl";
     static final String KUBE_APISERVER = "--kube-apiserver";
+    private static final String ROUNDS_OF_OTHERS = "; rollout: " + BenchCompareRollout.DEFAULT_ROUNDS + "; custom: "
+            + BenchCompareCommand.CUSTOM_ROUNDS;
 
     private BenchCommands() {}
 
@@ -42,9 +44,9 @@ public final class BenchCommands {
                     load.description());
             addLoadOptions(spec, load, "");
             switch (load) {
-                case FILL -> spec.addOption(flag(KEEP, "keep the objects in the cluster for later loads"));
-                case KUBECTL -> spec.addOption(program(KUBECTL));
-                case ROLLOUT -> addRolloutOptions(spec, "")
+                case FILL, CUSTOM -> spec.addOption(flag(KEEP, "keep the objects in the cluster for later loads"));
+                case KUBECTL, DESCRIBE -> spec.addOption(program(KUBECTL));
+                case ROLLOUT -> addRolloutOptions(spec, "").addOption(program(KUBECTL))
                         .addOption(flag(KEEP, "keep the Deployments in the cluster"));
                 case COMPARE -> addCompareOptions(spec);
                 default -> {
@@ -67,9 +69,9 @@ public final class BenchCommands {
 
     private static void addLoadOptions(CommandSpec spec, Load load, String prefix) {
         load.defaults().forEach((option, preset) -> spec.addOption(text(option.flag(), option.placeholder(),
-                prefix + option.description() + " ("
-                        + (preset.equals(Load.OF_EACH) ? "each load's own default" : preset)
-                        + (option == LoadOption.ROUNDS ? "; rollout: " + BenchCompareRollout.DEFAULT_ROUNDS : "")
+                (option == LoadOption.TIMEOUT ? prefix.replace(":", ", custom:") : prefix) + option.description()
+                        + " (" + (preset.equals(Load.OF_EACH) ? "each load's own default" : preset)
+                        + (option == LoadOption.ROUNDS ? ROUNDS_OF_OTHERS : "")
                         + ")")));
     }
 
@@ -81,6 +83,8 @@ public final class BenchCommands {
 
     private static void addCompareOptions(CommandSpec spec) {
         addLoadOptions(spec, Load.ROLLOUT, "rollout: ");
+        spec.addOption(text(LoadOption.OBJECTS.flag(), LoadOption.OBJECTS.placeholder(), "custom: "
+                + LoadOption.OBJECTS.description() + " (" + Load.CUSTOM.defaults().get(LoadOption.OBJECTS) + ")"));
         addRolloutOptions(spec, "rollout: ")
                 .addOption(flag(SEPARATE, "rollout: run each service of Myriad in its own process"))
                 .addOption(OptionSpec.builder(CHART).type(Path.class).paramLabel("FILE")
@@ -88,7 +92,7 @@ public final class BenchCommands {
                 .addPositional(PositionalParamSpec.builder().paramLabel("LOAD").type(List.class)
                         .auxiliaryTypes(String.class).index("0..*").arity("0..*")
                         .description("the loads to compare with kube-apiserver, such as 'list' (all except 'kubectl'); "
-                                + "or 'rollout', to compare with a whole cluster of kwokctl")
+                                + "or 'custom'; or 'rollout', to compare with a whole cluster of kwokctl")
                         .build());
         KwokCluster.PROGRAMS.forEach(name -> spec.addOption(program("--" + name)));
     }

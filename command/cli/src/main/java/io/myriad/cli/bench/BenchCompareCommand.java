@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.bench.Load;
+import io.myriad.bench.LoadOption;
 import io.myriad.bench.Settings;
 import io.myriad.bench.peer.UpstreamServer;
 import io.myriad.cli.command.Action;
@@ -29,8 +30,12 @@ import io.myriad.terminal.UserError;
  * removes both at the end. {@link BenchCompareRollout} compares whole clusters.
  */
 final class BenchCompareCommand implements Action {
+    static final String CUSTOM_ROUNDS = "1";
     /** With fewer nodes, the services' JVMs are tuned for startup time rather than throughput. */
     private static final String NODES = Integer.toString(JavaCommand.SMALL_CLUSTER_NODES + 1);
+    /** A cluster with only a store, an API server and enough nodes to count as large. */
+    private static final List<String> CLUSTER_FLAGS = List.of("--nodes", NODES, "--controllers", "0", "--schedulers",
+            "0", "--wait", "5m");
 
     private final CommandRunner myriad;
 
@@ -41,21 +46,44 @@ final class BenchCompareCommand implements Action {
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
         List<String> names = arguments.matchedPositionalValue(0, List.of());
+        boolean custom = names.equals(List.of(Load.CUSTOM.key()));
+        if (!custom && arguments.hasMatchedOption(LoadOption.OBJECTS.flag())) {
+            throw new UserError(LoadOption.OBJECTS.flag() + " applies only to: myriad bench compare custom");
+        }
         if (names.equals(List.of(Load.ROLLOUT.key()))) {
             new BenchCompareRollout(myriad, arguments, session).run();
+        } else if (custom) {
+            compareApiServers(List.of(Load.CUSTOM), customSettings(arguments), arguments, session);
         } else {
-            compareApiServers(loads(names), arguments, session);
+            List<Load> loads = loads(names);
+            rejectRolloutFlags(arguments, List.of());
+            compareApiServers(loads, BenchCommand.settings(Load.COMPARE, arguments), arguments, session);
         }
     }
 
-    private void compareApiServers(List<Load> loads, ParseResult arguments, Session session)
-            throws IOException, InterruptedException {
-        for (String flag : BenchCompareRollout.OWN_FLAGS) {
-            if (arguments.hasMatchedOption(flag)) {
-                throw new UserError(flag + " applies only to: myriad bench compare rollout");
+    private static Map<String, String> customSettings(ParseResult arguments) {
+        rejectRolloutFlags(arguments, List.of(LoadOption.TIMEOUT.flag()));
+        for (LoadOption option : Load.COMPARE.defaults().keySet()) {
+            if (option != LoadOption.ROUNDS && arguments.hasMatchedOption(option.flag())) {
+                throw new UserError(option.flag() + " does not apply to 'custom', whose size is set by --objects");
             }
         }
         Map<String, String> settings = BenchCommand.settings(Load.COMPARE, arguments);
+        settings.putAll(BenchCommand.settings(Load.CUSTOM, arguments));
+        settings.putIfAbsent(LoadOption.ROUNDS.key(), CUSTOM_ROUNDS);
+        return settings;
+    }
+
+    private static void rejectRolloutFlags(ParseResult arguments, List<String> shared) {
+        for (String flag : BenchCompareRollout.OWN_FLAGS) {
+            if (arguments.hasMatchedOption(flag) && !shared.contains(flag)) {
+                throw new UserError(flag + " applies only to: myriad bench compare rollout");
+            }
+        }
+    }
+
+    private void compareApiServers(List<Load> loads, Map<String, String> settings, ParseResult arguments,
+            Session session) throws IOException, InterruptedException {
         settings.put(Settings.LOADS, loads.stream().map(Load::name).collect(Collectors.joining(",")));
         if (loads.contains(Load.KUBECTL)) {
             settings.put(Settings.KUBECTL, BenchCommand.program(arguments, BenchCommands.KUBECTL, session).toString());
@@ -76,9 +104,16 @@ final class BenchCompareCommand implements Action {
                 return server;
             });
             settings.put(Settings.PEER, upstream.kubeconfig().toString());
-            settings.put(Settings.KUBECONFIG, cluster.isPresent()
-                    ? cluster.get().toAbsolutePath().toString()
-                    : progress.step("Starting Myriad", step -> create(directory, session, undo)).toString());
+            BenchCommand.addProcesses(settings, upstream.url(), upstream.processes());
+            if (cluster.isPresent()) {
+                settings.put(Settings.KUBECONFIG, cluster.get().toAbsolutePath().toString());
+                BenchCommand.addClusters(settings, session.clusters());
+            } else {
+                BenchCluster own = new BenchCluster(myriad, directory, session);
+                settings.put(Settings.KUBECONFIG,
+                        progress.step("Starting Myriad", step -> own.create(CLUSTER_FLAGS, undo)).toString());
+                BenchCommand.addClusters(settings, own.clusters());
+            }
             BenchCommand.start(Load.COMPARE, settings, session, undo);
         }
     }
@@ -91,16 +126,8 @@ final class BenchCompareCommand implements Action {
         if (!names.isEmpty() && loads.size() < Set.copyOf(names).size()) {
             throw new UserError("loads that can be compared: "
                     + Load.OF_API_SERVERS.stream().map(Load::key).collect(Collectors.joining(", "))
-                    + "; or rollout alone");
+                    + "; or custom or rollout alone");
         }
         return loads;
-    }
-
-    /**
-     * Creates a cluster with only a store, an API server and enough nodes to count as large. Returns its kubeconfig.
-     */
-    private Path create(Path directory, Session session, Undo undo) {
-        return new BenchCluster(myriad, directory, session)
-                .create(List.of("--nodes", NODES, "--controllers", "0", "--schedulers", "0", "--wait", "5m"), undo);
     }
 }

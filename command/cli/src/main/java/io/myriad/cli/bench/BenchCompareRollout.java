@@ -67,10 +67,17 @@ final class BenchCompareRollout {
         validate();
         Optional<Path> chart = Arguments.file(arguments, BenchCommands.CHART);
         chart.ifPresent(BenchCompareRollout::requireWritable);
-        RolloutComparison comparison = compare();
-        session.terminal().out().print(comparison.text(Arguments.output(arguments) == Arguments.OutputFormat.json));
+        RolloutComparison comparison = new RolloutComparison(pods, nodes);
+        try {
+            compare(comparison);
+        } finally {
+            if (comparison.hasRuns()) { // A cluster that fails does not cost the results of the runs before it.
+                session.terminal().out()
+                        .print(comparison.text(Arguments.output(arguments) == Arguments.OutputFormat.json));
+            }
+        }
         if (chart.isPresent()) {
-            Files.writeString(chart.get(), comparison.chart());
+            Files.writeString(chart.get(), comparison.chart(BenchCommand.shape(arguments)));
         }
         if (!comparison.isMet()) {
             throw new ProgramFailure(Bench.MISSED);
@@ -101,11 +108,11 @@ final class BenchCompareRollout {
         }
     }
 
-    private RolloutComparison compare() throws IOException, InterruptedException {
+    private void compare(RolloutComparison comparison) throws IOException, InterruptedException {
         long rounds = LoadOption.ROUNDS.parse(arguments.matchedOptionValue(LoadOption.ROUNDS.flag(), DEFAULT_ROUNDS));
         Map<String, Path> programs = new HashMap<>();
         KwokCluster.PROGRAMS.forEach(name -> programs.put(name, BenchCommand.program(arguments, "--" + name, session)));
-        RolloutComparison comparison = new RolloutComparison(pods, nodes);
+        BenchCommand.addKubectlIfAny(settings, arguments, session);
         Path root = Files.createTempDirectory("myriad-bench");
         Path result = root.resolve("result.json");
         settings.put(Settings.RESULT, result.toString());
@@ -125,7 +132,6 @@ final class BenchCompareRollout {
                 }
             }
         }
-        return comparison;
     }
 
     private void runOnMyriad(Path directory, Undo undo) throws IOException, InterruptedException {
@@ -136,7 +142,9 @@ final class BenchCompareRollout {
         }
         BenchCluster cluster = new BenchCluster(myriad, directory, session);
         Path kubeconfig = session.progress().step("Starting Myriad", step -> cluster.create(flags, undo));
-        runLoad(kubeconfig, BenchCommand.processes(cluster.clusters()), undo);
+        Map<String, String> own = new HashMap<>(settings);
+        BenchCommand.addClusters(own, cluster.clusters());
+        runLoad(kubeconfig, own, undo);
         cluster.delete();
     }
 
@@ -148,14 +156,15 @@ final class BenchCompareRollout {
             cluster.start(nodes, NODE_RESOURCES);
             return cluster.kubeconfig();
         });
-        runLoad(kubeconfig, BenchCommand.processes(cluster.url(), cluster.processes()), undo);
+        Map<String, String> own = new HashMap<>(settings);
+        BenchCommand.addProcesses(own, cluster.url(), cluster.processes());
+        runLoad(kubeconfig, own, undo);
         cluster.close();
         ClusterDirectory.delete(directory);
     }
 
-    private void runLoad(Path kubeconfig, String processes, Undo undo) throws IOException, InterruptedException {
-        settings.put(Settings.KUBECONFIG, kubeconfig.toString());
-        settings.put(Settings.PROCESSES, processes);
-        BenchCommand.start(Load.ROLLOUT, settings, session, undo);
+    private void runLoad(Path kubeconfig, Map<String, String> own, Undo undo) throws IOException, InterruptedException {
+        own.put(Settings.KUBECONFIG, kubeconfig.toString());
+        BenchCommand.start(Load.ROLLOUT, own, session, undo);
     }
 }
