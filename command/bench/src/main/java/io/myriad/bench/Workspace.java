@@ -97,12 +97,17 @@ public final class Workspace implements AutoCloseable {
 
     /** Creates an object with a load's own client. The response is not decoded. */
     public CompletableFuture<ApiResponse> create(ApiClient loaded, GroupVersionResource resource, ObjectNode object) {
-        return write(loaded, "POST", path(resource), ApiRequest.JSON, JsonWriter.write(object));
+        return loaded.sendAsync(creation(resource, object));
+    }
+
+    /** Builds the request that creates an object. */
+    public ApiRequest creation(GroupVersionResource resource, ObjectNode object) {
+        return request("POST", path(resource), ApiRequest.JSON, JsonWriter.write(object));
     }
 
     /** Updates an object with a load's own client. The response is not decoded. */
     CompletableFuture<ApiResponse> update(ApiClient loaded, GroupVersionResource resource, ObjectNode object) {
-        return write(loaded, "PUT", named(resource, object), ApiRequest.JSON, JsonWriter.write(object));
+        return loaded.sendAsync(request("PUT", named(resource, object), ApiRequest.JSON, JsonWriter.write(object)));
     }
 
     /** Updates an object of a built-in kind, encoded as protobuf. */
@@ -110,18 +115,16 @@ public final class Workspace implements AutoCloseable {
         String apiVersion = object.path("apiVersion").asString();
         String kind = object.path("kind").asString();
         ObjectType type = Objects.requireNonNull(Schema.builtin().kind(GroupVersionKind.of(apiVersion, kind)));
-        return write(loaded, "PUT", named(resource, object), ApiRequest.PROTOBUF,
-                Envelope.wrap(apiVersion, kind, ProtobufWriter.write(object, type)));
+        return loaded.sendAsync(request("PUT", named(resource, object), ApiRequest.PROTOBUF,
+                Envelope.wrap(apiVersion, kind, ProtobufWriter.write(object, type))));
     }
 
     private ApiPath named(GroupVersionResource resource, ObjectNode object) {
         return path(resource).named(object.path("metadata").path("name").asString());
     }
 
-    private static CompletableFuture<ApiResponse> write(ApiClient client, String method, ApiPath path,
-            String contentType, byte[] body) {
-        return client.sendAsync(
-                ApiRequest.of(method, path.text()).withBody(contentType, body).withAccept(ApiRequest.PROTOBUF));
+    private static ApiRequest request(String method, ApiPath path, String contentType, byte[] body) {
+        return ApiRequest.of(method, path.text()).withBody(contentType, body).withAccept(ApiRequest.PROTOBUF);
     }
 
     @Override

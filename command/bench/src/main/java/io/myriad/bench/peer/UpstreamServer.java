@@ -135,7 +135,8 @@ public final class UpstreamServer implements AutoCloseable {
     private void limitMemory() {
         try {
             while (processes.stream().anyMatch(Process::isAlive)) {
-                long mebibytes = processes().stream().mapToLong(process -> process.residentBytes().orElse(0)).sum() >> 20;
+                long mebibytes = processes().stream().mapToLong(process -> process.residentBytes().orElse(0))
+                        .sum() >> 20;
                 if (mebibytes > MEMORY_LIMIT_MEBIBYTES) {
                     System.err.println(
                             "myriad: stopping etcd and kube-apiserver: " + mebibytes + " MiB exceed the limit of "

@@ -1,5 +1,6 @@
 package io.myriad.bench.rollout;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -7,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.GroupVersionResource;
 import io.myriad.bench.Figure;
 import io.myriad.bench.Requests;
 import io.myriad.bench.Workspace;
@@ -17,6 +19,8 @@ import io.myriad.terminal.UserError;
 /** Creates the applications of a rollout on a thread of its own, because the first pods are ready before it ends. */
 final class Applications implements AutoCloseable {
     static final int AT_A_TIME = 32;
+    /** As long as the API server's own limit, because these requests compete with the pods that they cause. */
+    private static final Duration REQUEST_LIMIT = Duration.ofMinutes(1);
 
     private final ApiClient client;
     private final Workspace workspace;
@@ -61,9 +65,13 @@ final class Applications implements AutoCloseable {
         ObjectNode deployment = shape.deployment(workspace.objects(), number, replicas);
         return CompletableFuture
                 .allOf(shape.dependencies(workspace.objects(), number).entrySet().stream()
-                        .map(object -> workspace.create(client, object.getKey(), object.getValue()))
+                        .map(object -> create(object.getKey(), object.getValue()))
                         .toArray(CompletableFuture<?>[]::new))
-                .thenCompose(created -> workspace.create(client, Resources.DEPLOYMENTS, deployment));
+                .thenCompose(created -> create(Resources.DEPLOYMENTS, deployment));
+    }
+
+    private CompletableFuture<?> create(GroupVersionResource resource, ObjectNode object) {
+        return client.sendAsync(workspace.creation(resource, object).withTimeoutMillis(REQUEST_LIMIT.toMillis()));
     }
 
     /**

@@ -45,7 +45,8 @@ final class RolloutComparisonTest {
                 """);
         assertThat(JsonMapper.shared().readTree(comparison.text(true)).at("/runs/3/readyPods/1/seconds").asDouble())
                 .isEqualTo(120);
-        assertThat(comparison.chart(Shape.BARE)).contains("10,000 pods on 1,000 nodes", "\"start\">6 s<", "\"start\">120 s<");
+        assertThat(comparison.chart(Shape.BARE)).contains("10,000 pods on 1,000 nodes", "\"start\">6 s<",
+                "\"start\">120 s<");
     }
 
     @Test
