@@ -52,6 +52,8 @@ store:
 
 apiserver:
   replicas: 2
+  # How many new API servers an upgrade starts before it stops old ones: a number, or a percentage of the replicas.
+  maxSurge: 1
   service:
     type: ClusterIP
     port: 443

@@ -27,7 +27,7 @@ metadata:
 spec:
   replicas: {{ .Values.apiserver.replicas }}
   strategy:
-    rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
+    rollingUpdate: {maxUnavailable: 0, maxSurge: {{ .Values.apiserver.maxSurge | default 1 }}}
   selector:
     matchLabels: {{- include "myriad.selector" (list . "apiserver") | nindent 6 }}
   template:

@@ -89,6 +89,16 @@ final class ChartValuesTest {
     }
 
     @Test
+    void surgesOneApiServerUnlessToldOtherwise() throws IOException {
+        for (Map.Entry<String, String> surge : Map.of("", "1", "apiserver: {maxSurge: 3}", "3",
+                "apiserver: {maxSurge: 100%}", "\"100%\"").entrySet()) {
+            assertThat(render(surge.getKey()).get("Deployment myriad-apiserver").at("/spec/strategy/rollingUpdate"))
+                    .hasToString("{\"maxUnavailable\":0,\"maxSurge\":" + surge.getValue() + "}");
+        }
+        assertThatThrownBy(() -> render("apiserver: {maxSurge: 0}")).hasMessageContaining("maxSurge");
+    }
+
+    @Test
     void takesADnsNameAsTheEndpoint() throws IOException {
         Map<String, JsonNode> objects = render(
                 "apiserver: {endpoint: 'api.example.com:443', service: {annotations: {example.com/balancer: internal}}}");
