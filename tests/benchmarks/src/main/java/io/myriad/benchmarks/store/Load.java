@@ -29,8 +29,10 @@ record Load(String name, int members, Run run, int rounds) {
     static List<Load> selected(Settings settings) {
         List<Load> all = all(settings);
         List<String> names = all.stream().map(Load::name).toList();
-        if (!names.containsAll(settings.only())) {
-            throw new IllegalArgumentException("--only: the loads are " + String.join(", ", names));
+        List<String> unknown = settings.only().stream().filter(name -> !names.contains(name)).sorted().toList();
+        if (!unknown.isEmpty()) {
+            throw new IllegalArgumentException("--only: there is no load '" + unknown.getFirst() + "'; the loads are "
+                    + String.join(", ", names));
         }
         return all.stream().filter(load -> settings.only().isEmpty() || settings.only().contains(load.name())).toList();
     }

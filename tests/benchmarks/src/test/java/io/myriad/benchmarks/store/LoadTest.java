@@ -20,6 +20,6 @@ final class LoadTest {
     @Test
     void rejectsAnUnknownLoad() {
         assertThatIllegalArgumentException().isThrownBy(() -> only("put,many"))
-                .withMessageStartingWith("--only: the loads are put, ");
+                .withMessageStartingWith("--only: there is no load 'many'; the loads are put, ");
     }
 }
