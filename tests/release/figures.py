@@ -25,6 +25,13 @@ REQUESTS = {
 STORE_METRICS = {"RATE": "per second", "MEGABYTES_PER_SECOND": "MB/s", "SERVER_MICROS": "server CPU per request, µs", "P50_MILLIS": "p50, ms",
                  "P99_MILLIS": "p99, ms", "MEMORY": "resident memory, MiB", "EXTRA_MEMORY": "peak memory growth, MiB",
                  "SECONDS": "seconds until reads are served"}
+SCHEDULER = {
+    "PRODUCTION EQUAL 20,000": "20,000 pods, in applications of 100 equal pods",
+    "PRODUCTION EQUAL 200,000": "200,000 such pods",
+    "PRODUCTION INTERLEAVED 30,000": "30,000 such pods, whose applications take turns",
+    "PRODUCTION DISTINCT 20,000": "20,000 pods, of which no two are equal",
+}
+NO_RUN = "There is no recorded run."
 
 
 Figures = dict[str, list[Figure]]
@@ -78,23 +85,66 @@ def numbers(figures: list[Figure], *keys: str) -> list[str]:
 
 def table(attempts: list[Attempt], columns: tuple[str, ...], rows: Callable[[Figures], list[str]], configuration: str) -> list[str]:
     if not attempts:
-        return ["There is no recorded run."]
-    failures = [f"**{'This run' if len(attempts) == 1 else f'Attempt {position}'} failed:** {'; '.join(failed)}."
-                for position, attempt in enumerate(attempts, 1) if (failed := attempt.outcome.failed)]
-    return [row(*columns), "|---" * len(columns) + "|", *rows(collected(attempts)),
-            "", f"Measured with {configuration}; version {tested(attempts)}, on {machines(attempts)}.", *failures]
+        return [NO_RUN]
+    return [row(*columns), "|---" * len(columns) + "|", *rows(collected(attempts)), *circumstances(attempts, configuration)]
 
 
-def rollout_rows(*keys: str) -> Callable[[Figures], list[str]]:
-    return lambda figures: [row(name.partition(": ")[2], *numbers(figure, *keys)) for name, figure in figures.items()]
+def circumstances(attempts: list[Attempt], configuration: str) -> list[str]:
+    """Returns a paragraph with the code and the machines of some attempts, and the options and failures of each."""
+    lines = ["", f"Measured with {configuration}; version {tested(attempts)}, on {machines(attempts)}."]
+    for position, attempt in enumerate(attempts, 1):
+        subject = "This run" if len(attempts) == 1 else f"Attempt {position}"
+        if options := attempt.outcome.options:
+            lines.append(f"{subject} had `{' '.join(f'{flag} {value}' for flag, value in options.items())}`.")
+        if failed := attempt.outcome.failed:
+            lines.append(f"**{subject} failed:** {'; '.join(failed)}.")
+    return lines
+
+
+def load_rows(loads: tuple[str, ...], *keys: str) -> Callable[[Figures], list[str]]:
+    """Returns a row for each figure of these loads of `myriad bench`. A number that one system does not report is left empty."""
+    def rows(figures: Figures) -> list[str]:
+        return [row(name.partition(": ")[2], *numbers(figure, *keys)) for name, figure in figures.items() if name.partition(": ")[0] in loads]
+
+    return rows
 
 
 def rollout(attempts: list[Attempt]) -> list[str]:
-    return table(attempts, ("quantity", "Myriad", "real programs with KWOK", "ratio"), rollout_rows("value", "upstream", "ratio"), ONE_PROCESS)
+    return table(attempts, ("quantity", "Myriad", "real programs with KWOK", "ratio"), load_rows(("rollout",), "value", "upstream", "ratio"),
+                 ONE_PROCESS)
 
 
-def large_rollout(attempts: list[Attempt]) -> list[str]:
-    return table(attempts, ("quantity", "Myriad"), rollout_rows("value"), ONE_PROCESS)
+def charted_rollout(attempts: list[Attempt]) -> list[str]:
+    """Only a run that has ended replaces the chart, which may otherwise show another load."""
+    drawn = attempts and not attempts[-1].outcome.failed
+    return (["![Ready pods over time, with Myriad and with the real programs](rollout.svg)", ""] if drawn else []) + rollout(attempts)
+
+
+def loads(attempts: list[Attempt], configuration: str, *names: str) -> list[str]:
+    """Returns the figures of some of a part's loads on Myriad alone."""
+    return table(attempts, ("quantity", "Myriad"), load_rows(names, "value"), configuration)
+
+
+def custom_resources(attempts: list[Attempt]) -> list[str]:
+    return table(attempts, ("quantity", "Myriad", "kube-apiserver", "ratio"), load_rows(("custom",), "value", "upstream", "ratio"),
+                 "the API server and the store in one process")
+
+
+def scheduler(attempts: list[Attempt]) -> list[str]:
+    def rows(figures: Figures) -> list[str]:
+        return [row(title, number(figures.get(name, []), "value")) for name, title in SCHEDULER.items()]
+
+    return table(attempts, ("pods", "processor time per pod"), rows, "10,000 nodes and one thread")
+
+
+def clusterloader(attempts: list[Attempt]) -> list[str]:
+    """Has a column for each attempt, because their rates may differ."""
+    def rows(figures: Figures) -> list[str]:
+        return [row(name, *(number([attempt.outcome.figures.get(name, {})], "value") for attempt in attempts), number(figure, "limit"))
+                for name, figure in figures.items()]
+
+    rates = (f"{attempt.outcome.options['--pods-per-second']} pods per second" for attempt in attempts)
+    return table(attempts, ("quantity", *rates, "objective"), rows, "separate services and nodes in Kubemark mode")
 
 
 def requests(attempts: list[Attempt]) -> list[str]:
@@ -116,14 +166,24 @@ def store(attempts: list[Attempt]) -> list[str]:
 
 
 HEADLINES = {
-    "bench-rollout": ("With all services in one process, [10,000 pods on 1,000 nodes](docs/performance/cluster.md) are ready in {}:\n"
+    "bench-rollout": ("With all services in one process, [100 applications of 50 pods](docs/performance/cluster.md) in the shape\n"
+                      "  [`production`](docs/performance/bench.md#shapes), on 1,000 nodes, are ready in {}:\n"
                       "  {} times as fast as on the real control plane with KWOK, in {} instead of {}",
                       [("rollout: all pods ready", "value"), ("rollout: all pods ready", "ratio"),
                        ("rollout: memory, all pods ready", "value"), ("rollout: memory, all pods ready", "upstream")]),
-    "bench-large": ("In one process, [500,000 pods on 50,000 nodes](docs/performance/cluster.md#50000-nodes-and-500000-pods) are ready in {}, in {}",
+    "bench-production": ("[200,000 pods of the shape `production` on 10,000 nodes](docs/performance/cluster.md#10000-nodes-and-200000-pods)\n"
+                         "  are ready in {}, with {} of processor time each, in {}",
+                         [("rollout: all pods ready", "value"), ("rollout: processor time per pod, all pods ready", "value"),
+                          ("rollout: memory, all pods ready", "value")]),
+    "bench-large": ("In one process, [500,000 bare pods on 50,000 nodes](docs/performance/cluster.md#50000-nodes-and-500000-pods)\n"
+                    "  are ready in {}, in {}",
                     [("rollout: all pods ready", "value"), ("rollout: memory, all pods ready", "value")]),
     "bench-requests": ("[A list of 50,000 pods](docs/performance/bench.md#requests) as protobuf is {} times as fast as from kube-apiserver",
                        [("list: protobuf, p50", "ratio")]),
+    "bench-custom": ("[100,000 custom resources](docs/performance/bench.md#custom-resources) are created and given a status {} times as fast\n"
+                     "  as with kube-apiserver and etcd, in {} instead of {}",
+                     [("custom: all objects have a status", "ratio"), ("custom: memory, API server and store", "value"),
+                      ("custom: memory, API server and store", "upstream")]),
     "bench-store": ("With one member, [the store](docs/performance/store.md) takes {} times as many writes per second as etcd",
                     [("put: RATE", "ratio")]),
 }
@@ -138,7 +198,9 @@ def headline(part: str, attempts: list[Attempt]) -> str:
     if not all(values) or attempts[-1].outcome.failed:
         return f"- There is no complete recorded run of {BENCHMARKS[part].title}."
     failed = f", of which {len(attempts) - len(complete)} failed" if len(complete) < len(attempts) else ""
-    return f"- {sentence.format(*values)}\n  (version {tested(attempts)}{failed})."
+    rounds = {attempt.outcome.options.get("--rounds") for attempt in complete}
+    single = ", one round" if rounds == {"1"} else ""
+    return f"- {sentence.format(*values)}\n  (version {tested(attempts)}{single}{failed})."
 
 
 def headlines(record: Record) -> list[str]:

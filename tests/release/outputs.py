@@ -1,4 +1,5 @@
 """Reads the outcome of each test suite from what it prints or writes."""
+import dataclasses
 import json
 import re
 from collections.abc import Iterable
@@ -16,12 +17,13 @@ def confirmed(outcome: Outcome, exit_code: int) -> Outcome:
     """Adds a failure if a suite names none although it ended with an error or ran nothing."""
     if outcome.failed or (exit_code == 0 and outcome.passed):
         return outcome
-    return Outcome(outcome.passed, [f"exit code {exit_code}" if exit_code else "no test ran"], outcome.figures, outcome.repeated)
+    return dataclasses.replace(outcome, failed=[f"exit code {exit_code}" if exit_code else "no test ran"])
 
 
 def combined(outcomes: list[Outcome]) -> Outcome:
     return Outcome(sum(outcome.passed for outcome in outcomes), [test for outcome in outcomes for test in outcome.failed],
-                   {name: figure for outcome in outcomes for name, figure in outcome.figures.items()})
+                   {name: figure for outcome in outcomes for name, figure in outcome.figures.items()},
+                   options={flag: value for outcome in outcomes for flag, value in outcome.options.items()})
 
 
 def rows(table: str) -> list[list[str]]:
@@ -83,3 +85,17 @@ def store_benchmark(report: str) -> Outcome:
     figures = {f"{load}: {name}": rounded(values, ("myriad", "etcd", "ratio"))
                for load, metrics in (json.loads(report) if report else {}).items() for name, values in metrics.items()}
     return Outcome(len(figures), [], figures)
+
+
+def scheduler_benchmark(log: str) -> Outcome:
+    """Reads the lines that DecisionRateTest prints."""
+    figures: dict[str, Figure] = {f"{constraints} {arrival} {pods}": {"value": float(micros), "unit": "µs"} for constraints, arrival, pods, micros
+                                  in re.findall(r"(?m)^(\w+) +(\w+) +([\d,]+) pods: +([\d.]+) us of CPU", log)}
+    return Outcome(len(figures), [], figures)
+
+
+def clusterloader(report: str) -> Outcome:
+    """Each objective counts as a test. The script's failures include the objectives that were missed or not measured."""
+    result = json.loads(report) if report else {"figures": [], "failures": []}
+    return Outcome(sum(figure["met"] for figure in result["figures"]), result["failures"],
+                   {figure["name"]: rounded(figure, ("value", "unit", "limit")) for figure in result["figures"] if figure["value"] is not None})

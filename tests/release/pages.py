@@ -9,6 +9,8 @@ from record import RECORD, Attempt, Exceptions, Record, ReleaseError, passed_whe
 BEGIN = f"<!-- Generated from {RECORD} by tests/release/run --pages. -->"
 END = "<!-- End of generated text. -->"
 HEADLINES = ("conformance-simulated", "conformance-real", "kubectl", "charts")
+TWO_PROCESSES = "the API server and the store in separate processes"
+STANDBYS = "each service in its own process, and two controllers and two schedulers"
 
 
 def verdict(attempts: list[Attempt]) -> str:
@@ -43,12 +45,23 @@ def details(record: Record, exceptions: Exceptions) -> list[str]:
 
 def generated(root: Path, record: Record, exceptions: Exceptions) -> dict[Path, str]:
     """Returns the text that each page must have."""
+    def of(part: str) -> list[Attempt]:
+        return record.get(part, [])
+
     passages = {"README.md": [table(HEADLINES, record), figures.headlines(record)],
                 "docs/compatibility.md": [details(record, exceptions)],
-                "docs/performance/cluster.md": [figures.rollout(record.get("bench-rollout", [])),
-                                                figures.large_rollout(record.get("bench-large", []))],
-                "docs/performance/bench.md": [figures.requests(record.get("bench-requests", []))],
-                "docs/performance/store.md": [figures.store(record.get("bench-store", []))]}
+                "docs/origin.md": [figures.loads(of("bench-techniques"), TWO_PROCESSES, "heartbeat"),
+                                   figures.loads(of("bench-techniques"), TWO_PROCESSES, "bookmarks"),
+                                   figures.loads(of("bench-production"), figures.ONE_PROCESS, "describe"),
+                                   figures.scheduler(of("bench-scheduler"))],
+                "docs/performance/cluster.md": [figures.charted_rollout(of("bench-rollout")),
+                                                figures.rollout(of("bench-rollout-bare")),
+                                                figures.loads(of("bench-production"), figures.ONE_PROCESS, "rollout"),
+                                                figures.loads(of("bench-production-separate"), STANDBYS, "rollout", "handover"),
+                                                figures.loads(of("bench-large"), figures.ONE_PROCESS, "rollout"),
+                                                figures.clusterloader(of("clusterloader"))],
+                "docs/performance/bench.md": [figures.requests(of("bench-requests")), figures.custom_resources(of("bench-custom"))],
+                "docs/performance/store.md": [figures.store(of("bench-store"))]}
     return {root / page: with_passages(root / page, texts) for page, texts in passages.items()}
 
 

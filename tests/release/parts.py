@@ -1,4 +1,5 @@
 """The parts of the release tests, in the order in which they run."""
+import dataclasses
 import os
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -17,6 +18,7 @@ OLDER_API_SERVERS = tuple(f"kube-apiserver@{release}" for release in OLDER_RELEA
 OLDER_REQUESTS = 5000
 CONTROL_PLANE = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl")
 REAL_NODES = (*CONTROL_PLANE, "kubelet", "kubeadm")
+KWOK = (*CONTROL_PLANE, "kwok", "kwokctl")
 
 STORE_LOADS = {
     "put": "put 256 B, 1,000 clients, 1 member",
@@ -28,6 +30,12 @@ STORE_LOADS = {
     "memory": "restart with 1,000,000 keys of 1 kB",
 }
 """The loads of tests/benchmarks/store that are recorded, with their descriptions in the manual."""
+
+PRODUCTION = ("--shape", "production", "--skip-update")
+KUBECTL = ("--kubectl", str(PEERS / "bin/kubectl"))
+ROLLOUT_LIMITS = ("--timeout", "--settle", "--compaction")
+"""The time limits of a rollout. Like `--rounds`, each can be set with a variable, such as BENCH_SETTLE."""
+CLUSTERLOADER_NODES = 2000
 
 
 def upstream(*names: str) -> tuple[str, ...]:
@@ -159,14 +167,58 @@ def junit(title: str, peers: tuple[str, ...], selection: Selection, *arguments: 
     return Part(title, peers, Inputs(paths=JUNIT + pages, tests=selection), run)
 
 
-def bench(*arguments: str) -> Callable[[Workspace], Outcome]:
-    return lambda work: read(work.run("./myriad", "bench", *arguments, "--output", "json"), outputs.bench)
+def chosen(*flags: str, **defaults: str) -> dict[str, str]:
+    """Returns the values that the variables BENCH_FLAG give to some flags, or else these defaults."""
+    values = {flag: os.environ.get(f"BENCH_{flag[2:].upper()}") or defaults.get(flag[2:], "") for flag in flags}
+    return {flag: value for flag, value in values.items() if value}
+
+
+def run_bench(work: Workspace, arguments: tuple[str, ...], options: dict[str, str], **cluster: Path) -> Outcome:
+    flags = [word for option in options.items() for word in option]
+    finished = work.run("./myriad", "bench", *arguments, *flags, "--output", "json", **cluster)
+    return dataclasses.replace(read(finished, outputs.bench), options=options)
+
+
+def compare(*arguments: str, limits: tuple[str, ...] = ()) -> Callable[[Workspace], Outcome]:
+    return lambda work: run_bench(work, ("compare", *arguments), chosen("--rounds", *limits))
 
 
 def large_rollout(work: Workspace) -> Outcome:
     with work.cluster("--nodes", "50000", "--wait", "10m") as cluster:
-        return read(work.run("./myriad", "bench", "rollout", "--deployments", "500", "--replicas", "1000", "--skip-update", "--keep",
-                             "--output", "json", **cluster), outputs.bench)
+        return run_bench(work, ("rollout", "--deployments", "500", "--replicas", "1000", "--skip-update", "--keep", *KUBECTL),
+                         chosen(*ROLLOUT_LIMITS), **cluster)
+
+
+def production_rollout(*flags: str, then: tuple[str, ...]) -> Callable[[Workspace], Outcome]:
+    """Runs a second load on the full cluster, also if the rollout has failed."""
+    def run(work: Workspace) -> Outcome:
+        with work.cluster("--nodes", "10000", "--wait", "10m", *flags) as cluster:
+            rollout = run_bench(work, ("rollout", *PRODUCTION, "--deployments", "2000", "--replicas", "100", "--keep", *KUBECTL),
+                                chosen(*ROLLOUT_LIMITS, settle="15m", compaction="10m"), **cluster)
+            return outputs.combined([rollout, run_bench(work, then, {}, **cluster)])
+
+    return run
+
+
+def techniques(work: Workspace) -> Outcome:
+    # With fewer nodes, the services' JVMs are tuned for startup time rather than throughput.
+    with work.cluster("--nodes", "201", "--separate", "--controllers", "0", "--schedulers", "0", "--wait", "5m") as cluster:
+        return outputs.combined([run_bench(work, (load,), {}, **cluster) for load in ("heartbeat", "bookmarks")])
+
+
+def scheduler_benchmark(work: Workspace) -> Outcome:
+    arguments = Selection("long", ("DecisionRateTest",)).arguments(without=[])
+    return read(work.run("./mvnw", "--batch-mode", "--no-transfer-progress", "-pl", "scheduler-service", "-am", *arguments,
+                         "-Dmaven.test.redirectTestOutputToFile=false", "test"), outputs.scheduler_benchmark)
+
+
+def clusterloader(work: Workspace) -> Outcome:
+    directory = variable("CLUSTERLOADER_DIRECTORY", "clusterloader2/ in a copy of kubernetes/perf-tests; see docs/kubemark.md")
+    rate = os.environ.get("CLUSTERLOADER_PODS_PER_SECOND") or "70"
+    finished = work.run("tests/upstream/clusterloader/run", os.path.abspath(directory), "--nodes", str(CLUSTERLOADER_NODES),
+                        "--pods-per-second", rate, "--out", work.directory, "--output", "json")
+    outcome = outputs.clusterloader(finished.output.replace(f"{work.root}/", ""))
+    return dataclasses.replace(outputs.confirmed(outcome, finished.exit_code), options={"--pods-per-second": rate})
 
 
 def store_benchmark(work: Workspace) -> Outcome:
@@ -205,11 +257,25 @@ SUITES = {
                         Selection("peers", ("ChartLifeTest",)), before=(build_node_programs,)),
 }
 BENCHMARKS = {
-    "bench-rollout": Part("10,000 pods on 1,000 nodes in one process, beside the real programs with KWOK", (*CONTROL_PLANE, "kwok", "kwokctl"),
-                          COMMAND, bench("compare", "rollout", "--skip-update", "--chart", "docs/performance/rollout.svg")),
-    "bench-large": Part("500,000 pods on 50,000 nodes in one process", (), COMMAND, large_rollout),
+    "bench-rollout": Part("100 production-sized applications of 50 pods on 1,000 nodes, beside the real programs with KWOK", KWOK, COMMAND,
+                          compare("rollout", *PRODUCTION, "--deployments", "100", "--replicas", "50", *KUBECTL,
+                                  "--chart", "docs/performance/rollout.svg", limits=ROLLOUT_LIMITS)),
+    "bench-rollout-bare": Part("10,000 bare pods on 1,000 nodes, beside the real programs with KWOK", KWOK, COMMAND,
+                               compare("rollout", "--skip-update", *KUBECTL, limits=ROLLOUT_LIMITS)),
+    "bench-production": Part("200,000 production-sized pods on 10,000 nodes in one process", ("kubectl",), COMMAND,
+                             production_rollout(then=("describe", *KUBECTL))),
+    "bench-production-separate": Part("the same with separate services and standbys, and a handover", ("kubectl",), COMMAND,
+                                      production_rollout("--controllers", "2", "--schedulers", "2", then=("handover",))),
+    "bench-large": Part("500,000 bare pods on 50,000 nodes in one process", ("kubectl",), COMMAND, large_rollout),
     "bench-requests": Part("requests and lists with 50,000 pods, beside kube-apiserver", ("etcd", "kube-apiserver", "kubectl"),
-                           COMMAND, bench("compare", "--pods", "50000", "--nodes", "5000")),
+                           COMMAND, compare("--pods", "50000", "--nodes", "5000")),
+    "bench-custom": Part("100,000 custom resources, beside kube-apiserver", ("etcd", "kube-apiserver"), COMMAND,
+                         compare("custom", limits=("--timeout",))),
+    "bench-techniques": Part("heartbeats against Leases, and watches with and without bookmarks", (), COMMAND, techniques),
+    "bench-scheduler": Part("the scheduling algorithm alone", (),
+                            Inputs(("scheduler-service",), ("scheduler-service/src/test/java/io/myriad/scheduler/core",)), scheduler_benchmark),
     "bench-store": Part("the store beside etcd", ("etcd", "benchmark"), STORE.plus("tests/benchmarks", "tests/fixtures"), store_benchmark),
+    "clusterloader": Part(f"ClusterLoader2's load test with {CLUSTERLOADER_NODES:,} nodes", ("kubectl",), COMMAND.plus(*upstream("clusterloader")),
+                          clusterloader),
 }
 PARTS = SUITES | BENCHMARKS

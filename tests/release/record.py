@@ -27,12 +27,14 @@ class Outcome:
     What the commands of a part reported. A test that was skipped or did not run counts as failed.
 
     repeated: the tests that had failed before an interruption, and passed after it
+    options: the flags of a benchmark that the environment can change, with the values that it ran with
     """
 
     passed: int
     failed: list[str] = field(default_factory=list)
     figures: dict[str, Figure] = field(default_factory=dict)
     repeated: list[str] = field(default_factory=list)
+    options: dict[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)

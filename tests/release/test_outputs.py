@@ -43,9 +43,20 @@ class OutputsTest(unittest.TestCase):
         self.assertEqual(outputs.bench(json.dumps(report)), Outcome(1, ["list: p99"], {
             "list: p50": {"value": 330.12, "unit": "ms", "upstream": 2480, "ratio": 7.51}, "list: p99": {"value": 31000, "unit": "ms"}}))
 
+    def test_scheduler_benchmark(self):
+        log = "[INFO] Running\nPRODUCTION     EQUAL        20,000 pods:   41.5 us of CPU and   3.0 kB allocated per pod\n"
+        self.assertEqual(outputs.scheduler_benchmark(log), Outcome(1, [], {"PRODUCTION EQUAL 20,000": {"value": 41.5, "unit": "µs"}}))
+
+    def test_an_objective_of_clusterloader_without_samples_has_no_figure(self):
+        report = {"figures": [{"name": "writes, p99", "value": 0.723, "unit": "s", "limit": 1, "met": True},
+                              {"name": "lists, p99", "value": None, "unit": "s", "limit": 30, "met": False}],
+                  "failures": ["lists, p99: not measured"]}
+        self.assertEqual(outputs.clusterloader(json.dumps(report)),
+                         Outcome(1, ["lists, p99: not measured"], {"writes, p99": {"value": 0.72, "unit": "s", "limit": 1}}))
+
     def test_a_suite_that_prints_nothing_fails(self):
         for reader in (outputs.conformance, outputs.kubectl, outputs.charts, outputs.envtest, outputs.comparer, outputs.what_if,
-                       outputs.go_test, outputs.bench, outputs.store_benchmark):
+                       outputs.go_test, outputs.bench, outputs.store_benchmark, outputs.scheduler_benchmark, outputs.clusterloader):
             with self.subTest(reader.__name__):
                 self.assertEqual(outputs.confirmed(reader(""), 0).failed, ["no test ran"])
 

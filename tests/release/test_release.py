@@ -1,8 +1,10 @@
 """Tests the record, the pages and dist/publish in scratch repositories, and the results in this checkout's manual."""
 import dataclasses
+import os
 import shutil
 import subprocess
 import unittest
+import unittest.mock
 
 import figures
 import pages
@@ -52,6 +54,25 @@ class ManualTest(unittest.TestCase):
         self.assertIn("| all pods ready | 3 to 26 s | 219 s | 11 to 70 |", text)
         self.assertIn("**Attempt 2 failed:** exit code 2.", text)
 
+    def test_a_part_without_a_result_shows_none_of_another(self):
+        text = "".join(pages.generated(ROOT, {"bench-rollout-bare": attempts(rollout(14.2, 15.43))}, {}).values())
+        self.assertEqual(text.count("| 14 s |"), 1)
+        self.assertIn("- There is no complete recorded run of 100 production-sized applications", text)
+        self.assertNotIn("](rollout.svg)", text)
+
+    def test_options_are_stated(self):
+        runs = attempts(dataclasses.replace(rollout(14.2, 15.43), options={"--rounds": "1", "--settle": "30s"}))
+        self.assertIn("This run had `--rounds 1 --settle 30s`.", figures.rollout(runs))
+        self.assertIn("commit abc, one round)", figures.headline("bench-rollout", runs))
+
+    def test_each_rate_of_clusterloader_has_a_column(self):
+        def at(rate, seconds, *failed):
+            return Outcome(1, list(failed), {"writes": {"value": seconds, "unit": "s", "limit": 1}}, options={"--pods-per-second": rate})
+
+        lines = figures.clusterloader(attempts(at("70", 2.5, "writes: objective missed"), at("35", 0.72)))
+        self.assertEqual(lines[:3:2], ["| quantity | 70 pods per second | 35 pods per second | objective |", "| writes | 2.5 s | 0.72 s | 1 s |"])
+        self.assertIn("**Attempt 1 failed:** writes: objective missed.", lines)
+
     def test_tests_that_passed_only_when_repeated_are_named(self):
         runs = attempts(Outcome(92, ["run_a", "run_b"]), Outcome(93, ["run_b"], repeated=["run_c"]))
         text = "\n".join(pages.table(pages.HEADLINES, {"kubectl": runs}))
@@ -93,6 +114,35 @@ class ProductTest(RepositoryTest):
         self.commit({record.EXCEPTIONS: "",
                      "tests/system-tests/src/test/java/ChartLifeTest.java": '@Tag("peers") class ChartLifeTest { @Test void runs() {} }',
                      "controller-service/src/test/java/KillTest.java": '@Tag("long") class KillTest { @Test void runs() {} }'})
+
+
+class BenchmarksTest(ProductTest):
+    """Its `myriad` logs its arguments, and reports one figure for each load except `describe`, which fails."""
+
+    def setUp(self):
+        super().setUp()
+        self.script("myriad", """#!/bin/sh
+echo "$*" >> target/calls
+[ "$1" = bench ] || exit 0
+[ "$2" != describe ] || exit 1
+echo '{"figures": [{"load": "'"$2"'", "name": "time", "value": 1, "unit": "s"}]}'
+""")
+        self.commit({})
+
+    def outcome(self, name, **variables):
+        with unittest.mock.patch.dict(os.environ, variables):
+            self.run_parts({name: dataclasses.replace(PARTS[name], peers=())})
+        return record.read(self.root)[name][-1].outcome
+
+    def test_a_later_load_that_fails_leaves_the_figures_of_the_rollout(self):
+        outcome = self.outcome("bench-production")
+        self.assertEqual((list(outcome.figures), outcome.failed), (["rollout: time"], ["exit code 1"]))
+
+    def test_variables_set_the_limits_that_a_part_has(self):
+        outcome = self.outcome("bench-production-separate", BENCH_ROUNDS="1", BENCH_SETTLE="30s", BENCH_TIMEOUT="", BENCH_COMPACTION="")
+        self.assertEqual(outcome.options, {"--settle": "30s", "--compaction": "10m"})
+        self.assertEqual(list(outcome.figures), ["rollout: time", "handover: time"])
+        self.assertIn("--settle 30s --compaction 10m --output json\nbench handover --output json\n", (self.root / "target/calls").read_text())
 
 
 class InputsTest(ProductTest):
