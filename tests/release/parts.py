@@ -208,8 +208,8 @@ def techniques(work: Workspace) -> Outcome:
 
 def scheduler_benchmark(work: Workspace) -> Outcome:
     arguments = Selection("long", ("DecisionRateTest",)).arguments(without=[])
-    return read(work.run("./mvnw", "--batch-mode", "--no-transfer-progress", "-pl", "scheduler-service", "-am", *arguments,
-                         "-Dmaven.test.redirectTestOutputToFile=false", "test"), outputs.scheduler_benchmark)
+    return read(work.run("./mvnw", "--batch-mode", "--no-transfer-progress", "-pl", "scheduler-service", "-am", *arguments, "test"),
+                outputs.scheduler_benchmark)
 
 
 def clusterloader(work: Workspace) -> Outcome:
