@@ -55,9 +55,10 @@ final class ClusterWatch {
     /** Starts the informers. The future completes when their initial lists have been passed to the loop. */
     CompletableFuture<Void> start() {
         PodReader pods = new PodReader();
+        NodeReader nodes = new NodeReader();
         follow(InformerSpec.<Pod>of(Resources.PODS, object -> pods.read(object.bytes())).select(NOT_ENDED),
                 (key, before, now) -> new Input.PodSeen(before, now));
-        follow(InformerSpec.<Node>of(Resources.NODES, object -> NodeReader.read(object.content())),
+        follow(InformerSpec.<Node>of(Resources.NODES, object -> nodes.readShared(object.content())),
                 (key, before, now) -> new Input.NodeSeen(before, now));
         follow(InformerSpec.of(Resources.NAMESPACES, object -> strings(object.tree().path("metadata").path("labels"))),
                 (key, before, now) -> new Input.NamespaceSeen(key.name(), now));

@@ -46,8 +46,12 @@ final class Candidates {
     /** Whether the list is still valid for the class. Only a sampled list expires by age or use. */
     boolean isValid(ClusterState cluster, PodClass pods, long nowMillis, int wanted) {
         return structureEpoch == cluster.structureEpoch()
-                && (imageEpoch == cluster.images.epoch() || !cluster.images.knowsAny(pods.template.images()))
-                && (complete || uses <= wanted && nowMillis - createdMillis < Limits.SAMPLE_LIFETIME_MILLIS);
+                && (imageEpoch == cluster.images.epoch() || pods.knownImages.isEmpty())
+                && (complete || uses <= wanted && !isOld(nowMillis));
+    }
+
+    boolean isOld(long nowMillis) {
+        return nowMillis - createdMillis >= Limits.SAMPLE_LIFETIME_MILLIS;
     }
 
     void add(NodeState node, PodClass pods, ClusterState cluster) {

@@ -72,7 +72,7 @@ public final class ClusterState {
         }
         boolean placed = before == null || !before.labels().equals(node.labels())
                 || !before.taints().equals(node.taints());
-        images.change(before, node);
+        images.change(state, node);
         if (placed) {
             counters.change(state, node);
         }
@@ -94,7 +94,7 @@ public final class ClusterState {
             return;
         }
         NodeState state = nodes[id];
-        images.change(state.node, null);
+        images.change(state, null);
         counters.change(state, null);
         state.setNode(null, resources);
         registered--;

@@ -1,7 +1,5 @@
 package io.myriad.scheduler.core;
 
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -10,6 +8,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.selector.LabelIndex;
 import io.myriad.scheduler.model.AffinityTerm;
 import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.PodAffinities;
@@ -20,26 +19,35 @@ import io.myriad.scheduler.model.PodTemplate;
  * share a counter.
  *
  * <p>A pod class acquires its counters when it is first scheduled. From then on each added or removed pod updates them,
- * so a node's spread and affinity counts can be read in constant time. Three things are indexed: the counters that
- * match each template (in its {@link TemplateState}), the counters to test against a new template (by namespace), and
- * the affinity terms of existing pods.
+ * so a node's spread and affinity counts can be read in constant time. Each template knows the counters that match it
+ * (in its {@link TemplateState}). Indexes find the counters for a new template, the templates for a new counter, and
+ * the affinity terms of existing pods that match a template.
  */
 final class CounterIndex {
     /** Pod classes with equal keys share a domain counter. */
     private record DomainKey(PodMatcher matcher, String topologyKey, EligibleNodes.@Nullable Rules rules,
             boolean minimum) {}
 
+    /** The affinity terms of one kind that existing pods have. */
+    private record Terms(Map<AffinityTerm, TermCounter> counters, TermIndex<TermCounter> index) {
+        Terms() {
+            this(new HashMap<>(), new TermIndex<>());
+        }
+    }
+
     private final Map<PodTemplate, TemplateState> templates = new IdentityHashMap<>();
+    private final LabelIndex<TemplateState> templatesByLabels = new LabelIndex<>();
     private final Map<String, Map<String, String>> namespaces = new HashMap<>();
     private final Map<String, Topology> topologies = new HashMap<>();
     private final Map<EligibleNodes.Rules, EligibleNodes> gates = new HashMap<>();
     private final Map<PodMatcher, PodCounter> podCounters = new HashMap<>();
-    private final Map<String, List<PodCounter>> countersByNamespace = new HashMap<>();
+    private final TermIndex<PodCounter> countersByTerm = new TermIndex<>();
     private final Map<DomainKey, DomainCounter> domainCounters = new HashMap<>();
+    private final Map<DomainCounter, DomainKey> domainKeys = new IdentityHashMap<>();
     private final Map<DomainCounter, Integer> domainUsers = new IdentityHashMap<>();
-    private final Map<AffinityTerm, TermCounter> antiAffinityTerms = new HashMap<>();
-    private final Map<AffinityTerm, TermCounter> affinityTerms = new HashMap<>();
-    private final Map<AffinityTerm, TermCounter> preferredTerms = new HashMap<>();
+    private final Terms antiAffinityTerms = new Terms();
+    private final Terms affinityTerms = new Terms();
+    private final Terms preferredTerms = new Terms();
     private final ResourceNumbers resources;
     private final Supplier<List<NodeState>> nodes;
     private long termEpoch;
@@ -61,8 +69,12 @@ final class CounterIndex {
     private TemplateState add(PodTemplate template) {
         TemplateState state = new TemplateState(template, resources);
         templates.put(template, state);
-        enlist(state, countersByNamespace.getOrDefault(template.namespace(), List.of()));
-        enlist(state, countersByNamespace.getOrDefault("", List.of()));
+        templatesByLabels.add(template.namespace(), template.labels(), state);
+        for (PodCounter counter : countersByTerm.candidates(template)) {
+            if (counter.matcher.matches(template, this::namespaceLabels)) {
+                state.countedBy.add(counter);
+            }
+        }
         PodAffinities affinities = template.affinities();
         affinities.requiredAnti()
                 .forEach(term -> state.holds.add(new TermCounter.Share(hold(antiAffinityTerms, term), 1)));
@@ -74,17 +86,10 @@ final class CounterIndex {
         return state;
     }
 
-    private void enlist(TemplateState state, List<PodCounter> counters) {
-        for (PodCounter counter : counters) {
-            if (counter.matcher.matches(state.template, this::namespaceLabels)) {
-                state.countedBy.add(counter);
-            }
-        }
-    }
-
     /** Removes a template's state if no pod or pod class uses it. */
     void dropIfUnused(TemplateState state) {
         if (state.pods == 0 && state.users == 0 && templates.remove(state.template) != null) {
+            templatesByLabels.remove(state.template.namespace(), state.template.labels(), state);
             PodAffinities affinities = state.template.affinities();
             affinities.requiredAnti().forEach(term -> unhold(antiAffinityTerms, term));
             affinities.required().forEach(term -> unhold(affinityTerms, term));
@@ -97,6 +102,12 @@ final class CounterIndex {
         return templates.size();
     }
 
+    /** Returns the number of label sets and selectors that the indexes have tested. */
+    long examined() {
+        return templatesByLabels.examined() + countersByTerm.examined() + antiAffinityTerms.index.examined()
+                + affinityTerms.index.examined() + preferredTerms.index.examined();
+    }
+
     // ---- affinity terms of existing pods
 
     /** Returns a counter that changes when the set of terms, or the namespace labels that they match, change. */
@@ -106,45 +117,43 @@ final class CounterIndex {
 
     /** Returns the required anti-affinity terms of existing pods that match this template. */
     List<TermCounter> antiAffinityTerms(PodTemplate template) {
-        return matching(template, antiAffinityTerms.values());
+        return matching(template, antiAffinityTerms);
     }
 
     /** Returns the required affinity terms of existing pods that match this template. */
     List<TermCounter> affinityTerms(PodTemplate template) {
-        return matching(template, affinityTerms.values());
+        return matching(template, affinityTerms);
     }
 
     /** Returns the preferred affinity and anti-affinity terms of existing pods that match this template. */
     List<TermCounter> preferredTerms(PodTemplate template) {
-        return matching(template, preferredTerms.values());
+        return matching(template, preferredTerms);
     }
 
-    private List<TermCounter> matching(PodTemplate template, Collection<TermCounter> counters) {
+    private List<TermCounter> matching(PodTemplate template, Terms terms) {
         Map<String, String> labels = namespaceLabels(template.namespace());
-        List<TermCounter> meant = new ArrayList<>();
-        for (TermCounter counter : counters) {
-            if (counter.term.matches(template.namespace(), labels, template.labels())) {
-                meant.add(counter);
-            }
-        }
+        List<TermCounter> meant = terms.index.candidates(template);
+        meant.removeIf(counter -> !counter.term.matches(template.namespace(), labels, template.labels()));
         return meant;
     }
 
-    private TermCounter hold(Map<AffinityTerm, TermCounter> counters, AffinityTerm term) {
-        TermCounter counter = counters.get(term);
+    private TermCounter hold(Terms terms, AffinityTerm term) {
+        TermCounter counter = terms.counters.get(term);
         if (counter == null) {
             counter = new TermCounter(term, acquireTopology(term.topologyKey()));
-            counters.put(term, counter);
+            terms.counters.put(term, counter);
+            terms.index.add(term, counter);
             termEpoch++;
         }
         counter.held(1);
         return counter;
     }
 
-    private void unhold(Map<AffinityTerm, TermCounter> counters, AffinityTerm term) {
-        TermCounter counter = counters.get(term);
+    private void unhold(Terms terms, AffinityTerm term) {
+        TermCounter counter = terms.counters.get(term);
         if (counter != null && !counter.held(-1)) {
-            counters.remove(term);
+            terms.counters.remove(term);
+            terms.index.remove(term, counter);
             release(counter.topology);
             termEpoch++;
         }
@@ -168,7 +177,7 @@ final class CounterIndex {
         for (PodCounter counter : podCounters.values()) {
             if (counter.matcher.selectsNamespaces()) {
                 counter.clear();
-                for (TemplateState state : templates.values()) {
+                for (TemplateState state : candidates(counter.matcher)) {
                     state.countedBy.remove(counter);
                     count(counter, state);
                 }
@@ -183,13 +192,23 @@ final class CounterIndex {
         if (counter == null) {
             counter = new PodCounter(matcher);
             podCounters.put(matcher, counter);
-            countersByNamespace.computeIfAbsent(matcher.onlyNamespace(), namespace -> new ArrayList<>()).add(counter);
-            for (TemplateState state : templates.values()) {
+            countersByTerm.add(matcher.indexedTerm(), counter);
+            for (TemplateState state : candidates(counter.matcher)) {
                 count(counter, state);
             }
         }
         counter.used(1);
         return counter;
+    }
+
+    /** Returns the templates that a matcher may match, whatever the labels of their namespaces are. */
+    private List<TemplateState> candidates(PodMatcher matcher) {
+        AffinityTerm term = matcher.indexedTerm();
+        return term.namespaceSelector().isNothing()
+                ? term.namespaces().stream()
+                        .flatMap(namespace -> templatesByLabels.selectedBy(namespace, term.selector()).stream())
+                        .toList()
+                : templatesByLabels.selectedBy(term.selector());
     }
 
     private void count(PodCounter counter, TemplateState state) {
@@ -202,13 +221,8 @@ final class CounterIndex {
     void release(PodCounter counter) {
         if (!counter.used(-1)) {
             podCounters.remove(counter.matcher);
-            String namespace = counter.matcher.onlyNamespace();
-            List<PodCounter> others = countersByNamespace.getOrDefault(namespace, List.of());
-            others.remove(counter);
-            if (others.isEmpty()) {
-                countersByNamespace.remove(namespace);
-            }
-            for (TemplateState state : templates.values()) {
+            countersByTerm.remove(counter.matcher.indexedTerm(), counter);
+            for (TemplateState state : candidates(counter.matcher)) {
                 state.countedBy.remove(counter);
             }
         }
@@ -227,11 +241,14 @@ final class CounterIndex {
         if (counter == null) {
             EligibleNodes gate = rules == null ? null : acquireGate(rules);
             counter = new DomainCounter(acquireTopology(topologyKey), gate, minimum);
-            for (NodeState node : nodes.get()) {
-                counter.join(node.id, 1);
+            if (minimum) {
+                for (NodeState node : nodes.get()) {
+                    counter.join(node.id, 1);
+                }
             }
             acquire(matcher).attach(counter);
             domainCounters.put(key, counter);
+            domainKeys.put(counter, key);
         }
         domainUsers.merge(counter, 1, Integer::sum);
         return counter;
@@ -240,7 +257,7 @@ final class CounterIndex {
     void release(PodMatcher matcher, DomainCounter counter) {
         if (domainUsers.merge(counter, -1, Integer::sum) == 0) {
             domainUsers.remove(counter);
-            domainCounters.values().remove(counter);
+            domainCounters.remove(domainKeys.remove(counter));
             PodCounter pods = podCounters.get(matcher);
             if (pods != null) {
                 pods.detach(counter);

@@ -17,7 +17,7 @@ final class DomainCounter {
     final Topology topology;
     private final @Nullable EligibleNodes gate;
     private final boolean minimum;
-    private int[] counts;
+    private final DomainSums counts = new DomainSums();
     private int[] gateNodes = new int[0];
     private int[] domainsByCount = new int[4];
     private int domains;
@@ -28,13 +28,15 @@ final class DomainCounter {
         this.topology = topology;
         this.gate = gate;
         this.minimum = minimum;
-        this.counts = new int[topology.bound()];
     }
 
     /** Returns the number of pods in the node's domain, or 0 if the node has no domain. */
     int inDomainOf(int node) {
-        int domain = topology.domainOf(node);
-        return domain >= 0 && domain < counts.length ? counts[domain] : 0;
+        return count(topology.domainOf(node));
+    }
+
+    private int count(int domain) {
+        return (int) counts.get(domain);
     }
 
     /** Returns the number of pods in all domains. */
@@ -58,8 +60,8 @@ final class DomainCounter {
             return;
         }
         reach(domain);
-        int before = counts[domain];
-        counts[domain] = before + delta;
+        int before = count(domain);
+        counts.add(domain, delta);
         total += delta;
         if (minimum && gateNodes[domain] > 0) {
             move(before, -1);
@@ -79,11 +81,11 @@ final class DomainCounter {
         gateNodes[domain] = before + sign;
         if (before == 0) {
             domains++;
-            move(counts[domain], 1);
+            move(count(domain), 1);
             settle();
         } else if (before + sign == 0) {
             domains--;
-            move(counts[domain], -1);
+            move(count(domain), -1);
             settle();
         }
     }
@@ -105,11 +107,8 @@ final class DomainCounter {
     }
 
     private void reach(int domain) {
-        if (domain >= counts.length) {
-            counts = Arrays.copyOf(counts, Math.max(domain + 1, topology.bound()));
-        }
         if (minimum && domain >= gateNodes.length) {
-            gateNodes = Arrays.copyOf(gateNodes, counts.length);
+            gateNodes = Arrays.copyOf(gateNodes, Math.max(domain + 1, topology.bound()));
         }
     }
 

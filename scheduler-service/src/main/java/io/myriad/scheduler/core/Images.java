@@ -1,9 +1,11 @@
 package io.myriad.scheduler.core;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -12,11 +14,14 @@ import io.myriad.scheduler.model.Node;
 
 /** Tracks the container images on nodes, for the ImageLocality score. */
 final class Images {
-    private static final class Image {
+    /** An image name that some node has. */
+    static final class Image {
+        final int id;
         final long sizeBytes;
         int nodes;
 
-        Image(long sizeBytes) {
+        Image(int id, long sizeBytes) {
+            this.id = id;
             this.sizeBytes = sizeBytes;
         }
     }
@@ -25,6 +30,7 @@ final class Images {
     private static final long MAX_BYTES_PER_CONTAINER = 1000L * 1024 * 1024;
 
     private final Map<String, Image> images = new HashMap<>();
+    private int nextId;
     private long epoch;
 
     /** Returns a counter that changes whenever an image score may change. */
@@ -32,20 +38,14 @@ final class Images {
         return epoch;
     }
 
-    /** Whether any node has one of these images. */
-    boolean knowsAny(List<String> names) {
-        if (images.isEmpty()) {
-            return false;
-        }
-        for (String name : names) {
-            if (images.containsKey(name)) {
-                return true;
-            }
-        }
-        return false;
+    /** Returns those of the named images that some node has. The result is valid until the epoch changes. */
+    List<Image> known(List<String> names) {
+        return names.stream().map(images::get).filter(Objects::nonNull).toList();
     }
 
-    void change(@Nullable Node before, @Nullable Node after) {
+    /** Applies a change of a node, before its state has the new version. */
+    void change(NodeState state, @Nullable Node after) {
+        Node before = state.node;
         if (before != null && after != null && before.images().equals(after.images())) {
             return;
         }
@@ -57,9 +57,10 @@ final class Images {
         epoch++;
         if (after != null) {
             after.images().forEach(image -> image.names()
-                    .forEach(name -> images.computeIfAbsent(name, added -> new Image(image.sizeBytes()))));
+                    .forEach(name -> images.computeIfAbsent(name, added -> new Image(nextId++, image.sizeBytes()))));
         }
         now.forEach(name -> of(name).nodes++);
+        state.imageIds = now.stream().mapToInt(name -> of(name).id).sorted().toArray();
         old.forEach(name -> {
             if (--of(name).nodes == 0) {
                 images.remove(name);
@@ -87,27 +88,20 @@ final class Images {
     /**
      * Returns a node's ImageLocality score, 0 to 100: the size of the pod's images that it has, scaled by the fraction
      * of nodes that have each, so that pods do not crowd onto one node.
+     *
+     * @param known the pod's images that some node has
+     * @param wanted the number of all its images
      */
-    int score(Node node, List<String> wanted, int nodes) {
+    static int score(NodeState node, List<Image> known, int wanted, int nodes) {
         long sum = 0;
-        for (int i = 0; i < wanted.size(); i++) {
-            String name = wanted.get(i);
-            Image image = images.get(name);
-            if (image != null && has(node, name)) {
+        for (int i = 0; i < known.size(); i++) {
+            Image image = known.get(i);
+            if (Arrays.binarySearch(node.imageIds, image.id) >= 0) {
                 sum += (long) (image.sizeBytes * ((double) image.nodes / nodes));
             }
         }
-        long max = MAX_BYTES_PER_CONTAINER * wanted.size();
+        long max = MAX_BYTES_PER_CONTAINER * wanted;
         long bounded = Math.clamp(sum, MIN_BYTES, max);
         return (int) (NodeScorer.MAX_SCORE * (bounded - MIN_BYTES) / (max - MIN_BYTES));
-    }
-
-    private static boolean has(Node node, String name) {
-        for (Node.Image image : node.images()) {
-            if (image.names().contains(name)) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -114,7 +114,7 @@ final class IntCounts {
         return keys;
     }
 
-    private static int spread(int key) {
+    static int spread(int key) {
         int hash = key * 0x9E3779B9;
         return hash ^ hash >>> 15;
     }

@@ -27,10 +27,9 @@ final class NodeScorer {
         score += profile.weights().balance() * (pods.usesDefaultBalanceScore
                 ? balanced(pods, node)
                 : ResourceScorer.balance(pods, node, cluster.resources));
-        List<String> images = pods.template.images();
-        Node spec = node.node;
-        if (spec != null && !spec.images().isEmpty() && !images.isEmpty()) {
-            score += profile.weights().images() * cluster.images.score(spec, images, cluster.nodes());
+        if (!pods.knownImages.isEmpty()) {
+            score += profile.weights().images()
+                    * Images.score(node, pods.knownImages, pods.template.images().size(), cluster.nodes());
         }
         return score;
     }

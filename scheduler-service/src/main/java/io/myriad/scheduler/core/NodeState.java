@@ -25,6 +25,8 @@ final class NodeState {
     Node node;
     /** Incremented on every change that can affect this node's feasibility or score. */
     long version;
+    /** The sorted IDs of its image names; see {@link Images}. */
+    int[] imageIds = new int[0];
     long allocatableMilliCpu;
     long allocatableMemoryBytes;
     long usedMilliCpu;

@@ -99,6 +99,8 @@ final class PodClass {
     List<TermCounter> existingRequiredAffinity = List.of();
     /** Whether the pod matches its own required affinity terms. */
     boolean matchesOwnAffinity;
+    /** The template's images that some node has. */
+    List<Images.Image> knownImages = List.of();
     @Nullable
     Candidates candidates;
 
@@ -107,6 +109,7 @@ final class PodClass {
     private LabelSelector defaultSelector = LabelSelector.everything();
     private long defaultSelectorEpoch = -1;
     private long termEpoch = -1;
+    private long imageEpoch = -1;
 
     PodClass(PodTemplate template, ClusterState cluster, Profile profile) {
         this.template = template;
@@ -141,6 +144,10 @@ final class PodClass {
 
     /** Refreshes the state that depends on other objects. Called before every scheduling cycle. */
     void refresh() {
+        if (imageEpoch != cluster.images.epoch()) {
+            imageEpoch = cluster.images.epoch();
+            knownImages = cluster.images.known(template.images());
+        }
         if (termEpoch != cluster.counters.termEpoch()) {
             boolean hasPreferredTerms = !template.affinities().preferred().isEmpty()
                     || !template.affinities().preferredAnti().isEmpty();

@@ -48,11 +48,12 @@ record PodMatcher(List<AffinityTerm> terms, boolean skipsTerminating) {
         return terms.stream().anyMatch(AffinityTerm::selectsNamespaces);
     }
 
-    /** Returns the only namespace whose pods can match, or empty if there may be several. */
-    String onlyNamespace() {
+    /** Returns a term that matches at least the pods that all terms match, as the key in indexes. */
+    AffinityTerm indexedTerm() {
         AffinityTerm first = terms.getFirst();
-        return first.namespaceSelector().isNothing() && first.namespaces().size() == 1
-                ? first.namespaces().iterator().next()
-                : "";
+        LabelSelector all = terms.stream().anyMatch(term -> term.selector().isNothing())
+                ? LabelSelector.nothing()
+                : LabelSelector.of(terms.stream().flatMap(term -> term.selector().requirements().stream()).toList());
+        return new AffinityTerm(first.namespaces(), first.namespaceSelector(), all, "");
     }
 }

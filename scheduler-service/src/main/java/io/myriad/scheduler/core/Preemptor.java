@@ -1,7 +1,6 @@
 package io.myriad.scheduler.core;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -13,6 +12,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.scheduler.model.DisruptionBudget;
+import io.myriad.scheduler.model.DisruptionBudgets;
 import io.myriad.scheduler.model.Pod;
 
 /**
@@ -77,7 +77,7 @@ public final class Preemptor {
      * @param diagnosis why it failed
      * @param budgets all PodDisruptionBudgets
      */
-    public Outcome find(Pod pod, Diagnosis diagnosis, Collection<DisruptionBudget> budgets) {
+    public Outcome find(Pod pod, Diagnosis diagnosis, DisruptionBudgets budgets) {
         Pod.Pending pending = pod.pending();
         if (preemption == null || diagnosis.isFinal()) {
             return new Outcome(null, List.of(), "");
@@ -139,7 +139,7 @@ public final class Preemptor {
                 && other.preempted());
     }
 
-    List<Candidate> candidates(Pod pod, List<String> nodes, Collection<DisruptionBudget> budgets,
+    List<Candidate> candidates(Pod pod, List<String> nodes, DisruptionBudgets budgets,
             Map<String, Integer> reasons) {
         List<Candidate> candidates = new ArrayList<>();
         if (preemption == null || nodes.isEmpty()) {
@@ -161,7 +161,7 @@ public final class Preemptor {
     }
 
     private @Nullable Candidate trial(Pod pod, NodeState node,
-            Collection<DisruptionBudget> budgets, Map<String, Integer> reasons) {
+            DisruptionBudgets budgets, Map<String, Integer> reasons) {
         List<Pod> lower = new ArrayList<>();
         for (Pod other : node.pods) {
             if (other.priority() < pod.priority()) {
@@ -218,16 +218,14 @@ public final class Preemptor {
      * Partitions pods by whether evicting them would violate a PodDisruptionBudget. Budgets are charged in order of pod
      * importance.
      */
-    private static void sort(List<Pod> pods, Collection<DisruptionBudget> budgets, List<Pod> violating,
+    private static void sort(List<Pod> pods, DisruptionBudgets budgets, List<Pod> violating,
             List<Pod> harmless) {
         Map<DisruptionBudget, Integer> left = new IdentityHashMap<>();
         for (Pod pod : pods) {
             boolean violates = false;
             if (!pod.template().labels().isEmpty()) {
-                for (DisruptionBudget budget : budgets) {
-                    if (budget.covers(pod)) {
-                        violates |= left.merge(budget, budget.allowed() - 1, (before, first) -> before - 1) < 0;
-                    }
+                for (DisruptionBudget budget : budgets.covering(pod)) {
+                    violates |= left.merge(budget, budget.allowed() - 1, (before, first) -> before - 1) < 0;
                 }
             }
             (violates ? violating : harmless).add(pod);

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +43,8 @@ public final class SchedulingAlgorithm {
     private final Map<PodTemplate, PodClass> classes = new IdentityHashMap<>();
     /** Not a Caffeine cache: classes grow after insertion, and the one in use must never be evicted. */
     private final LinkedHashMap<PodClass, Boolean> byUse = new LinkedHashMap<>(16, 0.75f, true);
+    /** The classes whose candidates have yet to reach the lifetime of a sample, the oldest first. */
+    private final LinkedHashSet<PodClass> aging = new LinkedHashSet<>();
     private NodeState[] feasible = new NodeState[64];
     private int[] indexes = new int[64];
     private long[] spreadScores = new long[64];
@@ -199,8 +202,25 @@ public final class SchedulingAlgorithm {
         }
         drop(pods);
         Candidates fresh = new Candidates(nextStart % cluster.nodes(), cluster, nowMillis);
+        dropExpired(nowMillis);
         pods.candidates = fresh;
+        aging.add(pods);
         return fresh;
+    }
+
+    /** Frees the expired samples, whose classes may never have another pod. */
+    private void dropExpired(long nowMillis) {
+        while (!aging.isEmpty()) {
+            PodClass oldest = aging.getFirst();
+            Candidates candidates = oldest.candidates;
+            if (candidates != null && !candidates.isOld(nowMillis)) {
+                return;
+            }
+            aging.remove(oldest);
+            if (candidates != null && !candidates.complete) {
+                drop(oldest);
+            }
+        }
     }
 
     /** Collects the cached candidates that are feasible now. */
@@ -270,6 +290,7 @@ public final class SchedulingAlgorithm {
         if (pods.candidates != null) {
             keptCandidates -= pods.candidates.size;
             pods.candidates = null;
+            aging.remove(pods);
         }
     }
 

@@ -1,7 +1,5 @@
 package io.myriad.scheduler.core;
 
-import java.util.Arrays;
-
 import io.myriad.scheduler.model.AffinityTerm;
 
 /**
@@ -18,7 +16,7 @@ final class TermCounter {
 
     final AffinityTerm term;
     final Topology topology;
-    private long[] sums = new long[0];
+    private final DomainSums sums = new DomainSums();
     private int templates;
 
     TermCounter(AffinityTerm term, Topology topology) {
@@ -28,17 +26,13 @@ final class TermCounter {
 
     /** Returns the sum for the node's domain, or 0 if the node has no domain. */
     long inDomainOf(int node) {
-        int domain = topology.domainOf(node);
-        return domain >= 0 && domain < sums.length ? sums[domain] : 0;
+        return sums.get(topology.domainOf(node));
     }
 
     void add(int node, long weight) {
         int domain = topology.domainOf(node);
         if (domain >= 0 && weight != 0) {
-            if (domain >= sums.length) {
-                sums = Arrays.copyOf(sums, Math.max(domain + 1, topology.bound()));
-            }
-            sums[domain] += weight;
+            sums.add(domain, weight);
         }
     }
 

@@ -5,11 +5,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.selector.Requirement;
+import io.myriad.api.selector.SelectorIndex;
 import io.myriad.scheduler.model.PodTemplate;
 import io.myriad.scheduler.model.Workload;
 
@@ -19,12 +21,13 @@ import io.myriad.scheduler.model.Workload;
  */
 final class WorkloadSelectors {
     private static final class Namespace {
-        final Map<String, Map<String, String>> services = new HashMap<>();
+        final Map<String, LabelSelector> services = new HashMap<>();
         final Map<Workload, LabelSelector> workloads = new HashMap<>();
         long epoch;
     }
 
     private final Map<String, Namespace> namespaces = new HashMap<>();
+    private final SelectorIndex<String> servicesBySelector = new SelectorIndex<>();
 
     /** Returns a counter that changes whenever the default selectors in this namespace may change. */
     long epoch(String namespace) {
@@ -32,13 +35,23 @@ final class WorkloadSelectors {
         return known == null ? 0 : known.epoch;
     }
 
+    /** Returns the number of selectors that the index has tested. */
+    long examined() {
+        return servicesBySelector.examined();
+    }
+
     /** Sets a Service's selector; null if the Service was deleted or has none. */
     void setService(String namespace, String name, @Nullable Map<String, String> selector) {
         Namespace target = namespaces.computeIfAbsent(namespace, added -> new Namespace());
-        Map<String, String> before = selector == null
-                ? target.services.remove(name)
-                : target.services.put(name, Map.copyOf(selector));
-        if (!Objects.equals(before, selector)) {
+        LabelSelector now = selector == null ? null : LabelSelector.ofLabels(selector);
+        LabelSelector before = now == null ? target.services.remove(name) : target.services.put(name, now);
+        if (!Objects.equals(before, now)) {
+            if (before != null) {
+                servicesBySelector.remove(namespace, before, name);
+            }
+            if (now != null) {
+                servicesBySelector.add(namespace, now, name);
+            }
             target.epoch++;
         }
     }
@@ -63,13 +76,9 @@ final class WorkloadSelectors {
         if (namespace == null) {
             return LabelSelector.everything();
         }
-        Map<String, String> labels = new HashMap<>();
-        for (Map<String, String> selector : namespace.services.values()) {
-            if (LabelSelector.includes(template.labels(), selector)) {
-                labels.putAll(selector);
-            }
-        }
-        List<Requirement> requirements = new ArrayList<>(LabelSelector.ofLabels(labels).requirements());
+        List<Requirement> requirements = servicesBySelector.selecting(template.namespace(), template.labels()).stream()
+                .map(namespace.services::get).flatMap(selector -> selector.requirements().stream()).distinct()
+                .collect(Collectors.toCollection(ArrayList::new));
         LabelSelector own = template.workload() == null ? null : namespace.workloads.get(template.workload());
         if (own != null) {
             for (Requirement requirement : own.requirements()) {

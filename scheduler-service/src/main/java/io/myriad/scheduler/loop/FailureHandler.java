@@ -11,6 +11,7 @@ import io.myriad.scheduler.core.Diagnosis;
 import io.myriad.scheduler.core.ExtensionPoint;
 import io.myriad.scheduler.core.Preemptor;
 import io.myriad.scheduler.model.DisruptionBudget;
+import io.myriad.scheduler.model.DisruptionBudgets;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.queue.QueuedPod;
 import io.myriad.scheduler.queue.SchedulingQueue;
@@ -24,7 +25,7 @@ final class FailureHandler {
     private final SchedulingQueue queue;
     private final PodWriter writer;
     private final LoopListener listener;
-    private final Map<String, DisruptionBudget> budgets = new HashMap<>();
+    private final DisruptionBudgets budgets = new DisruptionBudgets();
     /** The nominated node by pod UID. */
     private final Map<String, String> nominations = new HashMap<>();
 
@@ -37,11 +38,7 @@ final class FailureHandler {
 
     /** Adds or updates a PodDisruptionBudget, or removes it if null. */
     void setBudget(String namespace, String name, @Nullable DisruptionBudget budget) {
-        if (budget == null) {
-            budgets.remove(namespace + "/" + name);
-        } else {
-            budgets.put(namespace + "/" + name, budget);
-        }
+        budgets.set(namespace, name, budget);
     }
 
     void refuse(QueuedPod queued, Preemptor preemptor, Decision.Unschedulable refusal, long nowMillis,
@@ -55,7 +52,7 @@ final class FailureHandler {
         String nominated = "";
         if (!diagnosis.isNoNodes()) {
             long start = System.nanoTime();
-            Preemptor.Outcome outcome = preemptor.find(pod, diagnosis, budgets.values());
+            Preemptor.Outcome outcome = preemptor.find(pod, diagnosis, budgets);
             listener.passed(ExtensionPoint.POST_FILTER, queued.profile(), outcome.node() != null,
                     System.nanoTime() - start);
             preemption = outcome.message();

@@ -19,6 +19,10 @@ import io.myriad.scheduler.model.SpreadConstraint;
  * doubt it returns true: an unnecessary attempt is cheap, while a missed one delays the pod by minutes.
  */
 final class QueueingHints {
+    /** The plugins for which a pod's removal may help whatever its labels are. */
+    static final List<Plugin> HELPED_WITHOUT_SELECTOR = List.of(Plugin.NODE_PORTS, Plugin.NODE_RESOURCES_FIT,
+            Plugin.VOLUME_RESTRICTIONS, Plugin.NODE_VOLUME_LIMITS, Plugin.EXTENDER);
+
     private QueueingHints() {}
 
     static boolean mayHelp(Plugin plugin, PodTemplate pod, ClusterEvent event) {

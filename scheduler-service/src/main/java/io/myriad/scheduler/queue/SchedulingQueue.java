@@ -2,10 +2,7 @@ package io.myriad.scheduler.queue;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.api.wait.Backoff;
 import io.myriad.scheduler.core.Plugin;
 import io.myriad.scheduler.model.Pod;
-import io.myriad.scheduler.model.PodTemplate;
 
 /**
  * The scheduling queue of pending pods.
@@ -32,7 +28,7 @@ import io.myriad.scheduler.model.PodTemplate;
  * <p>Active pods are ordered by priority, then by the time they have waited. A pod that could not be scheduled backs
  * off for one second, doubled with each failure up to ten by default, and is retried when an event may make it
  * schedulable, or after five minutes. When the queue is idle, pods are retried before their backoff ends, except after
- * errors. Unschedulable pods are grouped by template, so that an event is evaluated once for all pods of a controller.
+ * errors.
  */
 public final class SchedulingQueue {
     /** An unschedulable pod is retried after this time even without a relevant event. */
@@ -64,8 +60,7 @@ public final class SchedulingQueue {
     private final Map<String, QueuedPod> known = new HashMap<>();
     private final PodHeap active = new PodHeap(BY_PRIORITY);
     private final PodHeap backoff = new PodHeap(BY_REST);
-    private final Map<PodTemplate, Map<String, QueuedPod>> unschedulablePods = new IdentityHashMap<>();
-    private int refusedCount;
+    private final UnschedulablePods unschedulablePods = new UnschedulablePods();
     private int gatedCount;
 
     /**
@@ -174,25 +169,10 @@ public final class SchedulingQueue {
 
     /** Requeues the unschedulable pods that the event may make schedulable. */
     public void onClusterEvent(ClusterEvent event, long nowMillis) {
-        if (refusedCount == 0) {
+        if (unschedulable() == 0) {
             return;
         }
-        List<QueuedPod> helped = new ArrayList<>();
-        unschedulablePods.forEach((template, pods) -> {
-            Map<Plugin, Boolean> helps = new EnumMap<>(Plugin.class);
-            for (QueuedPod queued : pods.values()) {
-                if (queued.rejectedBy.isEmpty()) {
-                    helped.add(queued); // no plugin rejected it: the cluster had no nodes
-                }
-                for (Plugin plugin : queued.rejectedBy) {
-                    if (helps.computeIfAbsent(plugin, asked -> QueueingHints.mayHelp(asked, template, event))) {
-                        helped.add(queued);
-                        break;
-                    }
-                }
-            }
-        });
-        helped.forEach(queued -> {
+        unschedulablePods.helpedBy(event).forEach(queued -> {
             take(queued);
             release(queued, event.label(), nowMillis);
         });
@@ -210,11 +190,11 @@ public final class SchedulingQueue {
     /** Requeues pods that have been unschedulable for too long. Called about every 30 seconds. */
     public void flush(long nowMillis) {
         List<QueuedPod> old = new ArrayList<>();
-        unschedulablePods.values().forEach(pods -> pods.values().forEach(queued -> {
+        for (QueuedPod queued : unschedulablePods.all()) {
             if (nowMillis - queued.sinceMillis > FLUSH_MILLIS) {
                 old.add(queued);
             }
-        }));
+        }
         old.forEach(queued -> {
             take(queued);
             release(queued, "UnschedulableTimeout", nowMillis);
@@ -254,11 +234,7 @@ public final class SchedulingQueue {
         switch (place) {
             case ACTIVE -> active.add(queued);
             case BACKOFF -> backoff.add(queued);
-            case UNSCHEDULABLE -> {
-                unschedulablePods.computeIfAbsent(queued.pod().template(), template -> new LinkedHashMap<>())
-                        .put(queued.pod().uid(), queued);
-                refusedCount++;
-            }
+            case UNSCHEDULABLE -> unschedulablePods.add(queued);
             case GATED -> gatedCount++;
             case NOWHERE -> {
             }
@@ -269,14 +245,7 @@ public final class SchedulingQueue {
         switch (queued.place) {
             case ACTIVE -> active.remove(queued);
             case BACKOFF -> backoff.remove(queued);
-            case UNSCHEDULABLE -> {
-                Map<String, QueuedPod> pods = unschedulablePods.getOrDefault(queued.pod().template(), new HashMap<>());
-                pods.remove(queued.pod().uid());
-                if (pods.isEmpty()) {
-                    unschedulablePods.remove(queued.pod().template());
-                }
-                refusedCount--;
-            }
+            case UNSCHEDULABLE -> unschedulablePods.remove(queued);
             case GATED -> gatedCount--;
             case NOWHERE -> {
             }
@@ -295,7 +264,7 @@ public final class SchedulingQueue {
     }
 
     public int unschedulable() {
-        return refusedCount;
+        return unschedulablePods.all().size();
     }
 
     public int gated() {
@@ -305,8 +274,8 @@ public final class SchedulingQueue {
     /** Returns the number of unschedulable pods by profile and rejecting plugin. */
     public Map<RejectingPlugin, Integer> refusals() {
         Map<RejectingPlugin, Integer> refusals = new HashMap<>();
-        unschedulablePods.values().forEach(pods -> pods.values().forEach(queued -> queued.rejectedBy.forEach(
-                plugin -> refusals.merge(new RejectingPlugin(queued.profile(), plugin), 1, Integer::sum))));
+        unschedulablePods.all().forEach(queued -> queued.rejectedBy.forEach(
+                plugin -> refusals.merge(new RejectingPlugin(queued.profile(), plugin), 1, Integer::sum)));
         return refusals;
     }
 

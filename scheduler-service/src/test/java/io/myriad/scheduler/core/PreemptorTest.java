@@ -1,5 +1,9 @@
 package io.myriad.scheduler.core;
 
+import static io.myriad.scheduler.core.Nodes.node;
+import static io.myriad.scheduler.core.Pods.pods;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +16,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.scheduler.model.DisruptionBudget;
+import io.myriad.scheduler.model.DisruptionBudgets;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PodTemplate;
 import io.myriad.scheduler.model.SpreadConstraint;
-
-import static io.myriad.scheduler.core.Nodes.node;
-import static io.myriad.scheduler.core.Pods.pods;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class PreemptorTest {
     private final ClusterState cluster = new ClusterState();
@@ -27,7 +28,7 @@ class PreemptorTest {
 
     private Preemptor.Outcome preempt(Pod pod, DisruptionBudget... budgets) {
         Decision.Unschedulable refuse = (Decision.Unschedulable) placer.decide(pod, 0);
-        return preemptor.find(pod, refuse.diagnosis(), List.of(budgets));
+        return preemptor.find(pod, refuse.diagnosis(), DisruptionBudgets.of(List.of(budgets)));
     }
 
     private Pod place(Pods pods, String node, String name, int priority, long startMillis) {
@@ -149,7 +150,7 @@ class PreemptorTest {
             Pod pod = Pods.waiting(templates.get(random.nextInt(templates.size())), "q" + i, random.nextInt(8));
             if (placer.decide(pod, 100) instanceof Decision.Unschedulable refuse) {
                 String before = picture();
-                Preemptor.Outcome outcome = preemptor.find(pod, refuse.diagnosis(), List.of());
+                Preemptor.Outcome outcome = preemptor.find(pod, refuse.diagnosis(), new DisruptionBudgets());
                 assertThat(picture()).as("seed %d", seed).isEqualTo(before);
                 if (!outcome.victims().isEmpty()) {
                     outcome.victims().forEach(cluster::removePod);
@@ -180,6 +181,6 @@ class PreemptorTest {
     void leavesARoomMadeEarlierWhenNoNodeWasLookedAt() {
         cluster.setNode(Nodes.node("a").build());
         Diagnosis volumeMissing = Diagnosis.of(1, Plugin.VOLUME_BINDING, "persistentvolumeclaim \"c\" not found");
-        assertThat(preemptor.find(Pods.pods().waiting("p"), volumeMissing, List.of()).node()).isNull();
+        assertThat(preemptor.find(Pods.pods().waiting("p"), volumeMissing, new DisruptionBudgets()).node()).isNull();
     }
 }

@@ -1,5 +1,9 @@
 package io.myriad.scheduler.core;
 
+import static io.myriad.scheduler.core.Nodes.node;
+import static io.myriad.scheduler.core.Pods.pods;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,12 +17,9 @@ import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.version.Features;
 import io.myriad.model.taint.Taint;
 import io.myriad.scheduler.config.ConfigurationFile;
+import io.myriad.scheduler.model.DisruptionBudgets;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.Workload;
-
-import static io.myriad.scheduler.core.Nodes.node;
-import static io.myriad.scheduler.core.Pods.pods;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** What profiles change. {@link RealSchedulerTest} compares more of them with upstream. */
 class ProfileTest {
@@ -38,7 +39,7 @@ class ProfileTest {
         return switch (algorithm.algorithm().decide(pod, 0)) {
             case Decision.Scheduled place -> place.node();
             case Decision.Unschedulable refuse -> refuse.diagnosis()
-                    .message(algorithm.preemptor().find(pod, refuse.diagnosis(), List.of()).message());
+                    .message(algorithm.preemptor().find(pod, refuse.diagnosis(), new DisruptionBudgets()).message());
         };
     }
 

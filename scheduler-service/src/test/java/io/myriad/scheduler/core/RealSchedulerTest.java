@@ -1,5 +1,9 @@
 package io.myriad.scheduler.core;
 
+import static io.myriad.scheduler.RealScheduler.FEATURES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,15 +45,12 @@ import io.myriad.scheduler.model.Attachment;
 import io.myriad.scheduler.model.CsiDriver;
 import io.myriad.scheduler.model.CsiNode;
 import io.myriad.scheduler.model.DisruptionBudget;
+import io.myriad.scheduler.model.DisruptionBudgets;
 import io.myriad.scheduler.model.NodeReader;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PodReader;
 import io.myriad.scheduler.model.StorageCapacity;
 import io.myriad.scheduler.model.Workload;
-
-import static io.myriad.scheduler.RealScheduler.FEATURES;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Myriad's scheduler and the real kube-scheduler judge the same pods in the same clusters: the same nodes are feasible with
@@ -222,13 +223,13 @@ class RealSchedulerTest {
         Diagnosis diagnosis = refuse.diagnosis();
         Map<String, Set<String>> victims = new TreeMap<>();
         List<Preemptor.Candidate> candidates = myriad.preemptor.candidates(pod, diagnosis.preemptionCandidates(),
-                myriad.budgets,
+                DisruptionBudgets.of(myriad.budgets),
                 new TreeMap<>());
         for (Preemptor.Candidate candidate : candidates) {
             victims.put(candidate.node().name,
                     candidate.victims().stream().map(Pod::uid).collect(Collectors.toCollection(TreeSet::new)));
         }
-        Preemptor.Outcome outcome = myriad.preemptor.find(pod, diagnosis, myriad.budgets);
+        Preemptor.Outcome outcome = myriad.preemptor.find(pod, diagnosis, DisruptionBudgets.of(myriad.budgets));
         if (pod.pending().preempts() && !victims.equals(real.victims)) {
             return pod.name() + ": victims are " + real.victims + ", not " + victims + "; " + real.message;
         }

@@ -20,8 +20,11 @@ import io.myriad.api.schema.ObjectType;
  * Thread-safe.
  */
 public final class SharedParts<T> {
-    /** Maximum total size of the cache keys (encoded fields). */
-    private static final int KEPT_BYTES_MAX = 8 << 20;
+    /**
+     * Maximum total size of the cache keys (encoded fields). With a heap of 1 GiB, it holds the specs of thousands of
+     * large pod templates.
+     */
+    private static final long KEPT_BYTES_MAX = Math.clamp(Runtime.getRuntime().maxMemory() / 32, 8 << 20, 32 << 20);
 
     private final ObjectType type;
     private final FieldMask part;
