@@ -46,6 +46,7 @@ public final class EndpointsController implements LoopController {
     private final Informer<Pod> pods;
     private final Informer<CachedObject> endpoints;
     private final EventRecorder recorder;
+    private final PodServices podServices;
     private final ConsistencyStore<ObjectKey> writes = new ConsistencyStore<>();
     /** Services that were deleted: their Endpoints are deleted too, even those that users created. */
     private final Set<ObjectKey> deletedServices = ConcurrentHashMap.newKeySet();
@@ -59,9 +60,10 @@ public final class EndpointsController implements LoopController {
         this.endpoints = context.informers().endpoints();
         this.recorder = context.recorder(MANAGER);
         this.loop = new ControlLoop<>(context, workers, this::keys, this::reconcile);
+        this.podServices = new PodServices(services, context.nanoTime(), loop::enqueueAfter);
         services.addHandler(new ServiceHandler());
         endpoints.addHandler(new EndpointsHandler());
-        pods.addHandler(new PodServices(services, context.nanoTime(), loop::enqueueAfter));
+        pods.addHandler(podServices);
     }
 
     @Override
@@ -98,7 +100,7 @@ public final class EndpointsController implements LoopController {
 
         @Override
         public void updated(ObjectKey key, CachedObject before, CachedObject now) {
-            loop.enqueue(key);
+            loop.enqueueAfter(key, podServices.delayAfterWriteMillis());
         }
 
         @Override

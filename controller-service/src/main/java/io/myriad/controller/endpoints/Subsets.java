@@ -2,6 +2,7 @@ package io.myriad.controller.endpoints;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,10 +42,12 @@ record Subsets(ArrayNode subsets, boolean truncated) {
                 addresses.put(new Address(ip, pod.meta().uid(), service.publishNotReady() || pod.ready()), pod);
             }
         }
-        Map<List<Port>, ObjectNode> subsets = new TreeMap<>(Comparator.comparing(List<Port>::toString));
+        Map<List<Port>, ObjectNode> subsets = new HashMap<>();
+        Map<List<Pod.Port>, List<Port>> resolved = new HashMap<>();
         int count = 0;
         for (Map.Entry<Address, Pod> entry : addresses.entrySet()) {
-            List<Port> ports = ports(service, entry.getValue());
+            List<Port> ports = resolved.computeIfAbsent(entry.getValue().network().ports(),
+                    any -> ports(service, entry.getValue()));
             boolean portless = ports.isEmpty() && !(service.headless() && service.ports().isEmpty());
             if (!portless && ++count <= ADDRESSES_MAX) {
                 ObjectNode subset = subsets.computeIfAbsent(ports, Subsets::subset);
@@ -53,7 +56,8 @@ record Subsets(ArrayNode subsets, boolean truncated) {
             }
         }
         ArrayNode result = JsonNodes.FACTORY.arrayNode();
-        subsets.values().forEach(result::add);
+        subsets.entrySet().stream().sorted(Comparator.comparing(subset -> subset.getKey().toString()))
+                .forEach(subset -> result.add(subset.getValue()));
         return new Subsets(result, count > ADDRESSES_MAX);
     }
 

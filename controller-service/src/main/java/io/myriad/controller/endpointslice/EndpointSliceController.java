@@ -50,6 +50,7 @@ public final class EndpointSliceController implements LoopController {
     private final Informer<CachedObject> slices;
     private final ConsistencyStore<ObjectKey> writes = new ConsistencyStore<>();
     private final SliceMetrics metrics;
+    private final PodServices podServices;
     private final ControlLoop<ObjectKey> loop;
 
     /** @param workers the number of Services synced concurrently */
@@ -62,7 +63,8 @@ public final class EndpointSliceController implements LoopController {
         this.metrics = new SliceMetrics(context.registry());
         this.loop = ControlLoop.over(services, context, workers, this::reconcile);
         services.addHandler(ControlLoop.enqueueing(loop));
-        pods.addHandler(new PodServices(services, context.nanoTime(), loop::enqueueAfter));
+        this.podServices = new PodServices(services, context.nanoTime(), loop::enqueueAfter);
+        pods.addHandler(podServices);
         slices.addHandler(new SliceHandler());
     }
 
@@ -86,7 +88,8 @@ public final class EndpointSliceController implements LoopController {
         private void wake(CachedObject slice) {
             String service = slice.meta().labels().get(SERVICE_NAME);
             if (service != null && MANAGER.equals(slice.meta().labels().get(MANAGED_BY))) {
-                loop.enqueueAfter(new ObjectKey(slice.meta().namespace(), service), PodServices.BATCH_MILLIS);
+                loop.enqueueAfter(new ObjectKey(slice.meta().namespace(), service),
+                        podServices.delayAfterWriteMillis());
             }
         }
     }
@@ -148,6 +151,7 @@ public final class EndpointSliceController implements LoopController {
      */
     private boolean collect(Service service, String family, Map<Slice.Group, List<Endpoint>> desired) {
         boolean complete = true;
+        Map<List<Pod.Port>, Slice.Group> groups = new HashMap<>();
         for (Pod pod : pods.selectedBy(ClusterInformers.PODS_BY_LABELS, service.meta().namespace(),
                 service.selector())) {
             if (pod.finished()) {
@@ -162,8 +166,9 @@ public final class EndpointSliceController implements LoopController {
                     complete = false;
                     continue;
                 }
-                desired.computeIfAbsent(Slice.group(family, ports(service, pod)), any -> new ArrayList<>())
-                        .add(Endpoint.of(pod, address, node, service));
+                Slice.Group group = groups.computeIfAbsent(pod.network().ports(),
+                        any -> Slice.group(family, ports(service, pod)));
+                desired.computeIfAbsent(group, any -> new ArrayList<>()).add(Endpoint.of(pod, address, node, service));
             }
         }
         return complete;

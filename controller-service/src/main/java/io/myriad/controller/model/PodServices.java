@@ -13,7 +13,7 @@ import io.myriad.control.informer.ObjectKey;
  *
  * <p>While few pods change, Services are enqueued immediately, so that their endpoints are written before a Deployment
  * reports its pods as ready. During a burst, changes are batched for {@value #BATCH_MILLIS} ms, since each sync rewrites
- * all endpoints of a Service.
+ * all endpoints of a Service, and for {@value #ROLLOUT_MILLIS} ms while a large rollout lasts.
  */
 public final class PodServices implements InformerHandler<Pod> {
     /** The batching delay during a burst. */
@@ -22,18 +22,47 @@ public final class PodServices implements InformerHandler<Pod> {
     static final int BURST_CHANGES = 20;
     private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(BATCH_MILLIS);
 
+    /** The batching delay while a large rollout lasts. */
+    static final long ROLLOUT_MILLIS = 1_000;
+    /** More changes than this within the previous rollout period count as a large rollout. */
+    static final int ROLLOUT_CHANGES = 200;
+    private static final long ROLLOUT_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** Counts changes in consecutive periods. */
+    private static final class Rate {
+        private final long periodNanos;
+        private long startNanos;
+        int current;
+        int previous;
+
+        Rate(long periodNanos, long startNanos) {
+            this.periodNanos = periodNanos;
+            this.startNanos = startNanos;
+        }
+
+        void count(long now) {
+            if (now - startNanos >= periodNanos) {
+                previous = now - startNanos < 2 * periodNanos ? current : 0;
+                startNanos = now;
+                current = 0;
+            }
+            current++;
+        }
+    }
+
     private final Informer<Service> services;
     private final LongSupplier nanoTime;
     private final ObjLongConsumer<ObjectKey> wake;
-    private long windowNanos;
-    private int changes;
-    private boolean afterBurst;
+    private final Rate burst;
+    private final Rate rollout;
+    private volatile long lastDelayMillis;
 
     /** @param wake receives Service keys, possibly repeatedly, with the delay in milliseconds */
     public PodServices(Informer<Service> services, LongSupplier nanoTime, ObjLongConsumer<ObjectKey> wake) {
         this.services = services;
         this.nanoTime = nanoTime;
-        this.windowNanos = nanoTime.getAsLong();
+        this.burst = new Rate(BATCH_NANOS, nanoTime.getAsLong());
+        this.rollout = new Rate(ROLLOUT_PERIOD_NANOS, nanoTime.getAsLong());
         this.wake = wake;
     }
 
@@ -75,11 +104,18 @@ public final class PodServices implements InformerHandler<Pod> {
     /** Counts a change and returns the delay for it. */
     long nextDelayMillis() {
         long now = nanoTime.getAsLong();
-        if (now - windowNanos >= BATCH_NANOS) {
-            afterBurst = changes > BURST_CHANGES && now - windowNanos < 2 * BATCH_NANOS;
-            windowNanos = now;
-            changes = 0;
-        }
-        return ++changes > BURST_CHANGES || afterBurst ? BATCH_MILLIS : 0;
+        burst.count(now);
+        rollout.count(now);
+        long delay = Math.max(burst.current, burst.previous) > BURST_CHANGES ? BATCH_MILLIS : 0;
+        lastDelayMillis = rollout.previous > ROLLOUT_CHANGES ? ROLLOUT_MILLIS : delay;
+        return lastDelayMillis;
+    }
+
+    /**
+     * Returns the delay for a Service whose endpoints were written. The write is usually the controller's own, and an
+     * immediate sync would write the next few pods and so defeat the batching. Thread-safe.
+     */
+    public long delayAfterWriteMillis() {
+        return Math.max(BATCH_MILLIS, lastDelayMillis);
     }
 }

@@ -1,10 +1,10 @@
 package io.myriad.controller.model;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.Test;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 class PodServicesTest {
     private long nanos;
@@ -24,5 +24,21 @@ class PodServicesTest {
             assertThat(change(1)).as("a large rollout").isEqualTo(PodServices.BATCH_MILLIS);
         }
         assertThat(change(200)).as("after it").isZero();
+    }
+
+    @Test
+    void batchesLongerWhileALargeRolloutLasts() {
+        for (int i = 0; i < 200; i++) {
+            assertThat(change(8)).as("too slow for a burst").isZero();
+        }
+        for (int i = 0; i < 100; i++) {
+            var _ = change(8);
+        }
+        for (int i = 0; i < 1_000; i++) {
+            assertThat(change(8)).isEqualTo(PodServices.ROLLOUT_MILLIS);
+        }
+        assertThat(services.delayAfterWriteMillis()).isEqualTo(PodServices.ROLLOUT_MILLIS);
+        assertThat(change(4_000)).as("after it").isZero();
+        assertThat(services.delayAfterWriteMillis()).isEqualTo(PodServices.BATCH_MILLIS);
     }
 }
