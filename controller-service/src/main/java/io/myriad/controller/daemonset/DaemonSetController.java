@@ -1,6 +1,8 @@
 package io.myriad.controller.daemonset;
 
 import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
+import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
@@ -33,6 +36,7 @@ import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.CachedObject;
+import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Node;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.pods.Availability;
@@ -157,8 +161,9 @@ public final class DaemonSetController implements LoopController {
         }
         Instant now = context.clock().instant();
         String hash = hash(revisions.newest());
-        DaemonSetPlan.Input situation = new DaemonSetPlan.Input(set, placement, hash, nodes.values(),
-                DaemonSetPlan.byNode(owned), now);
+        Map<String, List<Pod>> byNode = DaemonSetPlan.byNode(owned);
+        DaemonSetPlan.Input situation = new DaemonSetPlan.Input(set, placement, hash,
+                concerned(placement, byNode.keySet()), byNode, now);
         FailureBackoff.ForSet backoff = failures.of(key, object.meta().uid(), object.meta().generation(), now);
         @Nullable
         RuntimeException failure = null;
@@ -177,6 +182,21 @@ public final class DaemonSetController implements LoopController {
         long available = Availability.nextMillis(owned, set.minReadySeconds(), now);
         long replaceable = backoff.nextMillis();
         return Requeue.after(available).orEarlier(Requeue.after(replaceable));
+    }
+
+    /** Returns the nodes that a DaemonSet may select, and those for which it has pods. */
+    private Collection<Node> concerned(Placement placement, Set<String> withPods) {
+        List<LabelSelector> selectors = placement.selectors();
+        if (selectors.contains(LabelSelector.everything())) {
+            return nodes.values();
+        }
+        Map<String, Node> found = new HashMap<>();
+        for (LabelSelector selector : selectors) {
+            nodes.selectedBy(ClusterInformers.NODES_BY_LABELS, "", selector)
+                    .forEach(node -> found.put(node.meta().name(), node));
+        }
+        withPods.forEach(name -> found.computeIfAbsent(name, _ -> nodes.get("", name)));
+        return found.values();
     }
 
     private static String hash(Revision revision) {

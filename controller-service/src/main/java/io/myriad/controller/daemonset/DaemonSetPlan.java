@@ -33,7 +33,7 @@ record DaemonSetPlan(List<String> create, List<Pod> delete, List<Pod> ended) {
      * The input of planning: a DaemonSet, the nodes and its pods.
      *
      * @param hash the hash of its template
-     * @param nodes all nodes
+     * @param nodes at least the nodes that the DaemonSet selects or has pods for
      * @param pods its pods by target node
      */
     record Input(DaemonSetView set, Placement placement, String hash, Collection<Node> nodes,

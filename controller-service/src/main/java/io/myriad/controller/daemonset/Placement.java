@@ -1,11 +1,14 @@
 package io.myriad.controller.daemonset;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.codec.ObjectView;
+import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.selector.NodeRequirement;
+import io.myriad.api.selector.NodeTerm;
 import io.myriad.controller.model.Node;
 import io.myriad.controller.model.PodReader;
 import io.myriad.model.taint.Taint;
@@ -33,6 +36,16 @@ record Placement(String nodeName, NodeRequirement nodes, List<Toleration> tolera
     /** Whether an existing daemon pod should continue running on the node. NoSchedule taints do not evict it. */
     boolean shouldContinueRunning(Node node) {
         return selects(node) && tolerates(node, true);
+    }
+
+    /** Returns selectors of which every selected node matches at least one. */
+    List<LabelSelector> selectors() {
+        List<NodeTerm> terms = nodes.terms();
+        return terms == null
+                ? List.of(nodes.labels())
+                : terms.stream().map(term -> LabelSelector.of(Stream
+                        .concat(nodes.labels().requirements().stream(), term.labels().requirements().stream())
+                        .toList())).toList();
     }
 
     private boolean selects(Node node) {

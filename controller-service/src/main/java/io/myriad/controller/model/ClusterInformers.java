@@ -29,6 +29,12 @@ public final class ClusterInformers {
     public static final ByLabels<Pod> ORPHAN_PODS = new ByLabels<>(pod -> orphanLabels(pod.meta()));
     public static final Index<Pod> PODS_BY_NODE = new Index<>("node",
             (key, pod) -> pod.nodeName().isEmpty() ? List.of() : List.of(pod.nodeName()));
+    /** The only key of {@link #ENDING_PODS}. */
+    public static final String ENDING = "ending";
+    /** Indexes the pods that are finished or terminating. */
+    public static final Index<Pod> ENDING_PODS = new Index<>("ending",
+            (key, pod) -> pod.active() ? List.of() : List.of(ENDING));
+    public static final ByLabels<Node> NODES_BY_LABELS = new ByLabels<>(node -> node.meta().labels());
     public static final Index<Pod> PODS_BY_NAMESPACE = Index.byNamespace();
     /** Indexes pods by {@code namespace/name} of their PersistentVolumeClaims. */
     public static final Index<Pod> PODS_BY_CLAIM = new Index<>("claim", (key, pod) -> pod.claims().isEmpty()
@@ -84,7 +90,7 @@ public final class ClusterInformers {
     private final PodReader podReader = new PodReader(metadata);
     private final InformerSpec<Pod> pods = InformerSpec.of(Resources.PODS, podReader)
             .indexed(PODS_BY_CONTROLLER, PODS_BY_NODE, PODS_BY_NAMESPACE, PODS_BY_LABELS, ORPHAN_PODS, PODS_BY_CLAIM,
-                    PODS_BY_RESOURCE_CLAIM, PODS_BY_RESOURCE_TEMPLATE);
+                    PODS_BY_RESOURCE_CLAIM, PODS_BY_RESOURCE_TEMPLATE, ENDING_PODS);
     private final InformerSpec<CachedObject> replicaSets = workloads(Resources.REPLICA_SETS)
             .indexed(WORKLOADS_BY_CONTROLLER, BY_SELECTOR, ORPHANS);
     private final InformerSpec<CachedObject> replicationControllers = workloads(Resources.REPLICATION_CONTROLLERS);
@@ -99,7 +105,8 @@ public final class ClusterInformers {
     private final InformerSpec<CachedObject> jobs = workloads(Resources.JOBS);
     private final InformerSpec<CachedObject> cronJobs = InformerSpec.of(Resources.CRON_JOBS, this::unselecting);
     private final InformerSpec<CachedObject> clusterRoles = InformerSpec.of(Resources.CLUSTER_ROLES, this::unselecting);
-    private final InformerSpec<Node> nodes = InformerSpec.of(Resources.NODES, new NodeReader(metadata));
+    private final InformerSpec<Node> nodes = InformerSpec.of(Resources.NODES, new NodeReader(metadata))
+            .indexed(NODES_BY_LABELS);
     private final InformerSpec<Service> services = InformerSpec.of(Resources.SERVICES, new ServiceReader(metadata))
             .indexed(SERVICES_BY_SELECTOR);
     private final InformerSpec<CachedObject> ingresses = InformerSpec.of(Resources.INGRESSES, this::unselecting);

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 import io.myriad.control.events.ObjectReference;
 import io.myriad.model.taint.Toleration;
@@ -26,12 +27,13 @@ import io.myriad.model.taint.Toleration;
  * @param job the fields that the Job controller uses, or null if no Job tracks it
  * @param claims the PersistentVolumeClaims that its volumes use
  * @param devices its resource claims, or null if it has none
+ * @param quotaSpec the part of its spec that decides its quota usage and scopes; must not be modified
  */
 public record Pod(ObjectMeta meta, String nodeName, String targetNode, String phase, @Nullable Instant readySince,
         int restarts,
         int sidecarRestarts, int deletionCost, List<String> addresses, Network network, List<Toleration> tolerations,
         long gracePeriodSeconds, boolean disrupted, boolean evicted, @Nullable JobPod job, List<ClaimUse> claims,
-        @Nullable ClaimingPod devices) {
+        @Nullable ClaimingPod devices, JsonNode quotaSpec) {
     /** The fields of a pod's spec that the endpoint controllers use. */
     public record Network(String hostname, String subdomain, boolean hostNetwork, List<Port> ports) {}
 

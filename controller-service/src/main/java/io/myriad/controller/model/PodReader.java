@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -25,21 +26,19 @@ public final class PodReader implements Extractor<Pod> {
 
     private static final ObjectType POD = Schema.builtin().type("io.k8s.api.core.v1.Pod");
     /** The fields from which {@link Template} is read. */
-    private static final FieldMask TEMPLATE = new FieldMask(POD, List.of("spec.tolerations", "spec.containers.ports",
-            "spec.containers.restartPolicy", "spec.initContainers.ports", "spec.initContainers.restartPolicy"),
+    private static final FieldMask TEMPLATE = new FieldMask(POD,
+            Stream.concat(QuotaSpecs.FIELDS.stream(), Stream.of("spec.tolerations", "spec.containers.ports",
+                    "spec.containers.restartPolicy", "spec.initContainers.ports", "spec.initContainers.restartPolicy"))
+                    .toList(),
             Map.of());
 
     /** The fields that the pods of one controller share. */
-    private record Template(List<Pod.Port> ports, List<Toleration> tolerations) {
-        static Template of(JsonNode pod) {
-            ObjectView spec = ObjectView.of(pod).at("spec");
-            return new Template(PodReader.ports(spec), PodReader.tolerations(spec));
-        }
-    }
+    private record Template(List<Pod.Port> ports, List<Toleration> tolerations, JsonNode quotaSpec) {}
 
     private final MetaReader metadata;
     private final Interner<Pod.Network> networks = new Interner<>();
-    private final SharedParts<Template> templates = new SharedParts<>(POD, TEMPLATE, Template::of);
+    private final Interner<Template> distinctTemplates = new Interner<>();
+    private final SharedParts<Template> templates = new SharedParts<>(POD, TEMPLATE, this::template);
     private final Interner<String> names = new Interner<>();
     private final JobPodReader jobs = new JobPodReader();
 
@@ -74,7 +73,12 @@ public final class PodReader implements Extractor<Pod> {
                 networks.intern(network(spec, template.ports)), template.tolerations,
                 Timestamps.boundedSeconds(meta.at("deletionGracePeriodSeconds").integer()), disrupted,
                 status.at("reason").text().equals("Evicted"), jobs.read(pod), claims(object.name(), spec),
-                ClaimingPod.of(pod));
+                ClaimingPod.of(pod), template.quotaSpec);
+    }
+
+    private Template template(JsonNode pod) {
+        ObjectView spec = ObjectView.of(pod).at("spec");
+        return distinctTemplates.intern(new Template(ports(spec), tolerations(spec), QuotaSpecs.of(pod.path("spec"))));
     }
 
     private static List<ClaimUse> claims(String pod, ObjectView spec) {

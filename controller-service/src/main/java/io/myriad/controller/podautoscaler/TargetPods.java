@@ -62,7 +62,7 @@ final class TargetPods {
         Set<ObjectKey> selecting = new LinkedHashSet<>();
         for (ApiObject pod : client.list(ApiPath.of(Resources.PODS).in(key.namespace()), Selection.labels(selector), 0,
                 "").items()) {
-            pods.add(ScaledPod.of(pod.tree()));
+            pods.add(ScaledPod.of(pod.content()));
             selecting.addAll(selecting(key.namespace(), pod.labels()));
         }
         if (selecting.size() > 1) {

@@ -1,6 +1,5 @@
 package io.myriad.controller.podgc;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,12 +68,7 @@ public final class PodGarbageCollector implements LoopController {
     }
 
     private Requeue sweep() {
-        List<Pod> ending = new ArrayList<>();
-        for (Pod pod : pods.values()) {
-            if (pod.finished() || pod.meta().terminating()) {
-                ending.add(pod);
-            }
-        }
+        List<Pod> ending = pods.byIndex(ClusterInformers.ENDING_PODS, ClusterInformers.ENDING);
         for (Pod pod : Garbage.terminatedAboveThreshold(ending, endedMax)) {
             remove(pod, "");
         }

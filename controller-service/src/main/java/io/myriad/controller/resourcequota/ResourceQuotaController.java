@@ -31,12 +31,13 @@ import io.myriad.controller.model.Service;
 
 /**
  * Recalculates the usage in a ResourceQuota's status: when the quota changes, when pods or services in its namespace go
- * away, and periodically for all other resources. Objects are listed from the API server, and the update uses the
- * quota's resource version from before the list, so usage that admission charges meanwhile is not lost.
+ * away, and periodically for all other resources. Pods are counted from the informer, and other objects are listed from
+ * the API server. The update uses the quota's resource version from before the count, so usage that admission charges
+ * meanwhile is not lost.
  */
 public final class ResourceQuotaController implements LoopController {
     private static final Index<Wanted> BY_NAMESPACE = Index.byNamespace();
-    private static final Set<String> WHOLE = Set.of("pods", "services", "persistentvolumeclaims");
+    private static final Set<String> WHOLE = Set.of("services", "persistentvolumeclaims");
     private static final int WORKERS = 5;
     private static final int PAGE = 500;
     /** The batching delay, since pods are often deleted in bulk. */
@@ -49,6 +50,7 @@ public final class ResourceQuotaController implements LoopController {
     private final ControllerContext context;
     private final Discovery discovery;
     private final Informer<Wanted> quotas;
+    private final PodTally tally = new PodTally();
     private final ControlLoop<ObjectKey> loop;
 
     public ResourceQuotaController(Discovery discovery, ControllerContext context) {
@@ -61,11 +63,12 @@ public final class ResourceQuotaController implements LoopController {
                 .indexed(BY_NAMESPACE));
         this.loop = ControlLoop.over(quotas, context, WORKERS, this::reconcile);
         quotas.addHandler(ControlLoop.enqueueing(loop));
-        context.informers().pods().addHandler(new InformerHandler<>() {
+        context.informers().pods().addHandler(tally).addHandler(new InformerHandler<>() {
             @Override
             public void updated(ObjectKey key, Pod before, Pod now) {
                 // A finished pod uses no quota, and a changed spec may use less or have left a scope.
-                if (now.finished() && !before.finished() || now.meta().generation() != before.meta().generation()) {
+                if (now.finished() && !before.finished() || now.meta().generation() != before.meta().generation()
+                        || !now.meta().uid().equals(before.meta().uid())) {
                     recount(key.namespace());
                 }
             }
@@ -113,6 +116,9 @@ public final class ResourceQuotaController implements LoopController {
             }
             ObjectNode quota = found.getFirst().copy();
             ObjectNode status = count(key.namespace(), quota);
+            if (status == null) {
+                return Requeue.after(GATHER_MILLIS);
+            }
             if (Usage.same(quota.path("status"), status)) {
                 return Requeue.after(PERIOD_MILLIS);
             }
@@ -131,15 +137,34 @@ public final class ResourceQuotaController implements LoopController {
         }
     }
 
-    private ObjectNode count(String namespace, ObjectNode quota) {
+    /** Returns the status, or null if the informer lacks pods. */
+    private @Nullable ObjectNode count(String namespace, ObjectNode quota) {
         Usage usage = new Usage(quota.path("spec"), context.clock().instant());
         for (String counted : Usage.counted(quota.path("spec"))) {
+            if (counted.equals("pods")) {
+                if (!countPods(namespace, usage)) {
+                    return null;
+                }
+                continue;
+            }
             GroupVersionResource resource = resource(counted);
             if (resource != null) {
                 count(namespace, counted, resource, usage);
             }
         }
         return usage.status();
+    }
+
+    /**
+     * Adds the pods' usage, unless the informer has fewer pods than the API server: that would release what admission
+     * has charged for them. If an unseen deletion hides an unseen creation, its event causes another recalculation.
+     */
+    private boolean countPods(String namespace, Usage usage) {
+        ListPage first = context.client().list(ApiPath.of(Resources.PODS).in(namespace), Selection.METADATA, 1, "");
+        Map<PodTally.Group, Integer> groups = tally.of(namespace);
+        groups.forEach(usage::add);
+        return groups.values().stream().mapToLong(Integer::longValue).sum() >= first.items().size()
+                + first.remainingItemCount();
     }
 
     private void count(String namespace, String counted, GroupVersionResource resource, Usage usage) {

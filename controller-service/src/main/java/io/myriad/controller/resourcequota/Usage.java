@@ -57,14 +57,32 @@ final class Usage {
 
     /** Adds an object's usage if it matches the quota's scopes. */
     void add(String groupResource, JsonNode object) {
+        add(groupResource, object, 1);
+    }
+
+    /** Adds the usage of a number of pods that are alike. */
+    void add(PodTally.Group group, int pods) {
+        add("pods", group.pod(), pods);
+    }
+
+    private void add(String groupResource, JsonNode object, int objects) {
         if (QuotaScopes.match(spec, groupResource, object)) {
             boolean stuck = groupResource.equals("pods") && isPastGracePeriod(object.path("metadata"));
             ObjectUsage.of(groupResource, object).forEach((name, amount) -> {
                 if (!stuck || name.startsWith(COUNT)) {
-                    used.merge(name, amount, Quantity::plus);
+                    used.merge(name, times(amount, objects), Quantity::plus);
                 }
             });
         }
+    }
+
+    /** Multiplies by doubling, so that the result has the format and precision of a sum. */
+    private static Quantity times(Quantity amount, int factor) {
+        if (factor == 1) {
+            return amount;
+        }
+        Quantity half = times(amount, factor / 2);
+        return factor % 2 == 0 ? half.plus(half) : half.plus(half).plus(amount);
     }
 
     /** A pod that stays terminating, as on a lost node, must not keep its replacement from being created. */

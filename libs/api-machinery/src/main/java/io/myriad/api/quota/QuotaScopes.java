@@ -82,7 +82,8 @@ public final class QuotaScopes {
         };
     }
 
-    private static boolean crossesNamespaces(JsonNode affinity) {
+    /** Whether a pod's {@code spec.affinity} puts it in the scope {@code CrossNamespacePodAffinity}. */
+    public static boolean crossesNamespaces(JsonNode affinity) {
         for (String kind : new String[]{"podAffinity", "podAntiAffinity"}) {
             JsonNode terms = affinity.path(kind);
             for (JsonNode term : terms.path("requiredDuringSchedulingIgnoredDuringExecution")) {

@@ -17,13 +17,15 @@ import io.myriad.api.codec.WireReader;
  * @param items the objects, each with {@code apiVersion} and {@code kind}, which lists of built-in types omit
  * @param resourceVersion the resource version of the list
  * @param continueToken the token for the next page, or empty on the last page
+ * @param remainingItemCount the number of objects after this page; 0 if the server does not tell, as with selectors
  */
-public record ListPage(List<ApiObject> items, String resourceVersion, String continueToken) {
+public record ListPage(List<ApiObject> items, String resourceVersion, String continueToken, long remainingItemCount) {
     /** The protobuf field numbers that all list messages and their ListMeta share. */
     private static final int METADATA = 1;
     private static final int ITEMS = 2;
     private static final int RESOURCE_VERSION = 2;
     private static final int CONTINUE = 3;
+    private static final int REMAINING_ITEM_COUNT = 4;
 
     static ListPage of(ApiResponse response) {
         return response.isProtobuf() ? ofProtobuf(response.body()) : ofJson(response.tree());
@@ -50,7 +52,7 @@ public record ListPage(List<ApiObject> items, String resourceVersion, String con
             }
         }
         return new ListPage(items, metadata.path("resourceVersion").asString(""),
-                metadata.path("continue").asString(""));
+                metadata.path("continue").asString(""), metadata.path("remainingItemCount").asLong(0));
     }
 
     private static ListPage ofProtobuf(byte[] body) {
@@ -60,6 +62,7 @@ public record ListPage(List<ApiObject> items, String resourceVersion, String con
             List<ApiObject> items = new ArrayList<>();
             String resourceVersion = "";
             String continueToken = "";
+            long remaining = 0;
             WireReader list = new WireReader(body, envelope.offset(), envelope.length());
             while (list.next()) {
                 if (list.fieldNumber() == ITEMS) {
@@ -74,11 +77,14 @@ public record ListPage(List<ApiObject> items, String resourceVersion, String con
                             resourceVersion = text(body, metadata);
                         } else if (metadata.fieldNumber() == CONTINUE) {
                             continueToken = text(body, metadata);
+                        } else if (metadata.fieldNumber() == REMAINING_ITEM_COUNT) {
+                            metadata.require(WireReader.VARINT);
+                            remaining = metadata.varint();
                         }
                     }
                 }
             }
-            return new ListPage(items, resourceVersion, continueToken);
+            return new ListPage(items, resourceVersion, continueToken, remaining);
         } catch (MalformedException e) {
             throw new TransportException("invalid list: " + e.getMessage(), true, null);
         }

@@ -125,6 +125,11 @@ public final class InformerFactory implements AutoCloseable {
                 .anyMatch(member -> member.informer == informer && member.reflector.freshness.isCurrent());
     }
 
+    /** Returns the sum of {@link Informer#examined} over all informers. */
+    public synchronized long examined() {
+        return members.values().stream().mapToLong(member -> member.informer.examined()).sum();
+    }
+
     /** Starts all informers that are not running yet. */
     public void start() {
         List<Reflector> starting;
