@@ -32,7 +32,7 @@ final class SoftSpread {
             seen[i] = 0;
             PodClass.SoftConstraint constraint = constraints.get(i);
             round++;
-            if (marks.length < constraint.topology().bound() + 1) {
+            if (!constraint.perNode() && marks.length < constraint.topology().bound() + 1) {
                 marks = new int[constraint.topology().bound() + 1];
                 round = 1;
             }
