@@ -1,6 +1,5 @@
 package io.myriad.apiserver.registry.subresource;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +13,6 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.selector.FieldSelector;
-import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.value.Timestamps;
 import io.myriad.api.version.Feature;
 import io.myriad.apiserver.admission.AdmissionPlugin;
@@ -27,9 +24,6 @@ import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.WriteRequest;
 import io.myriad.apiserver.registry.Writes;
 import io.myriad.apiserver.storage.CachedObject;
-import io.myriad.apiserver.storage.ObjectStorage.ListQuery;
-import io.myriad.apiserver.storage.ObjectStorage.VersionMatch;
-import io.myriad.apiserver.storage.Selection;
 
 /**
  * Evicts pods within the limits of their PodDisruptionBudgets. The budget's status is updated before the pod is
@@ -46,10 +40,12 @@ public final class PodEviction {
 
     private final Registry registry;
     private final ServedResource budgets;
+    private final BudgetIndex index;
 
     public PodEviction(Registry registry, ServedResource budgets) {
         this.registry = registry;
         this.budgets = budgets;
+        this.index = new BudgetIndex(budgets.storage(), stored -> budgets.form().decode(stored));
     }
 
     /**
@@ -140,27 +136,12 @@ public final class PodEviction {
         String namespace = Metadata.of(pod).namespace();
         Map<String, String> labels = new HashMap<>();
         pod.path("metadata").path("labels").forEachEntry((key, value) -> labels.put(key, value.asString()));
-        Selection all = new Selection(namespace, LabelSelector.everything(), FieldSelector.everything());
-        List<ObjectNode> matching = new ArrayList<>();
-        for (CachedObject stored : budgets.storage().list(new ListQuery(all, "", VersionMatch.UNSET, 0, "")).items()) {
-            ObjectNode budget = budgets.form().decode(stored);
-            if (selects(budget.path("spec").get("selector"), labels)) {
-                matching.add(budget);
-            }
-        }
+        List<CachedObject> matching = index.selecting(namespace, labels);
         if (matching.size() > 1) {
             throw new StatusException(Status.of(StatusReason.UNKNOWN,
                     "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support."));
         }
-        return matching.isEmpty() ? null : matching.getFirst();
-    }
-
-    private static boolean selects(@Nullable JsonNode selector, Map<String, String> labels) {
-        try {
-            return LabelSelector.of(selector).matches(labels);
-        } catch (IllegalArgumentException | StatusException e) {
-            return false;
-        }
+        return matching.isEmpty() ? null : budgets.form().decode(matching.getFirst());
     }
 
     private static boolean canEvictUnhealthy(ObjectNode pod, ObjectNode budget) {
