@@ -13,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.micrometer.core.instrument.DistributionSummary;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -115,6 +117,13 @@ public final class ControlPlane implements AutoCloseable {
     public void awaitKnown(GroupVersionResource resource, String version) {
         factory.seen(Map.of(resource.groupResource(), Long.parseLong(version)))
                 .orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join();
+    }
+
+    /** Returns the number of objects that the controllers have examined in their informers, or that were listed. */
+    long examined() {
+        return factory.examined()
+                + (long) apiserver.getBean(MeterRegistry.class).find("apiserver_cache_list_returned_objects")
+                        .summaries().stream().mapToDouble(DistributionSummary::totalAmount).sum();
     }
 
     public void ahead(Duration time) {
