@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import io.myriad.analysis.ClusterSnapshot;
 import io.myriad.analysis.PodInfo;
+import io.myriad.api.selector.SelectorIndex;
 import io.myriad.control.informer.ObjectKey;
 
 /**
@@ -37,12 +38,12 @@ public final class Drain {
     Drain(Simulator copy, Availability availability, Set<String> nodes) {
         this.copy = copy;
         this.availability = availability;
-        Map<String, List<BudgetInfo>> budgets = copy.budgets().values().stream()
-                .collect(Collectors.groupingBy(budget -> budget.key().namespace()));
+        SelectorIndex<ObjectKey> budgets = new SelectorIndex<>();
+        copy.budgets().forEach((key, budget) -> budgets.add(key.namespace(), budget.selector(), key));
         for (PodInfo pod : copy.snapshot().pods()) {
             if (nodes.contains(pod.node()) && pod.isActive() && pod.management() != PodInfo.Management.NODE) {
-                remaining.computeIfAbsent(budgets.getOrDefault(pod.key().namespace(), List.of()).stream()
-                        .filter(budget -> budget.covers(pod)).map(BudgetInfo::key).sorted().toList(),
+                remaining.computeIfAbsent(
+                        budgets.selecting(pod.key().namespace(), pod.labels()).stream().sorted().toList(),
                         first -> new ArrayList<>()).add(pod);
             }
         }

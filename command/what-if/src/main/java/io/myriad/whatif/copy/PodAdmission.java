@@ -47,8 +47,7 @@ final class PodAdmission implements AdmissionPlugin {
         this.schedulers = schedulers;
         this.gates = source.webhooks().stream().filter(webhook -> webhook.failClosed() && !webhook.conditional())
                 .toList();
-        Endpoints endpoints = new Endpoints(source.snapshot(),
-                gates.isEmpty() ? List.of() : source.services().values());
+        Endpoints endpoints = new Endpoints(source.snapshot());
         this.hasEndpoints = service -> endpoints.of(service).stream()
                 .anyMatch(
                         pod -> !initial.unreachable().contains(pod.node()) && !initial.removed().contains(pod.node()));
@@ -109,7 +108,7 @@ final class PodAdmission implements AdmissionPlugin {
     private void requireBackends(String namespace, ObjectNode pod) {
         for (Webhook webhook : gates) {
             ServiceInfo service = webhook.service() == null ? null : source.services().get(webhook.service());
-            if (service != null && !service.selector().isEmpty()
+            if (service != null && !service.selector().isNothing()
                     && webhook.matchesPod(source.namespaceLabels(namespace),
                             PodReader.strings(pod.path("metadata").path("labels")))
                     && !hasEndpoints.test(service)) {

@@ -33,10 +33,10 @@ import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Lists;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
-import io.myriad.control.informer.Index;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.informer.InformerHandler;
+import io.myriad.control.informer.InformerIndex;
 import io.myriad.control.informer.InformerSpec;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.model.simulation.SimulatedNodes;
@@ -47,7 +47,7 @@ import io.myriad.whatif.source.ServiceInfo;
 
 /** The informers on the copy. */
 final class WatchedCluster implements AutoCloseable {
-    private static final Index<PodInfo> BY_NAMESPACE = Index.byNamespace();
+    private static final InformerIndex.ByLabels<PodInfo> BY_LABELS = new InformerIndex.ByLabels<>(PodInfo::labels);
 
     /** The nodes on which a DaemonSet runs. */
     private record Daemon(Workload id, NodeRequirement nodes, List<Toleration> tolerations) {}
@@ -70,7 +70,7 @@ final class WatchedCluster implements AutoCloseable {
     WatchedCluster(ApiClient client, List<String> poolLabels) {
         this.client = client;
         factory = new InformerFactory(client, new CompositeMeterRegistry());
-        pods = watch(InformerSpec.of(Resources.PODS, PodInfo::of).indexed(BY_NAMESPACE))
+        pods = watch(InformerSpec.of(Resources.PODS, PodInfo::of).indexed(BY_LABELS))
                 .addHandler(new InformerHandler<>() {
                     @Override
                     public void updated(ObjectKey key, PodInfo before, PodInfo now) {
@@ -152,8 +152,8 @@ final class WatchedCluster implements AutoCloseable {
 
     /** @param stopping the UIDs of pods that count as gone already */
     boolean hasEndpoints(ServiceInfo service, Set<String> stopping) {
-        return pods.byIndex(BY_NAMESPACE, service.key().namespace()).stream().anyMatch(pod -> service.selects(pod)
-                && pod.phase() == PodInfo.Phase.READY && !pod.terminating() && !stopping.contains(pod.uid()));
+        return pods.selectedBy(BY_LABELS, service.key().namespace(), service.selector()).stream().anyMatch(
+                pod -> pod.phase() == PodInfo.Phase.READY && !pod.terminating() && !stopping.contains(pod.uid()));
     }
 
     /** Whether one of these nodes lacks the pod of a DaemonSet. */

@@ -50,7 +50,7 @@ final class Screening {
         this.podsByNode = cluster.pods().stream().collect(Collectors.groupingBy(PodInfo::node));
         this.ready = cluster.pods().stream().filter(cluster::isServing)
                 .collect(Collectors.groupingBy(cluster::workload, Collectors.counting()));
-        Endpoints all = new Endpoints(cluster, source.services().values());
+        Endpoints all = new Endpoints(cluster);
         source.services().forEach((key, service) -> {
             List<PodInfo> pods = all.of(service);
             if (!pods.isEmpty()) {

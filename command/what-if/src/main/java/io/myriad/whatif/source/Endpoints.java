@@ -1,38 +1,27 @@
 package io.myriad.whatif.source;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 import io.myriad.analysis.ClusterSnapshot;
 import io.myriad.analysis.PodInfo;
+import io.myriad.api.selector.LabelIndex;
 
-/** Finds the ready endpoints of Services in one state of a cluster. */
+/** Finds the ready endpoints of Services in one state of a cluster. Thread-safe. */
 public final class Endpoints {
-    /** The serving pods by namespace, label key and value. */
-    private final Map<List<String>, List<PodInfo>> byLabel = new HashMap<>();
+    private final List<PodInfo> serving;
+    /** Holds positions in the list, so that results have its order. */
+    private final LabelIndex<Integer> index = new LabelIndex<>();
 
-    public Endpoints(ClusterSnapshot cluster, Collection<ServiceInfo> services) {
-        Set<String> keys = services.stream().flatMap(service -> service.selector().keySet().stream())
-                .collect(Collectors.toSet());
-        cluster.pods().stream().filter(cluster::isServing).forEach(pod -> pod.labels().forEach((key, value) -> {
-            if (keys.contains(key)) {
-                byLabel.computeIfAbsent(List.of(pod.key().namespace(), key, value), first -> new ArrayList<>())
-                        .add(pod);
-            }
-        }));
+    public Endpoints(ClusterSnapshot cluster) {
+        serving = cluster.pods().stream().filter(cluster::isServing).toList();
+        for (int i = 0; i < serving.size(); i++) {
+            index.add(serving.get(i).key().namespace(), serving.get(i).labels(), i);
+        }
     }
 
-    /** Returns the serving pods of one of the Services. */
-    public List<PodInfo> of(ServiceInfo service) {
-        return service.selector().entrySet().stream()
-                .map(label -> byLabel.getOrDefault(List.of(service.key().namespace(), label.getKey(), label.getValue()),
-                        List.of()))
-                .min(Comparator.comparingInt(List::size)).orElse(List.of()).stream().filter(service::selects).toList();
+    /** Returns the serving pods of a Service. */
+    public synchronized List<PodInfo> of(ServiceInfo service) {
+        return index.selectedBy(service.key().namespace(), service.selector()).stream().sorted().map(serving::get)
+                .toList();
     }
 }

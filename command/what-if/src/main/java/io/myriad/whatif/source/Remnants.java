@@ -9,6 +9,7 @@ import io.myriad.analysis.Views;
 import io.myriad.analysis.Workload;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.api.selector.LabelSelector;
+import io.myriad.api.selector.SelectorIndex;
 import io.myriad.control.client.ApiObject;
 import io.myriad.importer.copy.Key;
 
@@ -19,10 +20,13 @@ import io.myriad.importer.copy.Key;
 public final class Remnants {
     private static final Set<String> REPLACING_AT_ONCE = Set.of("ReplicaSet", "ReplicationController");
 
+    /** A term may select pods of other namespaces, so the index does not distinguish them. */
+    private static final String ALL_NAMESPACES = "";
+
     private final Source source;
     /** The workloads with a required affinity or anti-affinity to pods in a domain larger than a node. */
     private final Set<Workload> withTerms = new HashSet<>();
-    private final Set<LabelSelector> termSelectors = new HashSet<>();
+    private final SelectorIndex<Workload> termSelectors = new SelectorIndex<>();
     private final Set<Workload> withSinglePodClaim = new HashSet<>();
     /** The namespaces with a quota on the number of stored pods. */
     private final Set<String> counted;
@@ -34,7 +38,7 @@ public final class Remnants {
             for (ObjectView term : PodSpecs.requiredPodTerms(view)) {
                 if (!term.at("topologyKey").text().equals("kubernetes.io/hostname")) {
                     withTerms.add(workload);
-                    termSelectors.add(LabelSelector.of(term.tree().get("labelSelector")));
+                    termSelectors.add(ALL_NAMESPACES, LabelSelector.of(term.tree().get("labelSelector")), workload);
                 }
             }
             if (PodSpecs.claims(view).stream().anyMatch(claim -> source.view(Key.CLAIM, claim.namespace(), claim.name())
@@ -50,7 +54,11 @@ public final class Remnants {
     public boolean remains(PodInfo pod, Workload workload) {
         return delaysReplacement(pod) || withTerms.contains(workload) || withSinglePodClaim.contains(workload)
                 || counted.contains(workload.namespace())
-                || termSelectors.stream().anyMatch(selector -> selector.matches(pod.labels()));
+                || isSelectedByTerm(pod);
+    }
+
+    private synchronized boolean isSelectedByTerm(PodInfo pod) {
+        return !termSelectors.selecting(ALL_NAMESPACES, pod.labels()).isEmpty();
     }
 
     private boolean delaysReplacement(PodInfo pod) {

@@ -5,6 +5,7 @@ import java.util.Map;
 import io.myriad.analysis.PodInfo;
 import io.myriad.analysis.Views;
 import io.myriad.api.codec.ObjectView;
+import io.myriad.api.selector.LabelSelector;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.scheduler.model.PodReader;
@@ -12,10 +13,10 @@ import io.myriad.scheduler.model.PodReader;
 /**
  * A Service.
  *
- * @param selector empty if its endpoints are not derived from pods
+ * @param selector matches nothing if its endpoints are not derived from pods
  * @param mayServeWebhook whether it has the default port or a usual name of a webhook's backend
  */
-public record ServiceInfo(ObjectKey key, Map<String, String> selector, boolean mayServeWebhook) {
+public record ServiceInfo(ObjectKey key, LabelSelector selector, boolean mayServeWebhook) {
     private static final int WEBHOOK_PORT = 443;
 
     public static ServiceInfo of(ApiObject object) {
@@ -24,15 +25,14 @@ public record ServiceInfo(ObjectKey key, Map<String, String> selector, boolean m
         for (ObjectView port : spec.at("ports")) {
             webhook |= port.at("port").integer() == WEBHOOK_PORT && !spec.at("type").text().equals("LoadBalancer");
         }
+        Map<String, String> labels = spec.at("type").text().equals("ExternalName")
+                ? Map.of()
+                : PodReader.strings(spec.at("selector").tree());
         return new ServiceInfo(new ObjectKey(object.namespace(), object.name()),
-                spec.at("type").text().equals("ExternalName")
-                        ? Map.of()
-                        : PodReader.strings(spec.at("selector").tree()),
-                webhook);
+                labels.isEmpty() ? LabelSelector.nothing() : LabelSelector.ofLabels(labels), webhook);
     }
 
     public boolean selects(PodInfo pod) {
-        return !selector.isEmpty() && pod.key().namespace().equals(key.namespace())
-                && pod.labels().entrySet().containsAll(selector.entrySet());
+        return pod.key().namespace().equals(key.namespace()) && selector.matches(pod.labels());
     }
 }

@@ -34,12 +34,12 @@ public final class Backends {
 
     static List<Unserved> unserved(Outcome outcome) {
         Source source = outcome.plan().source();
-        Endpoints before = new Endpoints(outcome.before(), source.services().values());
-        Endpoints after = new Endpoints(outcome.after(), outcome.services().values());
+        Endpoints before = new Endpoints(outcome.before());
+        Endpoints after = new Endpoints(outcome.after());
         Map<ObjectKey, List<Workload>> dependents = dependents(source);
         List<Unserved> unserved = new ArrayList<>();
         new TreeMap<>(outcome.services()).forEach((key, service) -> {
-            if (!service.selector().isEmpty() && after.of(service).isEmpty()) {
+            if (!service.selector().isNothing() && after.of(service).isEmpty()) {
                 ServiceInfo old = source.services().get(key);
                 List<PodInfo> former = old == null ? List.of() : before.of(old);
                 dependents.getOrDefault(key, List.of())

@@ -18,6 +18,7 @@ import io.myriad.analysis.PodInfo;
 import io.myriad.analysis.Views;
 import io.myriad.analysis.Workload;
 import io.myriad.api.codec.ObjectView;
+import io.myriad.api.selector.LabelIndex;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.importer.copy.Gaps;
 import io.myriad.importer.copy.Key;
@@ -187,12 +188,12 @@ final class UnreadObjects {
 
     private void forWebhookBackends() {
         ClusterSnapshot cluster = source.snapshot();
-        Map<String, List<PodInfo>> interrupted = change.displaced().stream()
-                .filter(pod -> change.interrupted().contains(cluster.workload(pod)))
-                .collect(Collectors.groupingBy(pod -> pod.key().namespace()));
+        LabelIndex<ObjectKey> interrupted = new LabelIndex<>();
+        change.displaced().stream().filter(pod -> change.interrupted().contains(cluster.workload(pod)))
+                .forEach(pod -> interrupted.add(pod.key().namespace(), pod.labels(), pod.key()));
         Examples.after("one of them may depend on a Service that loses all its endpoints for a while",
-                source.services().values().stream().filter(service -> service.mayServeWebhook() && interrupted
-                        .getOrDefault(service.key().namespace(), List.of()).stream().anyMatch(service::selects))
+                source.services().values().stream().filter(service -> service.mayServeWebhook()
+                        && !interrupted.selectedBy(service.key().namespace(), service.selector()).isEmpty())
                         .map(ServiceInfo::key))
                 .ifPresent(why -> WEBHOOK_KINDS.forEach(kind -> need(kind, CLUSTER_WIDE, why)));
         add(Unknown.Kind.ABSENT, "the Services of these fail-closed webhooks for new pods were not found",
