@@ -12,8 +12,8 @@ import io.myriad.control.informer.ObjectKey;
  * Enqueues the Services affected by a pod change: those that select it now and those that did before.
  *
  * <p>While few pods change, Services are enqueued immediately, so that their endpoints are written before a Deployment
- * reports its pods as ready. During a burst, changes are batched for {@value #BATCH_MILLIS} ms, since each sync rewrites
- * all endpoints of a Service, and for {@value #ROLLOUT_MILLIS} ms while a large rollout lasts.
+ * reports its pods as ready. During a burst, changes are batched for {@value #BATCH_MILLIS} ms, since each sync
+ * rewrites all endpoints of a Service, and for {@value #ROLLOUT_MILLIS} ms while a large rollout lasts.
  */
 public final class PodServices implements InformerHandler<Pod> {
     /** The batching delay during a burst. */

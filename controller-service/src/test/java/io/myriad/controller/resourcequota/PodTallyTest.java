@@ -58,7 +58,8 @@ class PodTallyTest {
         return Samples.json("{'metadata':{'namespace':'ns','name':'" + key.name() + "'" + rarely(random, deleted)
                 + "},'spec':{'containers':[{'name':'c'" + (random.nextBoolean() ? "," + RESOURCES : "") + "}]"
                 + rarely(random, "," + RESOURCES) + rarely(random, ",'overhead':{'cpu':'10m'}")
-                + rarely(random, ",'initContainers':[{" + RESOURCES + rarely(random, ",'restartPolicy':'Always'") + "}]")
+                + rarely(random,
+                        ",'initContainers':[{" + RESOURCES + rarely(random, ",'restartPolicy':'Always'") + "}]")
                 + rarely(random, ",'activeDeadlineSeconds':5") + rarely(random, ",'priorityClassName':'high'")
                 + rarely(random, ",'affinity':{'podAntiAffinity':{'requiredDuringSchedulingIgnoredDuringExecution':"
                         + "[{'topologyKey':'k'" + rarely(random, ",'namespaceSelector':{}") + "}]}}")

@@ -14,11 +14,14 @@ import io.myriad.model.taint.Toleration;
  */
 final class Candidates {
     private static final int INITIAL = 64;
+    /** The absolute score of an entry that has not been feasible since its node changed. */
+    private static final int UNSCORED = Integer.MIN_VALUE;
 
     NodeState[] nodes = new NodeState[INITIAL];
     long[] seen = new long[INITIAL];
     /** Whether each node passes the resource, port and disk filters. Topology filters run for every pod. */
     boolean[] fits = new boolean[INITIAL];
+    /** This and the next two arrays are valid after {@link #score}. */
     int[] absoluteScores = new int[INITIAL];
     int[] intolerableTaints = new int[INITIAL];
     int[] preference = new int[INITIAL];
@@ -43,6 +46,16 @@ final class Candidates {
         this.createdMillis = nowMillis;
     }
 
+    /** Takes the arrays of a list that is no longer used. */
+    void recycle(Candidates unused) {
+        nodes = unused.nodes;
+        seen = unused.seen;
+        fits = unused.fits;
+        absoluteScores = unused.absoluteScores;
+        intolerableTaints = unused.intolerableTaints;
+        preference = unused.preference;
+    }
+
     /** Whether the list is still valid for the class. Only a sampled list expires by age or use. */
     boolean isValid(ClusterState cluster, PodClass pods, long nowMillis, int wanted) {
         return structureEpoch == cluster.structureEpoch()
@@ -54,7 +67,7 @@ final class Candidates {
         return nowMillis - createdMillis >= Limits.SAMPLE_LIFETIME_MILLIS;
     }
 
-    void add(NodeState node, PodClass pods, ClusterState cluster) {
+    void add(NodeState node, PodClass pods) {
         if (size == nodes.length) {
             int more = size * 2;
             nodes = Arrays.copyOf(nodes, more);
@@ -65,21 +78,27 @@ final class Candidates {
             preference = Arrays.copyOf(preference, more);
         }
         nodes[size] = node;
-        evaluate(size++, pods, cluster);
+        evaluate(size++, pods);
     }
 
     /** Re-evaluates an entry if its node has changed. */
-    void update(int index, PodClass pods, ClusterState cluster) {
+    void update(int index, PodClass pods) {
         if (seen[index] != nodes[index].version) {
-            evaluate(index, pods, cluster);
+            evaluate(index, pods);
         }
     }
 
-    private void evaluate(int index, PodClass pods, ClusterState cluster) {
+    private void evaluate(int index, PodClass pods) {
         NodeState node = nodes[index];
         seen[index] = node.version;
         fits[index] = NodeFilter.rejectLoad(pods, node) == null;
-        if (fits[index] && node.node != null) {
+        absoluteScores[index] = UNSCORED;
+    }
+
+    /** Scores a feasible entry, unless its scores are current. */
+    void score(int index, PodClass pods, ClusterState cluster) {
+        NodeState node = nodes[index];
+        if (absoluteScores[index] == UNSCORED && node.node != null) {
             absoluteScores[index] = NodeScorer.absoluteScore(pods, node, cluster);
             intolerableTaints[index] = node.node.taints().isEmpty()
                     ? 0

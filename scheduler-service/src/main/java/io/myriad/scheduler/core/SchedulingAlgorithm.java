@@ -50,6 +50,8 @@ public final class SchedulingAlgorithm {
     private long[] spreadScores = new long[64];
     private long[] podAffinityScores = new long[64];
     private long[] scores = new long[64];
+    /** The last sample that expired, whose arrays the next one takes. */
+    private @Nullable Candidates spare;
     private int ranked;
     private int nextStart;
     private int keptCandidates;
@@ -203,6 +205,10 @@ public final class SchedulingAlgorithm {
         drop(pods);
         Candidates fresh = new Candidates(nextStart % cluster.nodes(), cluster, nowMillis);
         dropExpired(nowMillis);
+        if (spare != null) {
+            fresh.recycle(spare);
+            spare = null;
+        }
         pods.candidates = fresh;
         aging.add(pods);
         return fresh;
@@ -219,6 +225,7 @@ public final class SchedulingAlgorithm {
             aging.remove(oldest);
             if (candidates != null && !candidates.complete) {
                 drop(oldest);
+                spare = candidates;
             }
         }
     }
@@ -228,8 +235,9 @@ public final class SchedulingAlgorithm {
         reach(candidates.size);
         int found = 0;
         for (int i = 0; i < candidates.size && found < wanted; i++) {
-            candidates.update(i, cycle.pods(), cluster);
+            candidates.update(i, cycle.pods());
             if (candidates.fits[i] && accepts(cycle, candidates.nodes[i])) {
+                candidates.score(i, cycle.pods(), cluster);
                 indexes[found] = i;
                 feasible[found++] = candidates.nodes[i];
             }
@@ -258,12 +266,13 @@ public final class SchedulingAlgorithm {
         if (!NodeFilter.admits(cycle.pods(), node) || cluster.volumes().reject(cycle.volumes(), node) != null) {
             return found;
         }
-        candidates.add(node, cycle.pods(), cluster);
+        candidates.add(node, cycle.pods());
         int index = candidates.size - 1;
         if (!candidates.fits[index] || !accepts(cycle, node)) {
             return found;
         }
-        if (node.node != null) {
+        candidates.score(index, cycle.pods(), cluster);
+        if (node.node != null && !cycle.volumes().unbound().isEmpty()) {
             candidates.absoluteScores[index] += (int) (profile.weights().volumes()
                     * cycle.volumes().score(node.node, profile.volumes().shape()));
         }

@@ -36,14 +36,14 @@ class DecisionRateTest {
 
     @Test
     void printsTheCostOfAPod() {
-        var _ = run(Constraints.PRODUCTION, Arrival.DISTINCT, 50); // for the compiler
-        var _ = run(Constraints.PRODUCTION, Arrival.EQUAL, 200);
+        var _ = run(Constraints.PRODUCTION, Arrival.DISTINCT, 20); // for the compiler
+        var _ = run(Constraints.PRODUCTION, Arrival.EQUAL, 100);
         System.out.println(run(Constraints.PRODUCTION, Arrival.EQUAL, 200));
         System.out.println(run(Constraints.PRODUCTION, Arrival.EQUAL, 2_000));
         System.out.println(run(Constraints.PRODUCTION, Arrival.INTERLEAVED, 300));
-        System.out.println(run(Constraints.PRODUCTION, Arrival.DISTINCT, 200));
-        System.out.println(run(Constraints.DEFAULT_SPREAD, Arrival.EQUAL, 200));
-        System.out.println(run(Constraints.APART, Arrival.EQUAL, 200));
+        System.out.println(run(Constraints.PRODUCTION, Arrival.DISTINCT, 100));
+        System.out.println(run(Constraints.DEFAULT_SPREAD, Arrival.EQUAL, 100));
+        System.out.println(run(Constraints.APART, Arrival.EQUAL, 100));
     }
 
     private static String run(Constraints constraints, Arrival arrival, int applications) {
