@@ -6,13 +6,21 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.version.Features;
 import io.myriad.apiserver.admission.AdmissionChain;
+import io.myriad.apiserver.admission.plugin.AdmissionPlugins;
+import io.myriad.apiserver.admission.plugin.AdmissionSettings;
+import io.myriad.apiserver.admission.plugin.PluginSelection;
+import io.myriad.apiserver.admission.webhook.WebhookClient;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
+import io.myriad.apiserver.client.ServiceAddresses;
 import io.myriad.apiserver.kind.Strategies;
 import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.ProtobufIndexer;
@@ -21,7 +29,11 @@ import io.myriad.apiserver.storage.StoredKind;
 import io.myriad.apiserver.storage.testing.InMemoryStore;
 
 /** A registry without a store behind it, whose users may do everything. */
-final class RegistryInMemory {
+final class RegistryInMemory implements AutoCloseable {
+    private static final Set<String> ROLLOUT = Set.of("pods", "events", "events.events.k8s.io", "endpoints",
+            "endpointslices.discovery.k8s.io", "replicasets.apps", "namespaces", "serviceaccounts", "nodes",
+            "limitranges", "resourcequotas");
+
     private record Everything() implements Authorizer {
         @Override
         public Decision authorize(Attributes attributes) {
@@ -50,19 +62,55 @@ final class RegistryInMemory {
 
     RegistryInMemory(Set<String> resources, AdmissionChain admission, InstantSource clock,
             Function<Resource, ObjectStorage> storages) {
+        this(resources::contains, _ -> admission, clock, storages);
+    }
+
+    private RegistryInMemory(Predicate<String> resources, Function<ResourceCatalog.State, AdmissionChain> admission,
+            InstantSource clock, Function<Resource, ObjectStorage> storages) {
         StorageKeys keys = new StorageKeys("/registry/");
         catalog = new BuiltinCatalog(Features.LATEST, Map.of(), (resource, strategy) -> {
             String name = resource.name().groupResource();
-            if (!resources.contains(name)) {
+            if (!resources.test(name)) {
                 return null;
             }
             StoredKind stored = keys.builtin(resource);
             return new StorageProvider.Stored(storages.apply(resource),
                     stored.kind(), stored.encoding());
         }, new Strategies(clock)::of).build().state();
-        registry = new Registry(Features.LATEST, admission, new SchemaOwnership(() -> catalog, clock), new Everything(),
-                clock,
-                new Random(1));
+        registry = new Registry(Features.LATEST, admission.apply(catalog), new SchemaOwnership(() -> catalog, clock),
+                new Everything(), clock, new Random(1));
+    }
+
+    /** Stores what a rollout writes, and has the namespace {@code default} with its service account. */
+    static RegistryInMemory withDefaultAdmission(InstantSource clock) {
+        RegistryInMemory memory = new RegistryInMemory(
+                name -> ROLLOUT.contains(name) || name.endsWith(".admissionregistration.k8s.io"),
+                RegistryInMemory::defaultAdmission, clock, inMemory());
+        memory.registry.admission().start();
+        for (String name : List.of("namespaces", "serviceaccounts")) {
+            ServedResource resource = memory.resource("", "v1", name);
+            memory.registry.create(resource,
+                    resource.read(ProductionLoad.json("{'metadata':{'name':'default'}}")).object(),
+                    request("", "", "test").named(resource.resource().namespaced() ? "default" : "", ""));
+        }
+        return memory;
+    }
+
+    private static AdmissionChain defaultAdmission(ResourceCatalog.State catalog) {
+        CatalogLookup lookup = new CatalogLookup(() -> catalog);
+        Random random = new Random(1);
+        return AdmissionPlugins.chain(new PluginSelection(Features.LATEST, List.of(), List.of(),
+                new PluginSelection.PodSettings(true, 300, 300), AdmissionSettings.NONE), lookup, name -> {
+                    ServedResource served = catalog.served(name);
+                    return new AdmissionPlugins.Source(served.storage(), served.form()::decode,
+                            served.form()::encodeWithoutVersion, new ManifestReader(served));
+                }, new CatalogObjects(() -> catalog), random, null, new Everything(), new Everything(),
+                new WebhookClient(new ServiceAddresses(lookup, random)), List.of(), new SimpleMeterRegistry());
+    }
+
+    @Override
+    public void close() {
+        registry.admission().close();
     }
 
     ServedResource resource(String group, String version, String resource) {
