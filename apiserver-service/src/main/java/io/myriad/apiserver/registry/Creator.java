@@ -35,15 +35,56 @@ final class Creator {
      * @throws StatusException if the create is rejected
      */
     Result create(ServedResource resource, ObjectNode sent, WriteRequest request) {
+        complete(resource, sent, request);
+        return createCompleted(resource, sent, request);
+    }
+
+    /** Creates an object from an encoded request body. */
+    Result create(ServedResource resource, RequestBody body, WriteRequest request) {
+        TemplateCache.Key key = TemplateCache.key(resource, body, request);
+        if (key == null) {
+            return create(resource, body.decoder().apply(request), request);
+        }
+        if (templates.instantiate(resource, key) instanceof ObjectNode object) {
+            if (body.audited()) {
+                var _ = body.decoder().apply(request);
+            }
+            return createCompleted(resource, object, request);
+        }
+        List<String> warnings = new ArrayList<>();
+        WriteRequest observed = request.withWarnings(warning -> {
+            warnings.add(warning);
+            request.warnings().accept(warning);
+        });
+        ObjectNode object = body.decoder().apply(observed);
+        boolean isTemplate = TemplateCache.isTemplate(object);
+        complete(resource, object, observed);
+        if (!isTemplate || !warnings.isEmpty()) {
+            return createCompleted(resource, object, request);
+        }
+        byte[] template = resource.form().encode(object);
+        Result created = createCompleted(resource, object, request);
+        // Only now, so that rejected requests evict no templates.
+        templates.add(key, body, template);
+        return created;
+    }
+
+    /** Does what precedes admission: it sets the namespace, the defaults and the managed fields. */
+    private void complete(ServedResource resource, ObjectNode sent, WriteRequest request) {
         Metadata metadata = Metadata.of(sent);
         Writes.matchNamespace(metadata, namespaceOfObject(resource, request));
-        WriteRequest named = request.named(request.namespace(), metadata.name());
         for (String field : List.of("creationTimestamp", "uid", "deletionTimestamp", "deletionGracePeriodSeconds",
                 "selfLink")) {
             metadata.node().remove(field);
         }
-        Writes.removeDuplicateOwners(sent, named);
-        ObjectNode object = templates.complete(resource, sent, named);
+        Writes.removeDuplicateOwners(sent, request);
+        resource.applyDefaults(sent);
+        writes.ownership().recordUpdate(resource, null, sent, request);
+    }
+
+    private Result createCompleted(ServedResource resource, ObjectNode object, WriteRequest request) {
+        Metadata metadata = Metadata.of(object);
+        WriteRequest named = request.named(request.namespace(), metadata.name());
         writes.admission().admit(
                 writes.attributes(AdmissionPlugin.Operation.CREATE, resource, named, metadata.name(), object, null));
         Writes.removeDuplicateOwnersAfterAdmission(object, named);

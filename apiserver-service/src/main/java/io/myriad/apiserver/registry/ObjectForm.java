@@ -91,12 +91,16 @@ public final class ObjectForm {
 
     /** Decodes the object to a new tree in the served version, with {@code apiVersion} and {@code kind}. */
     public ObjectNode decode(CachedObject object) {
-        return decode(object, false);
+        return decode(object.bytes(), false);
     }
 
     /** Like {@link #decode}, for requests that access few fields: the other parts of the tree stay encoded. */
     public ObjectNode decodeLazily(CachedObject object) {
-        return decode(object, lazyDecoding);
+        return decodeLazily(object.bytes());
+    }
+
+    ObjectNode decodeLazily(byte[] stored) {
+        return decode(stored, lazyDecoding);
     }
 
     /** Returns a form that always decodes whole objects: the reference with which lazy decoding is compared. */
@@ -104,8 +108,7 @@ public final class ObjectForm {
         return new ObjectForm(encoding, storedKind, storedType, servedKind, conversion, false);
     }
 
-    private ObjectNode decode(CachedObject object, boolean lazily) {
-        byte[] bytes = object.bytes();
+    private ObjectNode decode(byte[] bytes, boolean lazily) {
         ObjectNode stored;
         if (encoding != Encoding.PROTOBUF || storedType == null) {
             stored = JsonReader.read(bytes, null).object();
@@ -147,7 +150,7 @@ public final class ObjectForm {
         JsonNode managed = served.path("metadata") instanceof ObjectNode metadata
                 ? metadata.remove(MANAGED_FIELDS)
                 : null;
-        ObjectNode canonical = decodeLazily(new CachedObject("", "", encode(served), 0));
+        ObjectNode canonical = decodeLazily(encode(served));
         if (managed != null && !managed.isEmpty() && canonical.path("metadata") instanceof ObjectNode metadata) {
             metadata.set(MANAGED_FIELDS, managed);
         }

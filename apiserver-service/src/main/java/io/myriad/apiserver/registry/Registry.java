@@ -102,6 +102,11 @@ public final class Registry {
         return creator.create(resource, object, request);
     }
 
+    /** Creates an object from a request body. */
+    public Result create(ServedResource resource, RequestBody body, WriteRequest request) {
+        return creator.create(resource, body, request);
+    }
+
     /** Updates an object or its status from a tree that was decoded but not defaulted. The tree is modified. */
     public Result update(ServedResource resource, Strategy.Target target, ObjectNode object, WriteRequest request) {
         return updater.update(resource, Updater.Scope.of(resource, target), replacement(resource, object, request),

@@ -1,57 +1,66 @@
 package io.myriad.apiserver.registry;
 
-import com.github.benmanes.caffeine.cache.Cache;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
-import io.myriad.api.cache.Caches;
-import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.cache.BytesKey;
+import io.myriad.api.cache.LruCache;
+import io.myriad.api.value.Timestamps;
 
 /**
- * Shares defaults and managed fields among the objects that a controller creates from one template. Their requests are
- * equal, so the result differs only in the second that the managed fields record. Thread-safe.
+ * Shares decoding, defaults and managed fields among the objects that a controller creates from one template. Their
+ * requests are equal, so the results differ only in the time that the managed fields record. Templates stay encoded, so
+ * each object decodes and encodes only the parts that admission and validation need. Thread-safe.
  */
 final class TemplateCache {
-    /** The limit for the encoded size of the cached objects. Their trees take about twenty times as much. */
-    private static final int MAX_ENCODED_BYTES = 256 << 10;
+    /** Enough for about 200 templates of production-sized pods. */
+    private static final int MAX_BYTES = 4 << 20;
+    private static final int MAX_BODY_BYTES = 128 << 10;
 
-    private record Template(GroupVersionKind kind, String manager, long second, ObjectNode sent, ObjectNode completed,
-            int bytes) {}
+    /** Everything that determines a new object before admission, apart from the time. */
+    record Key(BytesKey body, String mediaType, GroupVersionKind kind, String namespace, String manager,
+            FieldValidation fieldValidation) {}
 
-    /** The last template for each {@code generateName}. */
-    private final Cache<String, Template> templates = Caches.withMaximumWeight(MAX_ENCODED_BYTES,
-            (prefix, template) -> template.bytes);
+    private final LruCache<Key, byte[]> templates = new LruCache<>(MAX_BYTES);
     private final Writes writes;
 
     TemplateCache(Writes writes) {
         this.writes = writes;
     }
 
-    /** Returns a new object with its defaults and managed fields: the argument itself, or a tree that replaces it. */
-    ObjectNode complete(ServedResource resource, ObjectNode sent, WriteRequest request) {
-        Metadata metadata = Metadata.of(sent);
-        if (resource.custom() || !metadata.name().isEmpty() || !metadata.node().has("ownerReferences")) {
-            return compute(resource, sent, request);
-        }
-        long second = writes.now().getEpochSecond();
-        Template known = templates.getIfPresent(metadata.generateName());
-        if (known != null && known.second == second) {
-            // If it differs, so will the next ones, like the pods of a DaemonSet: caching them would only cost time.
-            return known.kind.equals(resource.kind()) && known.manager.equals(request.manager())
-                    && known.sent.equals(sent)
-                            ? known.completed.deepCopy()
-                            : compute(resource, sent, request);
-        }
-        ObjectNode original = sent.deepCopy();
-        compute(resource, sent, request);
-        templates.put(metadata.generateName(), new Template(resource.kind(), request.manager(), second, original,
-                sent.deepCopy(), JsonWriter.write(original).length));
-        return sent;
+    /** Returns the key of a request, or null if its result cannot be cached. */
+    static @Nullable Key key(ServedResource resource, RequestBody body, WriteRequest request) {
+        byte[] bytes = body.bytes();
+        return resource.form().servesStoredProtobuf() && bytes.length <= MAX_BODY_BYTES
+                ? new Key(new BytesKey(bytes, 0, bytes.length), body.mediaType(), resource.kind(), request.namespace(),
+                        request.manager(), request.fieldValidation())
+                : null;
     }
 
-    private ObjectNode compute(ServedResource resource, ObjectNode object, WriteRequest request) {
-        resource.applyDefaults(object);
-        writes.ownership().recordUpdate(resource, null, object, request);
+    /** Whether a decoded body looks like one of many from a controller, whose managed fields will have one entry. */
+    static boolean isTemplate(ObjectNode sent) {
+        Metadata metadata = Metadata.of(sent);
+        return metadata.name().isEmpty() && metadata.node().has("ownerReferences")
+                && !metadata.node().has("managedFields");
+    }
+
+    /** Returns a new object with its defaults and managed fields, or null if the template is unknown. */
+    @Nullable
+    ObjectNode instantiate(ServedResource resource, Key key) {
+        byte[] template = templates.get(key);
+        if (template == null) {
+            return null;
+        }
+        ObjectNode object = resource.form().decodeLazily(template);
+        if (object.path("metadata").path("managedFields").path(0) instanceof ObjectNode entry) {
+            entry.put("time", Timestamps.format(writes.now()));
+        }
         return object;
+    }
+
+    /** @param template the encoded object with its defaults and managed fields, before admission */
+    void add(Key key, RequestBody body, byte[] template) {
+        templates.put(key, template, (long) body.bytes().length + key.mediaType.length() + template.length);
     }
 }

@@ -36,6 +36,10 @@ public record WriteRequest(User user, String verb, String namespace, String name
                 warnings);
     }
 
+    WriteRequest withWarnings(WarningRecorder recorder) {
+        return new WriteRequest(user, verb, namespace, name, subresource, manager, dryRun, fieldValidation, recorder);
+    }
+
     /** Returns a copy of this request with the given dry-run flag. */
     public WriteRequest withDryRun(boolean only) {
         return new WriteRequest(user, verb, namespace, name, subresource, manager, only, fieldValidation, warnings);

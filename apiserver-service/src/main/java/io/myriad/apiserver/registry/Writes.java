@@ -16,8 +16,8 @@ import io.myriad.api.FieldError;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.CodecLimits;
-import io.myriad.api.tree.Encoded;
 import io.myriad.api.tree.JsonNodes;
+import io.myriad.api.tree.Nesting;
 import io.myriad.api.value.Timestamps;
 import io.myriad.api.value.Uuids;
 import io.myriad.api.version.Features;
@@ -36,9 +36,6 @@ public final class Writes {
 
     /** The nesting limit of stored objects, with a margin for wrapping them in a list, Table or AdmissionReview. */
     private static final int MAX_DEPTH = CodecLimits.MAX_DEPTH - 10;
-    /** An upper bound of the nesting depth of the types stored as protobuf, which have no recursive fields. */
-    private static final int MAX_TYPE_DEPTH = 64;
-
     private final Features features;
     private final DisabledFields disabledFields;
     private final AdmissionChain admission;
@@ -171,7 +168,7 @@ public final class Writes {
             List<FieldError> kindErrors) {
         List<FieldError> errors = new ArrayList<>(metadataErrors);
         errors.addAll(kindErrors);
-        if (isDeeperThan(object, MAX_DEPTH)) {
+        if (Nesting.isDeeperThan(object, MAX_DEPTH)) {
             errors.add(FieldError.forbidden("<nil>",
                     "the object with its managed fields exceeds the max depth of " + MAX_DEPTH));
         }
@@ -201,30 +198,6 @@ public final class Writes {
             }
         });
         return copy;
-    }
-
-    /** Returns an upper bound of the depth of an encoded part. Only embedded JSON can be nested arbitrarily. */
-    private static int depthBound(Encoded encoded) {
-        byte[] data = encoded.data();
-        int depth = MAX_TYPE_DEPTH;
-        for (int i = encoded.offset(), end = i + encoded.length(); i < end; i++) {
-            if (data[i] == '{' || data[i] == '[') {
-                depth++;
-            }
-        }
-        return depth;
-    }
-
-    private static boolean isDeeperThan(JsonNode container, int levels) {
-        if (JsonNodes.encoded(container) instanceof Encoded encoded && depthBound(encoded) < levels) {
-            return false;
-        }
-        for (JsonNode element : container) {
-            if (element.isContainer() && (levels == 1 || isDeeperThan(element, levels - 1))) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Reads the latest stored version of an object, or returns null if there is none. */

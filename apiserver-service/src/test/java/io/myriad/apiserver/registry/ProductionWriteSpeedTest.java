@@ -76,7 +76,7 @@ class ProductionWriteSpeedTest {
                 .toList();
         String[] names = new String[WRITES];
         measure("creation of a pod", WRITES, i -> templates.get(i % APPS).clone(), (body, i) -> names[i] = stored(
-                registry.create(pods, pods.read(body).object(), request("", "", "controller"))).name());
+                registry.create(pods, RegistryInMemory.body(pods, body), request("", "", "controller"))).name());
         PodBinding binding = new PodBinding(registry);
         measure("binding", WRITES, i -> ProductionLoad.binding(names[i], i), (body, i) -> binding.bind(pods,
                 JsonReader.read(body, BINDING).object(), request(names[i], "binding", "scheduler")));

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.codec.JsonReader;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.version.Features;
 import io.myriad.apiserver.admission.AdmissionChain;
@@ -115,6 +116,15 @@ final class RegistryInMemory implements AutoCloseable {
 
     ServedResource resource(String group, String version, String resource) {
         return catalog.served(new GroupVersionResource(group, version, resource));
+    }
+
+    /** Returns a request body in JSON, whose unknown fields cause warnings. */
+    static RequestBody body(ServedResource resource, byte[] json) {
+        return new RequestBody(json, "application/json", false, request -> {
+            JsonReader.Parsed parsed = resource.read(json);
+            parsed.problems().forEach(request.warnings());
+            return parsed.object();
+        });
     }
 
     /** A write in the namespace {@code default}. */

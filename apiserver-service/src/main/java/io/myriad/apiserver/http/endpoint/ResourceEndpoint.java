@@ -15,6 +15,7 @@ import io.myriad.api.StatusReason;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.apiserver.authentication.User;
+import io.myriad.apiserver.http.call.AuditedResponse;
 import io.myriad.apiserver.http.call.ClientAccount;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.RequestInfo;
@@ -36,6 +37,7 @@ import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.registry.DeleteOptions;
 import io.myriad.apiserver.registry.PatchType;
 import io.myriad.apiserver.registry.Registry;
+import io.myriad.apiserver.registry.RequestBody;
 import io.myriad.apiserver.registry.Result;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.WriteRequest;
@@ -169,7 +171,9 @@ public final class ResourceEndpoint {
         OutputFormat format = format(call, resource);
         Warnings warnings = call.warnings();
         WriteRequest request = WriteParameters.parse(call, info, user, "CreateOptions", false, warnings);
-        ObjectNode body = BodyReader.read(call, resource, request);
+        AuditedResponse audit = call.audit();
+        RequestBody body = new RequestBody(call.body(), call.header("Content-Type"),
+                audit != null && audit.record().wantsRequest(), given -> BodyReader.read(call, resource, given));
         Result result = registry.create(resource, body, request);
         results.write(call, result, format);
     }

@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.schema.ObjectType;
 import io.myriad.api.tree.JsonNodes;
 
 /**
@@ -32,6 +34,8 @@ public final class FieldSet {
     private final PathElement[] elements;
     private final boolean[] members;
     private final FieldSet[] children;
+    /** The last type with which the set needed no reconciliation. A lost update only repeats that check. */
+    private @Nullable ObjectType fittingType;
 
     private FieldSet(PathElement[] elements, boolean[] members, FieldSet[] children) {
         this.elements = elements;
@@ -143,6 +147,16 @@ public final class FieldSet {
             set = set.children[index];
         }
         return false;
+    }
+
+    /** Whether a test holds whose result depends only on the set and the type. It is skipped if it has held before. */
+    boolean fits(ObjectType type, BiPredicate<FieldSet, ObjectType> test) {
+        if (isEmpty() || type.equals(fittingType)) {
+            return true;
+        }
+        boolean fits = test.test(this, type);
+        fittingType = fits ? type : null;
+        return fits;
     }
 
     boolean hasMember(PathElement element) {
@@ -258,7 +272,7 @@ public final class FieldSet {
                 j++;
             }
         }
-        return builder.buildSorted();
+        return builder.hasEntriesOf(this) ? this : builder.buildSorted();
     }
 
     private void combineOne(Builder builder, PathElement element, int i, FieldSet other, int j, Operation operation) {
@@ -309,6 +323,22 @@ public final class FieldSet {
         FieldSet build() {
             entries.sort((one, other) -> one.element.compareTo(other.element));
             return buildSorted();
+        }
+
+        /** Whether the entries are those of a set, which can then be shared together with its serialized form. */
+        @SuppressWarnings("ReferenceEquality") // unchanged parts are shared, so comparing them deeply finds no more
+        boolean hasEntriesOf(FieldSet set) {
+            if (entries.size() != set.elements.length) {
+                return false;
+            }
+            for (int i = 0; i < set.elements.length; i++) {
+                Entry entry = entries.get(i);
+                if (entry.element != set.elements[i] || entry.member != set.members[i]
+                        || entry.children != set.children[i]) {
+                    return false;
+                }
+            }
+            return true;
         }
 
         FieldSet buildSorted() {

@@ -3,7 +3,9 @@ package io.myriad.api.apply;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.cache.BytesKey;
 import io.myriad.api.cache.DirectMappedCache;
+import io.myriad.api.cache.LruCache;
 import io.myriad.api.codec.ByteArraySink;
 import io.myriad.api.codec.EncodedJson;
 import io.myriad.api.codec.JsonWriter;
@@ -15,19 +17,32 @@ import io.myriad.api.tree.JsonNodes;
  */
 final class FieldsV1 {
     private static final int SLOTS = 512;
-    private static final int MAX_CACHED_BYTES = 4 << 10;
+    private static final int MAX_SMALL_BYTES = 2 << 10;
+    /** The limit for the text of the larger cached sets. Parsed, they take about five times as much. */
+    private static final int LARGE_SETS_BYTES = 2 << 20;
     /** Deeper sets become ordinary trees, whose depth is checked before they are stored. */
     private static final int MAX_LAZY_DEPTH = 100;
-    private static final DirectMappedCache<FieldSet> PARSED = new DirectMappedCache<>(SLOTS);
+    /** Many small sets occur only once, since they contain a pod's IP address. They must not evict those of templates. */
+    private static final DirectMappedCache<FieldSet> SMALL = new DirectMappedCache<>(SLOTS);
+    private static final LruCache<BytesKey, FieldSet> LARGE = new LruCache<>(LARGE_SETS_BYTES);
 
     private FieldsV1() {}
 
     /** See {@link FieldSet#parse}. */
     static FieldSet parse(JsonNode fieldsV1) {
-        if (!(JsonNodes.encoded(fieldsV1) instanceof EncodedJson text) || text.length() > MAX_CACHED_BYTES) {
+        if (!(JsonNodes.encoded(fieldsV1) instanceof EncodedJson text)) {
             return FieldSet.parse(fieldsV1);
         }
-        return PARSED.get(text.data(), text.offset(), text.offset() + text.length(), fieldsV1, FieldSet::parse);
+        if (text.length() <= MAX_SMALL_BYTES) {
+            return SMALL.get(text.data(), text.offset(), text.offset() + text.length(), fieldsV1, FieldSet::parse);
+        }
+        BytesKey key = new BytesKey(text.data(), text.offset(), text.length());
+        FieldSet set = LARGE.get(key);
+        if (set == null) {
+            set = FieldSet.parse(fieldsV1);
+            LARGE.put(key.copy(), set, text.length());
+        }
+        return set;
     }
 
     /** Returns a tree that equals {@link FieldSet#toJson}. */

@@ -171,7 +171,7 @@ public final class ManagedFields {
         if (!taken.isEmpty()) {
             String time = Timestamps.format(writer.time());
             managers.owners().merge(Managers.Id.updater(writer), new Managers.Owned(taken, apiVersion, time),
-                    (previous, now) -> now.with(now.fields().union(previous.fields())));
+                    (previous, now) -> previous.with(previous.fields().union(now.fields())).at(time));
         }
         managers.limitUpdaters();
     }

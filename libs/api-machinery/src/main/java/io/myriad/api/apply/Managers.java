@@ -66,6 +66,10 @@ final class Managers {
             return others == fields ? this : new Owned(others, apiVersion, time);
         }
 
+        Owned at(String newTime) {
+            return new Owned(fields, apiVersion, newTime, written);
+        }
+
         JsonNode fieldsV1() {
             return written != null ? written : FieldsV1.of(fields);
         }

@@ -237,8 +237,9 @@ final class Trees {
      * field. Returns the same set if there are none.
      */
     static FieldSet reconcile(FieldSet set, ObjectType type) {
-        Shape shape = new Shape.Structure(type);
-        return fits(set, shape) ? set : reconcile(set, shape);
+        return set.fits(type, (fields, root) -> fits(fields, new Shape.Structure(root)))
+                ? set
+                : reconcile(set, new Shape.Structure(type));
     }
 
     private static boolean fits(FieldSet set, Shape shape) {

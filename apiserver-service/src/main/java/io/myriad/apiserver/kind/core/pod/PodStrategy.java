@@ -177,7 +177,12 @@ public final class PodStrategy implements Strategy {
     @Override
     public List<String> warnings(ObjectNode pod, @Nullable ObjectNode old) {
         // No warnings on updates: pods are updated by controllers, whose warnings users do not see.
-        return old == null ? PodWarnings.ofPod(pod) : List.of();
+        if (old != null) {
+            return List.of();
+        }
+        List<String> texts = new ArrayList<>(PodWarnings.ofMetadata(pod));
+        texts.addAll(validSpecs.warnings(pod.path("metadata").path("generateName").stringValue(""), pod.path("spec")));
+        return texts;
     }
 
     @Override

@@ -27,7 +27,8 @@ public final class PodWarnings {
 
     private PodWarnings() {}
 
-    static List<String> ofPod(JsonNode pod) {
+    /** Returns the warnings for a pod's name and annotations. */
+    static List<String> ofMetadata(JsonNode pod) {
         PodWarnings warnings = new PodWarnings();
         String name = pod.path("metadata").path("name").stringValue("");
         if (name.indexOf('.') >= 0) {
@@ -35,7 +36,14 @@ public final class PodWarnings {
         } else if (!name.isEmpty()) {
             warnings.name("the Pod's hostname", Names.dns1123Label(name));
         }
-        warnings.look("", pod);
+        warnings.annotations("", pod);
+        return warnings.texts;
+    }
+
+    /** Returns the warnings for a pod's spec. */
+    static List<String> ofSpec(JsonNode spec) {
+        PodWarnings warnings = new PodWarnings();
+        warnings.spec("spec", spec);
         return warnings.texts;
     }
 
@@ -57,7 +65,8 @@ public final class PodWarnings {
     /** @param at the template's path, such as {@code spec.template} */
     static List<String> ofTemplate(String at, JsonNode template) {
         PodWarnings warnings = new PodWarnings();
-        warnings.look(at + ".", template);
+        warnings.annotations(at + ".", template);
+        warnings.spec(at + ".spec", template.path("spec"));
         return warnings.texts;
     }
 
@@ -65,15 +74,11 @@ public final class PodWarnings {
         texts.add(at + ": " + text);
     }
 
-    private void look(String prefix, JsonNode pod) {
-        JsonNode spec = pod.path("spec");
-        String at = prefix + "spec";
+    private void spec(String at, JsonNode spec) {
         Map<String, JsonNode> containers = new LinkedHashMap<>();
         for (String list : new String[]{"initContainers", "containers", "ephemeralContainers"}) {
             each(at + "." + list, spec.path(list), containers::put);
         }
-        annotations(prefix + "metadata.annotations", pod.path("metadata").path("annotations"), spec,
-                containers.values(), !prefix.isEmpty());
         scheduling(at, spec);
         texts.addAll(VolumeWarnings.of(at + ".volumes", spec.path("volumes")));
         references(at, spec);
@@ -89,8 +94,16 @@ public final class PodWarnings {
         }
     }
 
-    private void annotations(String at, JsonNode annotations, JsonNode spec, Iterable<JsonNode> containers,
-            boolean template) {
+    private void annotations(String prefix, JsonNode pod) {
+        JsonNode annotations = pod.path("metadata").path("annotations");
+        if (annotations.isEmpty()) {
+            return;
+        }
+        String at = prefix + "metadata.annotations";
+        JsonNode spec = pod.path("spec");
+        boolean template = !prefix.isEmpty();
+        List<JsonNode> containers = new ArrayList<>();
+        PodSpecDefaults.CONTAINER_LISTS.forEach(list -> spec.path(list).forEach(containers::add));
         annotations.forEachEntry((key, value) -> {
             String text = ANNOTATIONS.get(key);
             if (text != null) {

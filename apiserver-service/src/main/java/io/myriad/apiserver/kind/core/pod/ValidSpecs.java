@@ -1,12 +1,18 @@
 package io.myriad.apiserver.kind.core.pod;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
-import com.github.benmanes.caffeine.cache.Cache;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.cache.Caches;
+import io.myriad.api.cache.LruCache;
 import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.tree.Encoded;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.validation.Check;
 
@@ -15,27 +21,72 @@ import io.myriad.apiserver.kind.validation.Check;
  * token volume, and replacing one valid name by another throughout a spec keeps it valid. Thread-safe.
  */
 final class ValidSpecs {
-    /** The limit for the encoded size of the cached specs. Their trees take about ten times as much. */
-    private static final int MAX_ENCODED_BYTES = 512 << 10;
+    /** The limit for the encoded size of the cached specs. Decoded parts take about ten times as much. */
+    private static final int MAX_ENCODED_BYTES = 2 << 20;
 
-    private record Valid(JsonNode spec, String tokenVolume, int bytes) {}
+    /**
+     * @param hasWarnings whether the spec causes any
+     * @param misses counts the other valid specs with the same {@code generateName}
+     */
+    private record Valid(JsonNode spec, String tokenVolume, boolean hasWarnings, AtomicInteger misses) {
+        boolean matches(JsonNode other) {
+            String volume = ValidSpecs.tokenVolume(other);
+            return tokenVolume.length() == volume.length() && new Renaming(tokenVolume, volume).maps(spec, other);
+        }
+    }
 
-    /** The first valid spec for each {@code generateName}. */
-    private final Cache<String, Valid> specs = Caches.withMaximumWeight(MAX_ENCODED_BYTES,
-            (prefix, valid) -> prefix.length() + valid.bytes);
+    /** A valid spec for each {@code generateName}. */
+    private final LruCache<String, Valid> specs = new LruCache<>(MAX_ENCODED_BYTES);
 
     /** Reports the same errors as {@link PodSpecValidation}. */
     void validate(String generateName, Check spec) {
-        Valid known = specs.getIfPresent(generateName);
-        String volume = tokenVolume(spec.value());
-        if (known != null && known.tokenVolume.length() == volume.length()
-                && new Renaming(known.tokenVolume, volume).maps(known.spec, spec.value())) {
+        Valid known = specs.get(generateName);
+        if (known != null && known.matches(spec.value())) {
             return;
         }
         int errors = spec.errorCount();
         PodSpecValidation.validate(spec, false);
-        if (known == null && !generateName.isEmpty() && spec.errorCount() == errors) {
-            specs.put(generateName, new Valid(spec.value().deepCopy(), volume, JsonWriter.write(spec.value()).length));
+        if (generateName.isEmpty() || spec.errorCount() != errors) {
+            return;
+        }
+        // A spec is replaced ever more rarely, since the pods of a DaemonSet all differ.
+        if (known == null || Integer.bitCount(known.misses.incrementAndGet()) == 1) {
+            Copier copier = new Copier();
+            Valid valid = new Valid(copier.copy(spec.value()), tokenVolume(spec.value()),
+                    !PodWarnings.ofSpec(spec.value()).isEmpty(), known == null ? new AtomicInteger() : known.misses);
+            specs.put(generateName, valid,
+                    (long) generateName.length() + JsonWriter.write(spec.value()).length + copier.retainedBytes);
+        }
+    }
+
+    /** Returns the same warnings as {@link PodWarnings#ofSpec}. */
+    List<String> warnings(String generateName, JsonNode spec) {
+        Valid known = specs.get(generateName);
+        return known != null && !known.hasWarnings && known.matches(spec) ? List.of() : PodWarnings.ofSpec(spec);
+    }
+
+    /** Copies a spec. Only the parts that name no token volume stay encoded, so they can be compared as bytes. */
+    private static final class Copier {
+        /** The size of the template that those parts belong to. */
+        private int retainedBytes;
+
+        JsonNode copy(JsonNode value) {
+            if (JsonNodes.encoded(value) instanceof Encoded part && !new String(part.data(), part.offset(),
+                    part.length(), StandardCharsets.ISO_8859_1).contains(Names.TOKEN_VOLUME_PREFIX)) {
+                retainedBytes = Math.max(retainedBytes, part.data().length);
+                return value.deepCopy();
+            }
+            if (value.isObject()) {
+                ObjectNode object = JsonNodes.FACTORY.objectNode();
+                value.forEachEntry((name, field) -> object.set(name, copy(field)));
+                return object;
+            }
+            if (value.isArray()) {
+                ArrayNode array = JsonNodes.FACTORY.arrayNode(value.size());
+                value.forEach(element -> array.add(copy(element)));
+                return array;
+            }
+            return value;
         }
     }
 
@@ -49,6 +100,9 @@ final class ValidSpecs {
     /** Replaces a name in all fields called {@code name}. Neither name may occur anywhere else. */
     private record Renaming(String from, String to) {
         boolean maps(JsonNode known, JsonNode value) {
+            if (JsonNodes.haveSameEncoding(known, value)) {
+                return true;
+            }
             if (known.getNodeType() != value.getNodeType() || known.size() != value.size()) {
                 return false;
             }
