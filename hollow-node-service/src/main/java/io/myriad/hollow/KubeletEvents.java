@@ -3,11 +3,8 @@ package io.myriad.hollow;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 
-import com.github.benmanes.caffeine.cache.Cache;
-
-import io.myriad.api.cache.Caches;
+import io.myriad.api.cache.LruCache;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.Resources;
@@ -21,13 +18,14 @@ final class KubeletEvents {
     private static final int MESSAGE_LENGTH_MAX = 4_096;
     /** The memory for the queued events of each kind for a node in Kubemark mode. Further ones are dropped. */
     private static final int NODE_QUEUE_BYTES = 32 << 10;
-    private static final int SHARED_TEXTS_BYTES = 256 << 10;
+    private static final int SHARED_TEXTS_BYTES = 512 << 10;
+    /** A shared message of up to this length is charged to its first event only, a longer one to each. */
+    private static final int SHORT_MESSAGE_LENGTH = 256;
 
     private final NodeClients clients;
     private final InstantSource clock;
     private final AtomicLong numbers;
-    private final Cache<String, String> texts = Caches.withMaximumWeight(SHARED_TEXTS_BYTES,
-            (text, same) -> text.length());
+    private final LruCache<String, String> texts = new LruCache<>(SHARED_TEXTS_BYTES);
 
     KubeletEvents(NodeClients clients, InstantSource clock) {
         this.clients = clients;
@@ -38,8 +36,9 @@ final class KubeletEvents {
     /** Records an event about a pod, or about its container if {@code fieldPath} is not empty. */
     void ofPod(CallGate gate, String node, PodView pod, String fieldPath, EventType type, String reason,
             String message) {
-        queue(gate, new KubeletEvent(node, pod.namespace(), pod.name(), pod.uid(), shared(fieldPath), type, reason,
-                shared(message), clock.instant().getEpochSecond(), numbers.incrementAndGet()));
+        int bytes = bytes(message);
+        queue(gate, bytes, new KubeletEvent(node, pod.namespace(), pod.name(), pod.uid(), shared(fieldPath), type,
+                reason, shared(message), clock.instant().getEpochSecond(), numbers.incrementAndGet()));
     }
 
     /**
@@ -49,33 +48,41 @@ final class KubeletEvents {
      */
     void ofNode(CallGate gate, String node, String uid, EventType type, String reason, String message, boolean once) {
         long suffix = once ? Integer.toUnsignedLong((uid + reason).hashCode()) : numbers.incrementAndGet();
-        queue(gate, new KubeletEvent(node, "", node, uid, "", type, reason, shared(message),
+        int bytes = bytes(message);
+        queue(gate, bytes, new KubeletEvent(node, "", node, uid, "", type, reason, shared(message),
                 clock.instant().getEpochSecond(), suffix));
     }
 
-    private String shared(String text) {
-        return texts.get(text.substring(0, Math.min(text.length(), MESSAGE_LENGTH_MAX)), Function.identity());
+    /** Returns the approximate memory of a queued event whose message has not been added to the shared texts yet. */
+    private int bytes(String message) {
+        boolean isShared = message.length() <= SHORT_MESSAGE_LENGTH && texts.get(message) != null;
+        return KubeletEvent.BYTES + (isShared ? 0 : Math.min(message.length(), MESSAGE_LENGTH_MAX));
     }
 
-    private void queue(CallGate gate, KubeletEvent event) {
+    private String shared(String text) {
+        String limited = text.substring(0, Math.min(text.length(), MESSAGE_LENGTH_MAX));
+        String known = texts.get(limited);
+        if (known != null) {
+            return known;
+        }
+        texts.put(limited, limited, limited.length());
+        return limited;
+    }
+
+    private void queue(CallGate gate, int bytes, KubeletEvent event) {
         if (RecordedReasons.include(event.reason())) {
             int kubelet = clients.withIdentity(event.node());
             clients.gate(kubelet, gate, NODE_QUEUE_BYTES).call(event.type() == EventType.WARNING,
-                    new Creation(clients, kubelet, event));
+                    new Creation(clients, kubelet, event, bytes));
         }
     }
 
-    private record Creation(NodeClients clients, int kubelet, KubeletEvent event) implements CallGate.Weighted {
-        @Override
-        public int weight() {
-            return event.bytes();
-        }
-
+    private record Creation(NodeClients clients, int kubelet, KubeletEvent event,
+            int weight) implements CallGate.Weighted {
         @Override
         public CompletableFuture<?> get() {
-            ApiRequest request = ApiSender
-                    .json("POST", ApiPath.of(Resources.EVENTS).in(event.eventNamespace()), event.tree())
-                    .withoutResponseBody();
+            ApiRequest request = ApiRequest.of("POST", ApiPath.of(Resources.EVENTS).in(event.eventNamespace()).text())
+                    .withBody(ApiRequest.PROTOBUF, event.requestBody()).withoutResponseBody();
             return clients.call(kubelet, client -> client.sendAsync(request));
         }
     }

@@ -74,10 +74,10 @@ public final class AdmissionChain implements AutoCloseable {
         files.forEach(Reloaded::close);
     }
 
-    /** Whether any plugin needs the decoded objects of a renewal, an update that changes only a timestamp. */
-    public boolean readsRenewals(AdmissionPlugin.Attributes write) {
+    /** Whether any plugin needs the decoded objects of a write; see {@link AdmissionPlugin#readsObjects}. */
+    public boolean readsObjects(AdmissionPlugin.Attributes write) {
         for (AdmissionPlugin plugin : plugins) {
-            if (plugin.readsRenewals(write)) {
+            if (plugin.readsObjects(write)) {
                 return true;
             }
         }

@@ -34,9 +34,9 @@ public interface AdmissionPlugin {
      * @param namespace the namespace, or empty
      * @param name the object's name; empty on a create with generateName
      * @param user the user
-     * @param object the new object, modified in place; null on DELETE, and for a renewal that no plugin reads (see
-     *         {@link #readsRenewals})
-     * @param oldObject the current object; null on CREATE and for such a renewal
+     * @param object the new object, modified in place; null on DELETE, and on a fast path if no plugin reads it (see
+     *         {@link #readsObjects})
+     * @param oldObject the current object; null on CREATE and on such a fast path
      * @param dryRun whether the request is a dry run
      * @param warnings records warnings for the client and audit annotations
      */
@@ -72,12 +72,13 @@ public interface AdmissionPlugin {
     }
 
     /**
-     * Whether the plugin needs the decoded objects of a renewal, an update that changes only a timestamp. Built-in
-     * plugins do not; webhooks and policies do if their rules match the resource.
+     * Whether the plugin needs the decoded objects of a write that has a fast path: an update that changes only a
+     * timestamp, or a new Event without labels, annotations, owners and finalizers. Built-in plugins do not; webhooks
+     * and policies do if their rules match the resource.
      *
-     * @param write the attributes of the update, without its objects
+     * @param write the attributes of the write, without its objects
      */
-    default boolean readsRenewals(Attributes write) {
+    default boolean readsObjects(Attributes write) {
         return false;
     }
 

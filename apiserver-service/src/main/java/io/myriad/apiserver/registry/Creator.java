@@ -193,9 +193,12 @@ final class Creator {
         if (VERSION.matcher(metadata.resourceVersion()).matches()) {
             throw new StatusException(Status.badRequest("resourceVersion should not be set on objects to be created"));
         }
+        return store(resource, namespace, name, bytes, resource.strategy().timeToLiveSeconds(object));
+    }
+
+    static Result store(ServedResource resource, String namespace, String name, byte[] bytes, long ttlSeconds) {
         try {
-            return new Result.Stored(201, resource, resource.storage().create(namespace, name, bytes,
-                    resource.strategy().timeToLiveSeconds(object)));
+            return new Result.Stored(201, resource, resource.storage().create(namespace, name, bytes, ttlSeconds));
         } catch (StatusException e) {
             throw explained(resource, namespace, name, e);
         }

@@ -79,6 +79,11 @@ public final class ObjectMetaValidation {
         return errors;
     }
 
+    /** Whether the metadata of a new object in a namespace is valid if it has only these names. */
+    boolean acceptsNames(String namespace, String name) {
+        return !name.isEmpty() && problems(name, false).isEmpty() && Names.dns1123Label(namespace).isEmpty();
+    }
+
     private void check(Metadata metadata, List<FieldError> errors) {
         checkNamespace(metadata, errors);
         checkCommon(metadata, errors);

@@ -27,6 +27,7 @@ public final class Registry {
     private final Creator creator;
     private final Updater updater;
     private final Renewer renewer;
+    private final EventCreator eventCreator;
     private final Deleter deleter;
     private final CollectionDeleter collectionDeleter;
     private final CorruptObjectDeleter unreadableDeleter;
@@ -51,6 +52,7 @@ public final class Registry {
         this.creator = new Creator(writes);
         this.updater = new Updater(writes, creator);
         this.renewer = new Renewer(writes);
+        this.eventCreator = new EventCreator(writes);
         this.deleter = new Deleter(writes);
         this.collectionDeleter = new CollectionDeleter(deleter);
         this.unreadableDeleter = new CorruptObjectDeleter(authorizer);
@@ -104,7 +106,10 @@ public final class Registry {
 
     /** Creates an object from a request body. */
     public Result create(ServedResource resource, RequestBody body, WriteRequest request) {
-        return creator.create(resource, body, request);
+        Result event = EventCreator.serves(resource) && body.isProtobuf() && !body.audited()
+                ? eventCreator.create(resource, body.bytes(), request)
+                : null;
+        return event != null ? event : creator.create(resource, body, request);
     }
 
     /** Updates an object or its status from a tree that was decoded but not defaulted. The tree is modified. */

@@ -93,7 +93,7 @@ final class Renewer {
         }
         AdmissionPlugin.Attributes write = writes.attributes(AdmissionPlugin.Operation.UPDATE, resource, request,
                 request.name(), null, null);
-        if (writes.admission().readsRenewals(write)) {
+        if (writes.admission().readsObjects(write)) {
             return null;
         }
         writes.admission().admit(write);

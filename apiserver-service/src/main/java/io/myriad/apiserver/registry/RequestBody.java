@@ -14,4 +14,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @SuppressWarnings("ArrayRecordComponent") // bodies are never compared
 public record RequestBody(byte[] bytes, String mediaType, boolean audited,
-        Function<WriteRequest, ObjectNode> decoder) {}
+        Function<WriteRequest, ObjectNode> decoder) {
+    /** Whether the Content-Type is that of protobuf, in the spelling that clients use. */
+    boolean isProtobuf() {
+        return mediaType.equals("application/vnd.kubernetes.protobuf");
+    }
+}

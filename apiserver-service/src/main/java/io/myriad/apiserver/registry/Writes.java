@@ -107,7 +107,11 @@ public final class Writes {
             metadata.node().remove(field);
         }
         metadata.node().put("creationTimestamp", Timestamps.format(now()));
-        metadata.uid(Uuids.next(random));
+        metadata.uid(newUid());
+    }
+
+    String newUid() {
+        return Uuids.next(random);
     }
 
     /**

@@ -46,7 +46,7 @@ class HeartbeatTest {
             }
 
             @Override
-            public boolean readsRenewals(Attributes write) {
+            public boolean readsObjects(Attributes write) {
                 return general;
             }
 

@@ -15,8 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.codec.Envelope;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.apiserver.custom.CompiledDefinitions;
@@ -91,7 +93,11 @@ class ProductionWriteSpeedTest {
         ServedResource events = memory.resource("", "v1", "events");
         measure("Event as JSON", WRITES, ProductionLoad::event,
                 (body, _) -> memory.registry.create(events, events.read(body).object(), request("", "", "kubelet")));
-        //EVENTS
+        measure("Event as protobuf", WRITES,
+                i -> Envelope.wrap("v1", "Event",
+                        ProtobufWriter.write(events.read(ProductionLoad.event(WRITES + i)).object(), events.type())),
+                (body, _) -> memory.registry.create(events, RegistryInMemory.protobuf(events, body, false, () -> {}),
+                        request("", "", "kubelet")));
     }
 
     private void updates(RegistryInMemory memory) {

@@ -11,7 +11,9 @@ import java.util.function.Predicate;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.codec.Envelope;
 import io.myriad.api.codec.JsonReader;
+import io.myriad.api.codec.ProtobufReader;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.version.Features;
 import io.myriad.apiserver.admission.AdmissionChain;
@@ -124,6 +126,16 @@ final class RegistryInMemory implements AutoCloseable {
             JsonReader.Parsed parsed = resource.read(json);
             parsed.problems().forEach(request.warnings());
             return parsed.object();
+        });
+    }
+
+    /** Returns a request body in protobuf. */
+    static RequestBody protobuf(ServedResource resource, byte[] body, boolean audited, Runnable onDecoding) {
+        return new RequestBody(body, "application/vnd.kubernetes.protobuf", audited, _ -> {
+            onDecoding.run();
+            Envelope envelope = Envelope.parse(body);
+            return ProtobufReader.read(body, envelope.offset(), envelope.length(), resource.type())
+                    .put("apiVersion", envelope.apiVersion()).put("kind", envelope.kind());
         });
     }
 

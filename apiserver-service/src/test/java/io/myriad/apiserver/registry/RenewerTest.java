@@ -38,7 +38,7 @@ class RenewerTest {
         }
 
         @Override
-        public boolean readsRenewals(Attributes write) {
+        public boolean readsObjects(Attributes write) {
             return watched;
         }
     };

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.codec.FlatEvent;
 import io.myriad.api.codec.YamlReader;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
@@ -53,12 +54,14 @@ class StagePlayerTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 5);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/", exchange -> {
-            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            byte[] body = exchange.getRequestBody().readAllBytes();
             boolean event = exchange.getRequestURI().getPath().endsWith("/events");
             String user = exchange.getRequestHeaders().getFirst("Impersonate-User");
             requests.add((user == null ? "" : "as " + user + " ") + exchange.getRequestMethod() + " "
                     + exchange.getRequestURI().getPath() + " "
-                    + (event ? JsonMapper.shared().readTree(body).path("message").asString() : body));
+                    + (event
+                            ? FlatEvent.read(body, FlatEvent.Api.CORE).message()
+                            : new String(body, StandardCharsets.UTF_8)));
             byte[] answer = pod("", "'phase':'Running'").toString().getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/json");
             exchange.sendResponseHeaders(200, answer.length);

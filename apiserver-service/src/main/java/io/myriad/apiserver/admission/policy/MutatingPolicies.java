@@ -56,7 +56,7 @@ public final class MutatingPolicies implements ReinvocablePlugin {
     }
 
     @Override
-    public boolean readsRenewals(AdmissionPlugin.Attributes write) {
+    public boolean readsObjects(AdmissionPlugin.Attributes write) {
         return invocations.matchesRules(write);
     }
 

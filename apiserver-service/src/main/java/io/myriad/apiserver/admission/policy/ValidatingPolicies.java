@@ -46,7 +46,7 @@ public final class ValidatingPolicies implements AdmissionPlugin {
     }
 
     @Override
-    public boolean readsRenewals(Attributes write) {
+    public boolean readsObjects(Attributes write) {
         return invocations.matchesRules(write);
     }
 

@@ -21,7 +21,7 @@ abstract sealed class WebhookPlugin implements AdmissionPlugin permits MutatingW
     }
 
     @Override
-    public boolean readsRenewals(Attributes write) {
+    public boolean readsObjects(Attributes write) {
         return dispatcher.matchesRules(write);
     }
 }

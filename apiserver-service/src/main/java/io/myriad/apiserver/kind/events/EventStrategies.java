@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.codec.FlatEvent;
 import io.myriad.api.value.Names;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Strategy;
@@ -17,6 +18,7 @@ import io.myriad.apiserver.storage.ProtobufIndexer;
 public final class EventStrategies {
     private static final int TEXT_LIMIT = 128;
     private static final int NOTE_LIMIT = 1024;
+    private static final List<String> TYPES = List.of("Normal", "Warning");
     /** The immutable fields of an {@code events.k8s.io} Event, mapped to their names in the core group. */
     private static final Map<String, String> IMMUTABLE = Map.ofEntries(Map.entry("regarding", "involvedObject"),
             Map.entry("reason", "reason"), Map.entry("note", "message"), Map.entry("deprecatedSource", "source"),
@@ -67,10 +69,7 @@ public final class EventStrategies {
         Check involved = object.at("namespace");
         String namespace = check.at("metadata").at("namespace").text();
         boolean timed = check.at("eventTime").present();
-        boolean fits = involved.empty()
-                ? namespace.isEmpty() || namespace.equals("default") || timed && namespace.equals("kube-system")
-                : timed || involved.is(namespace);
-        if (!fits) {
+        if (!fitsNamespace(involved.text(), namespace, timed)) {
             involved.invalid("does not match event.namespace");
         }
         if (!timed) {
@@ -84,6 +83,31 @@ public final class EventStrategies {
         limited(message, NOTE_LIMIT);
     }
 
+    private static boolean fitsNamespace(String involved, String namespace, boolean timed) {
+        return involved.isEmpty()
+                ? namespace.isEmpty() || namespace.equals("default") || (timed && namespace.equals("kube-system"))
+                : timed || involved.equals(namespace);
+    }
+
+    /** Whether a new Event passes the rules of its strategy, which also says why it does not. */
+    public static boolean accepts(FlatEvent.Api api, FlatEvent event, String namespace) {
+        boolean timed = event.eventMicros() != 0;
+        if (!fitsNamespace(event.about().namespace(), namespace, timed)) {
+            return false;
+        }
+        if (timed && !(Names.qualifiedName(event.reportingComponent()).isEmpty() && isShort(event.reportingInstance())
+                && isShort(event.action()) && isShort(event.reason()) && event.message().length() <= NOTE_LIMIT)) {
+            return false;
+        }
+        return api == FlatEvent.Api.CORE || (timed && TYPES.contains(event.type()) && event.firstSecond() == 0
+                && event.lastSecond() == 0 && event.count() == 0 && event.sourceComponent().isEmpty()
+                && event.sourceHost().isEmpty());
+    }
+
+    private static boolean isShort(String text) {
+        return !text.isEmpty() && text.length() <= TEXT_LIMIT;
+    }
+
     private static void limited(Check text, int length) {
         if (text.text().length() > length) {
             text.invalid("can have at most " + length + " characters");
@@ -94,7 +118,7 @@ public final class EventStrategies {
         series(check);
         check.at("eventTime").required();
         Check type = check.at("type");
-        if (!List.of("Normal", "Warning").contains(type.text())) {
+        if (!TYPES.contains(type.text())) {
             type.invalid("has invalid value: " + type.text());
         }
         for (String old : List.of("deprecatedFirstTimestamp", "deprecatedLastTimestamp", "deprecatedCount",

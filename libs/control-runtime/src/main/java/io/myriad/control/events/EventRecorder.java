@@ -2,20 +2,24 @@ package io.myriad.control.events;
 
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoField;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.codec.FlatEvent;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
@@ -165,21 +169,14 @@ public final class EventRecorder implements AutoCloseable {
     }
 
     private CompletableFuture<ApiResponse> create(EventCorrelator.Observation observation) {
-        return request("POST", path(observation).named(""), ApiRequest.JSON, tree(observation));
+        return request("POST", path(observation).named(""), ApiRequest.PROTOBUF, switch (api) {
+            case CORE -> coreEvent(observation).requestBody(FlatEvent.Api.CORE);
+            case EVENTS -> newEvent(observation).requestBody(FlatEvent.Api.EVENTS);
+        });
     }
 
-    private CompletableFuture<ApiResponse> request(String method, ApiPath path, String contentType, ObjectNode body) {
-        return client.sendAsync(ApiRequest.of(method, path.text()).withBody(contentType, JsonWriter.write(body))
-                .withoutResponseBody());
-    }
-
-    private ObjectNode tree(EventCorrelator.Observation observation) {
-        ObjectNode tree = switch (api) {
-            case CORE -> coreEvent(observation);
-            case EVENTS -> newEvent(observation);
-        };
-        tree.withObject("metadata").put("name", observation.name()).put("namespace", namespace(observation.event()));
-        return tree;
+    private CompletableFuture<ApiResponse> request(String method, ApiPath path, String contentType, byte[] body) {
+        return client.sendAsync(ApiRequest.of(method, path.text()).withBody(contentType, body).withoutResponseBody());
     }
 
     private CompletableFuture<ApiResponse> count(EventCorrelator.Observation observation) {
@@ -191,43 +188,32 @@ public final class EventRecorder implements AutoCloseable {
                     .put("lastObservedTime", Timestamps.formatMicro(observation.last()));
         }
         // An Event that has expired, by default after an hour, is created again with its count, as by client-go.
-        return request("PATCH", path(observation), PatchType.STRATEGIC.mediaType(), patch)
+        return request("PATCH", path(observation), PatchType.STRATEGIC.mediaType(), JsonWriter.write(patch))
                 .exceptionallyCompose(error -> Futures.cause(error) instanceof StatusException refused
                         && refused.status().reason() == StatusReason.NOT_FOUND
                                 ? create(observation)
                                 : CompletableFuture.failedFuture(error));
     }
 
-    private ObjectNode coreEvent(EventCorrelator.Observation observation) {
+    private FlatEvent coreEvent(EventCorrelator.Observation observation) {
         Event event = observation.event();
-        ObjectNode tree = JsonNodes.FACTORY.objectNode().put("apiVersion", "v1").put("kind", "Event");
-        tree.putObject("metadata");
-        tree.set("involvedObject", event.about().tree());
-        tree.put("reason", event.reason()).put("message", event.message()).put("type", event.type());
-        tree.putObject("source").put("component", component);
-        tree.put("firstTimestamp", seconds(observation.first())).put("lastTimestamp", seconds(observation.last()))
-                .put("count", observation.count()).put("reportingComponent", component)
-                .put("reportingInstance", instance);
-        if (event.related() != null) {
-            tree.set("related", event.related().tree());
-        }
-        return tree;
+        return new FlatEvent(namespace(event), observation.name(), event.about().flat(), related(event), event.type(),
+                event.reason(), event.message(), "", component, "", observation.first().getEpochSecond(),
+                observation.last().getEpochSecond(), observation.count(), 0, component, instance);
     }
 
-    private ObjectNode newEvent(EventCorrelator.Observation observation) {
+    private FlatEvent newEvent(EventCorrelator.Observation observation) {
         Event event = observation.event();
-        ObjectNode tree = JsonNodes.FACTORY.objectNode().put("apiVersion", "events.k8s.io/v1").put("kind",
-                "Event");
-        tree.putObject("metadata");
-        tree.put("eventTime", Timestamps.formatMicro(observation.first())).put("reportingController", component)
-                .put("reportingInstance", instance).put("action", event.action().isEmpty() ? "Report" : event.action())
-                .put("reason", event.reason());
-        tree.set("regarding", event.about().tree());
-        if (event.related() != null) {
-            tree.set("related", event.related().tree());
-        }
-        tree.put("note", event.message()).put("type", event.type());
-        return tree;
+        long micros = TimeUnit.SECONDS.toMicros(observation.first().getEpochSecond())
+                + observation.first().getLong(ChronoField.MICRO_OF_SECOND);
+        return new FlatEvent(namespace(event), observation.name(), event.about().flat(), related(event), event.type(),
+                event.reason(), event.message(), event.action().isEmpty() ? "Report" : event.action(), "", "", 0, 0, 0,
+                micros, component, instance);
+    }
+
+    private static FlatEvent.@Nullable Reference related(Event event) {
+        ObjectReference related = event.related();
+        return related == null ? null : related.flat();
     }
 
     private ApiPath path(EventCorrelator.Observation observation) {

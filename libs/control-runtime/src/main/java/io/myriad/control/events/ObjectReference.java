@@ -3,7 +3,7 @@ package io.myriad.control.events;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.tree.JsonNodes;
+import io.myriad.api.codec.FlatEvent;
 
 /**
  * A reference to the object that an event is about.
@@ -30,20 +30,7 @@ public record ObjectReference(String apiVersion, String kind, String namespace, 
                 metadata.path("uid").asString(""), metadata.path("resourceVersion").asString(""));
     }
 
-    ObjectNode tree() {
-        ObjectNode tree = JsonNodes.FACTORY.objectNode().put("kind", kind);
-        put(tree, "namespace", namespace);
-        put(tree, "name", name);
-        put(tree, "uid", uid);
-        put(tree, "apiVersion", apiVersion);
-        put(tree, "resourceVersion", resourceVersion);
-        put(tree, "fieldPath", fieldPath);
-        return tree;
-    }
-
-    private static void put(ObjectNode tree, String field, String value) {
-        if (!value.isEmpty()) {
-            tree.put(field, value);
-        }
+    FlatEvent.Reference flat() {
+        return new FlatEvent.Reference(kind, namespace, name, uid, apiVersion, resourceVersion, fieldPath);
     }
 }

@@ -19,6 +19,10 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.GroupVersionKind;
+import io.myriad.api.codec.Envelope;
+import io.myriad.api.codec.ProtobufReader;
+import io.myriad.api.schema.Schema;
 import io.myriad.control.http.Route;
 
 /** A server that does nothing by itself: each request waits for the test to answer it, or to break it off. */
@@ -36,8 +40,7 @@ public final class ScriptedServer implements AutoCloseable {
         }
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/", exchange -> {
-            Call call = new Call(exchange,
-                    new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            Call call = new Call(exchange, text(exchange.getRequestBody().readAllBytes()));
             calls.add(call);
             call.awaitEnd();
             if (call.cut) {
@@ -171,5 +174,15 @@ public final class ScriptedServer implements AutoCloseable {
             cut = true;
             end.countDown();
         }
+    }
+
+    /** Returns a request body as text; protobuf as JSON. */
+    private static String text(byte[] body) {
+        if (!Envelope.isEnvelope(body)) {
+            return new String(body, StandardCharsets.UTF_8);
+        }
+        Envelope envelope = Envelope.parse(body);
+        return ProtobufReader.read(body, envelope.offset(), envelope.length(),
+                Schema.builtin().kind(GroupVersionKind.of(envelope.apiVersion(), envelope.kind()))).toString();
     }
 }
