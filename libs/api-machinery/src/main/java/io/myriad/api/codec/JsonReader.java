@@ -72,6 +72,23 @@ public final class JsonReader {
      * @throws StatusException 400 if the text is not a JSON object or a value has the wrong type
      */
     public static Parsed read(byte[] json, @Nullable ObjectType type) {
+        return PlainJsonReader.read(json, type) instanceof ObjectNode object
+                ? new Parsed(object, List.of())
+                : readTokens(json, type);
+    }
+
+    /**
+     * Returns what {@link #read(byte[], ObjectType)} returns for the text of a tree, usually without writing it.
+     *
+     * @param tree not modified, not shared with the result, and not deeper than a text may be
+     */
+    public static Parsed reread(ObjectNode tree, @Nullable ObjectType type) {
+        return TypedCopy.of(tree, type == null ? new Shape.Any() : new Shape.Structure(type)) instanceof ObjectNode copy
+                ? new Parsed(copy, List.of())
+                : read(JsonWriter.write(tree), type);
+    }
+
+    static Parsed readTokens(byte[] json, @Nullable ObjectType type) {
         // Reject UTF-16, UTF-32 and byte order marks, which Jackson would accept.
         if (json.length >= 2 && (json[0] == 0 || json[1] == 0 || json[0] < 0)) {
             throw new StatusException(Status.badRequest("json parse error: the text is not UTF-8"));

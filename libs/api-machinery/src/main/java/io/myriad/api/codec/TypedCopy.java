@@ -18,6 +18,8 @@ import io.myriad.api.tree.JsonNodes;
  * shares scalars, and does not decode lazy objects. For all other trees, and for rare types, it has no result.
  */
 final class TypedCopy implements BiConsumer<String, JsonNode> {
+    private static final Shape ANY = new Shape.Any();
+
     private final Shape shape;
     private @Nullable ObjectNode copy = JsonNodes.FACTORY.objectNode();
 
@@ -32,8 +34,24 @@ final class TypedCopy implements BiConsumer<String, JsonNode> {
             case Shape.Structure structure -> structure(value, structure);
             case Shape.ListOf list -> value instanceof ArrayNode array ? elements(array, list.element()) : null;
             case Shape.MapOf map -> properties(value, map);
-            case Shape.Any _ -> null;
+            case Shape.Any any -> untyped(value, any);
         };
+    }
+
+    private static @Nullable JsonNode untyped(JsonNode value, Shape.Any any) {
+        return switch (value.getNodeType()) {
+            case OBJECT -> properties(value, any);
+            case ARRAY -> elements((ArrayNode) value, any);
+            case STRING -> isCanonical(value, Shape.ScalarKind.STRING) ? value : null;
+            case NUMBER -> isCanonical(value, Shape.ScalarKind.INT64) ? value : null;
+            case BOOLEAN, NULL -> value;
+            case BINARY, MISSING, POJO -> null;
+        };
+    }
+
+    /** Whether the values of a shape are decoded without a schema. */
+    static boolean isRawJson(Shape shape) {
+        return shape instanceof Shape.Structure structure && structure.type().form() == ObjectType.Form.RAW_JSON;
     }
 
     private static boolean isCanonical(JsonNode value, Shape.ScalarKind kind) {
@@ -52,6 +70,7 @@ final class TypedCopy implements BiConsumer<String, JsonNode> {
             case OBJECT -> EncodedMessage.of(value, type) != null ? value.deepCopy() : properties(value, structure);
             case TIME, MICRO_TIME, DURATION, QUANTITY -> value.isString() ? canonical(type, value.stringValue()) : null;
             case INT_OR_STRING -> value.isInt() || isCanonical(value, Shape.ScalarKind.STRING) ? value : null;
+            case RAW_JSON -> value.isContainer() ? of(value, ANY) : null;
             default -> null;
         };
     }
@@ -91,11 +110,12 @@ final class TypedCopy implements BiConsumer<String, JsonNode> {
         if (target == null) {
             return;
         }
-        if (shape instanceof Shape.MapOf map) {
-            set(target, name, JsonReader.hasSurrogates(name) ? null : of(value, map.value()));
+        if (!(shape instanceof Shape.Structure structure)) {
+            Shape values = shape instanceof Shape.MapOf map ? map.value() : shape;
+            set(target, name, JsonReader.hasSurrogates(name) ? null : of(value, values));
             return;
         }
-        Field field = ((Shape.Structure) shape).type().field(name);
+        Field field = structure.type().field(name);
         if (field == null) {
             copy = null;
         } else if (!value.isNull()) {
