@@ -1,15 +1,17 @@
 package io.myriad.apiserver.custom;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
+import io.myriad.api.cache.BytesKey;
+import io.myriad.api.cache.LruCache;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.custom.CustomSchema;
@@ -22,6 +24,14 @@ import io.myriad.apiserver.storage.JsonIndexer;
  * when they arrive, so that objects written before a default was added are served as if they had been written now.
  */
 final class CustomIndexer implements Indexer {
+    private static final int RECENT_BYTES = 2 << 20;
+    /** Each write arrives twice within moments: as the response of the store, and through the watch. */
+    private static final LruCache<Version, byte[]> RECENT = new LruCache<>(RECENT_BYTES);
+
+    /** @param indexer identifies the indexer without retaining its schema */
+    private record Version(Object indexer, long resourceVersion, BytesKey stored) {}
+
+    private final Object id = new Object();
     private final CustomSchema schema;
     private final GroupVersionKind kind;
     private final JsonIndexer indexer;
@@ -73,7 +83,18 @@ final class CustomIndexer implements Indexer {
 
     @Override
     public byte[] withResourceVersion(byte[] data, int offset, int length, long resourceVersion) {
-        byte[] stored = offset == 0 && length == data.length ? data : Arrays.copyOfRange(data, offset, offset + length);
+        BytesKey stored = new BytesKey(data, offset, length);
+        byte[] served = RECENT.get(new Version(id, resourceVersion, stored));
+        if (served == null) {
+            served = normalize(offset == 0 && length == data.length
+                    ? data
+                    : Arrays.copyOfRange(data, offset, offset + length), resourceVersion);
+            RECENT.put(new Version(id, resourceVersion, stored.copy()), served, (long) length + served.length);
+        }
+        return served;
+    }
+
+    private byte[] normalize(byte[] stored, long resourceVersion) {
         ObjectNode object = JsonReader.read(stored, null).object();
         if (!asStored) {
             object.put("kind", kind.kind()).put("apiVersion", kind.apiVersion());
@@ -86,13 +107,16 @@ final class CustomIndexer implements Indexer {
 
     /** Sorts fields by name, as Go serializes maps, so that equal objects have equal JSON. */
     private static void sort(JsonNode node) {
-        if (node instanceof ObjectNode object && !isSorted(object)) {
-            Map<String, JsonNode> fields = new TreeMap<>();
-            object.forEachEntry(fields::put);
+        if (node instanceof ObjectNode object && object.size() > 1 && !isSorted(object)) {
+            List<Map.Entry<String, JsonNode>> fields = new ArrayList<>(object.size());
+            object.forEachEntry((name, value) -> fields.add(Map.entry(name, value)));
+            fields.sort(Map.Entry.comparingByKey());
             object.removeAll();
-            object.setAll(fields);
+            fields.forEach(field -> object.set(field.getKey(), field.getValue()));
         }
-        node.forEach(CustomIndexer::sort);
+        if (node.isContainer() && !node.isEmpty()) {
+            node.forEach(CustomIndexer::sort);
+        }
     }
 
     private static boolean isSorted(ObjectNode object) {

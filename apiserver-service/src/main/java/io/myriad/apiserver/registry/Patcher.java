@@ -143,9 +143,13 @@ public final class Patcher {
             // Read the tree directly if map order is irrelevant: serializing and parsing it costs a fifth of a pod
             // status patch.
             boolean ordered = resource.form().encoding() == StoredKind.Encoding.JSON;
-            parsed = merged && !ordered && patched instanceof ObjectNode tree
-                    ? readTree(tree, resource, existing, storedSpec)
-                    : resource.read(JsonWriter.write(patched));
+            if (merged && patched instanceof ObjectNode tree && resource.custom()) {
+                parsed = resource.conform(JsonReader.reread(tree, null));
+            } else {
+                parsed = merged && !ordered && patched instanceof ObjectNode tree
+                        ? readTree(tree, resource, existing, storedSpec)
+                        : resource.read(JsonWriter.write(patched));
+            }
         } catch (StatusException e) {
             throw strategic != null && patched instanceof ObjectNode tree
                     ? invalidPatch(GoText.value(strategic), conversionError(tree, resource, e))

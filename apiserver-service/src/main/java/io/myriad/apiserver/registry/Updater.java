@@ -12,6 +12,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.value.JsonValues;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.storage.CachedObject;
@@ -128,7 +129,7 @@ public final class Updater {
                 Metadata.of(shown).resourceVersion(Long.toString(current.resourceVersion()));
                 return Result.Tree.of(200, resource, shown);
             }
-            if (resource.storage().isStored(current, bytes)) {
+            if (!changesCustomContent(resource, object, old, request) && resource.storage().isStored(current, bytes)) {
                 // A no-op update is not written, provided that the cached object is still current.
                 CachedObject now = fresh
                         ? current
@@ -146,6 +147,17 @@ public final class Updater {
         } finally {
             outcome.decided(stored);
         }
+    }
+
+    /**
+     * Whether a custom resource certainly changes, which its storage could tell only by decoding it again. Without a
+     * conversion, both objects are pruned and defaulted as the storage would do it, unless the update is of the scale.
+     */
+    private static boolean changesCustomContent(ServedResource resource, ObjectNode object, ObjectNode old,
+            WriteRequest request) {
+        return resource.custom() && resource.form().conversion() == null && !request.subresource().equals("scale")
+                && !(JsonValues.equal(object.path("status"), old.path("status"))
+                        && JsonValues.equal(object.path("spec"), old.path("spec")));
     }
 
     private void requireVersion(ServedResource resource, Metadata metadata, CachedObject current,

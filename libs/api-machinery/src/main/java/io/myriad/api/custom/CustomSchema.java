@@ -108,9 +108,7 @@ public final class CustomSchema {
     public List<FieldError> check(ObjectNode object, ObjectNode old) {
         List<FieldError> errors = new ArrayList<>(
                 rules.check(object, "", () -> new CorrelatedObject(object, old, structural)));
-        if (ListTypes.check(old, structural, "").isEmpty()) {
-            errors.addAll(ListTypes.check(object, structural, ""));
-        }
+        errors.addAll(checkLists(object, old));
         return errors;
     }
 
@@ -123,9 +121,13 @@ public final class CustomSchema {
             errors.addAll(below.check(status, "status",
                     () -> new CorrelatedObject(object, old, structural).field("status")));
         }
-        if (ListTypes.check(old, structural, "").isEmpty()) {
-            errors.addAll(ListTypes.check(object, structural, ""));
-        }
+        errors.addAll(checkLists(object, old));
         return errors;
+    }
+
+    /** Validates the list types, unless the stored object violates them already. */
+    private List<FieldError> checkLists(ObjectNode object, ObjectNode old) {
+        List<FieldError> errors = ListTypes.check(object, structural, "");
+        return errors.isEmpty() || ListTypes.check(old, structural, "").isEmpty() ? errors : List.of();
     }
 }

@@ -14,7 +14,7 @@ public final class Defaulting {
 
     /** Applies defaults in place, top-down, so that a defaulted value gets its nested defaults too. */
     public static void apply(JsonNode value, @Nullable Structural schema) {
-        if (schema == null) {
+        if (schema == null || !schema.nested().defaults()) {
             return;
         }
         if (value instanceof ObjectNode object) {
@@ -62,19 +62,19 @@ public final class Defaulting {
     }
 
     private static void removeNulls(JsonNode value, @Nullable Structural schema, boolean typed) {
+        if (schema == null) {
+            return;
+        }
         if (value instanceof ObjectNode object) {
-            for (String name : List.copyOf(object.propertyNames())) {
-                Structural below = schema == null ? null : schema.field(name);
-                JsonNode field = object.path(name);
-                if (below != null && below.isUnwantedNull(field) && below.defaultValue() == null
-                        && (typed || below.type().isEmpty() && !below.intOrString())) {
-                    object.remove(name);
-                } else {
-                    removeNulls(field, below, typed);
-                }
-            }
+            object.properties().removeIf(property -> {
+                JsonNode field = property.getValue();
+                Structural below = field.isNull() || field.isContainer() ? schema.field(property.getKey()) : null;
+                removeNulls(field, below, typed);
+                return below != null && below.isUnwantedNull(field) && below.defaultValue() == null
+                        && (typed || (below.type().isEmpty() && !below.intOrString()));
+            });
         } else if (value instanceof ArrayNode array) {
-            array.forEach(element -> removeNulls(element, schema == null ? null : schema.items(), typed));
+            array.forEach(element -> removeNulls(element, schema.items(), typed));
         }
     }
 }

@@ -9,7 +9,6 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonReader;
-import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.tree.JsonNodes;
@@ -53,12 +52,12 @@ public final class EmbeddedObjects {
             if (schema.embedded() && object.has("metadata")) {
                 coerceMetadata(object, path, problems);
             }
-            for (String name : List.copyOf(object.propertyNames())) {
-                Structural below = schema.field(name);
-                if (below != null && !(schema.embedded() && Structural.isMeta(name))) {
-                    coerce(object.path(name), below, path.isEmpty() ? name : path + "." + name, problems);
+            object.forEachEntry((name, field) -> {
+                Structural below = field.isContainer() ? schema.field(name) : null;
+                if (below != null && below.hasEmbedded() && !(schema.embedded() && Structural.isMeta(name))) {
+                    coerce(field, below, path.isEmpty() ? name : path + "." + name, problems);
                 }
-            }
+            });
         } else if (value.isArray() && schema.items() != null) {
             Structural items = schema.items();
             for (int i = 0; i < value.size(); i++) {
@@ -70,7 +69,7 @@ public final class EmbeddedObjects {
     private static void coerceMetadata(ObjectNode object, String path, @Nullable List<String> problems) {
         ObjectNode alone = JsonNodes.FACTORY.objectNode();
         alone.set("metadata", object.path("metadata"));
-        JsonReader.Parsed parsed = JsonReader.read(JsonWriter.write(alone), Holder.TYPE);
+        JsonReader.Parsed parsed = JsonReader.reread(alone, Holder.TYPE);
         JsonNode metadata = parsed.object().get("metadata");
         if (metadata == null) {
             object.remove("metadata");

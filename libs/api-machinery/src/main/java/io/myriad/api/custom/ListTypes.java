@@ -25,12 +25,13 @@ public final class ListTypes {
     private static void check(JsonNode value, Structural schema, String path, List<FieldError> errors) {
         if (value.isObject()) {
             value.forEachEntry((name, field) -> {
-                Structural property = schema.properties().get(name);
-                if (property != null) {
-                    check(field, property, path.isEmpty() ? name : path + "." + name, errors);
-                } else if (schema.additional() != null) {
-                    check(field, schema.additional(), path + "[" + name + "]", errors);
+                if (!field.isContainer() || !(schema.field(name) instanceof Structural below && below.hasUniqueLists())) {
+                    return;
                 }
+                String step = schema.properties().containsKey(name)
+                        ? (path.isEmpty() ? "" : ".") + name
+                        : "[" + name + "]";
+                check(field, below, path + step, errors);
             });
         } else if (value.isArray()) {
             switch (schema.listType()) {
@@ -39,7 +40,7 @@ public final class ListTypes {
                 default -> {}
             }
             Structural items = schema.items();
-            if (items != null) {
+            if (items != null && items.hasUniqueLists()) {
                 for (int i = 0; i < value.size(); i++) {
                     check(value.get(i), items, path + "[" + i + "]", errors);
                 }

@@ -36,23 +36,27 @@ public final class Pruning {
     }
 
     private void pruneFields(ObjectNode object, @Nullable Structural schema) {
-        for (String name : List.copyOf(object.propertyNames())) {
+        object.properties().removeIf(field -> {
+            String name = field.getKey();
             if (schema != null && schema.embedded() && Structural.isMeta(name)) {
-                continue;
+                return false;
             }
             Structural property = schema == null ? null : schema.field(name);
-            if (property != null || schema != null && schema.permitsAdditional()) {
-                below(object.path(name), name, property);
-            } else {
-                if (!Structural.isMeta(name) || !path.isEmpty()) {
-                    report(name);
-                }
-                object.remove(name);
+            if (property != null || (schema != null && schema.permitsAdditional())) {
+                below(field.getValue(), name, property);
+                return false;
             }
-        }
+            if (!Structural.isMeta(name) || !path.isEmpty()) {
+                report(name);
+            }
+            return true;
+        });
     }
 
     private void below(JsonNode value, String name, @Nullable Structural schema) {
+        if (!value.isContainer()) {
+            return;
+        }
         int outer = path.length();
         path.append(path.isEmpty() ? "" : ".").append(name);
         prune(value, schema);

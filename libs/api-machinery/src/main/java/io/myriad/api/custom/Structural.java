@@ -1,9 +1,11 @@
 package io.myriad.api.custom;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -30,11 +32,32 @@ import tools.jackson.databind.node.ObjectNode;
  * @param mapKeys {@code x-kubernetes-list-map-keys}
  * @param mapType {@code x-kubernetes-map-type}: {@code atomic}, {@code granular}, or empty
  * @param rules the CEL rules in {@code x-kubernetes-validations}
+ * @param nested what the schemas below this one have
  */
 public record Structural(JsonNode source, String type, Map<String, Structural> properties, @Nullable Structural items,
         @Nullable Structural additional, boolean permitsAdditional, boolean nullable,
         @Nullable JsonNode defaultValue, boolean preservesUnknown, boolean embedded, boolean intOrString,
-        String listType, List<String> mapKeys, String mapType, List<Rule> rules) {
+        String listType, List<String> mapKeys, String mapType, List<Rule> rules,
+        Nested nested) {
+
+    /**
+     * What nested schemas have, so that values without it need not be traversed.
+     *
+     * @param defaults a default
+     * @param embedded an embedded resource
+     * @param uniqueLists a list of type {@code set} or {@code map}
+     */
+    public record Nested(boolean defaults, boolean embedded, boolean uniqueLists) {
+        private static Nested of(Collection<Structural> properties, @Nullable Structural items,
+                @Nullable Structural additional) {
+            List<Structural> all = Stream
+                    .concat(properties.stream(), Stream.concat(Stream.ofNullable(items), Stream.ofNullable(additional)))
+                    .toList();
+            return new Nested(all.stream().anyMatch(one -> one.defaultValue != null || one.nested.defaults),
+                    all.stream().anyMatch(Structural::hasEmbedded), all.stream().anyMatch(Structural::hasUniqueLists));
+        }
+    }
+
 
     /**
      * A CEL validation rule from {@code x-kubernetes-validations}.
@@ -58,14 +81,16 @@ public record Structural(JsonNode source, String type, Map<String, Structural> p
         JsonNode additional = schema.path("additionalProperties");
         JsonNode items = schema.path("items");
         JsonNode standard = schema.get("default");
-        return new Structural(schema, schema.path("type").stringValue(""), properties,
-                items.isObject() ? of(items) : null, additional.isObject() ? of(additional) : null,
+        Structural ofItems = items.isObject() ? of(items) : null;
+        Structural ofAdditional = additional.isObject() ? of(additional) : null;
+        return new Structural(schema, schema.path("type").stringValue(""), properties, ofItems, ofAdditional,
                 additional.isObject() || additional.isBoolean(), flag(schema, "nullable"),
                 standard == null || standard.isNull() ? null : standard,
                 flag(schema, "x-kubernetes-preserve-unknown-fields"), flag(schema, "x-kubernetes-embedded-resource"),
                 flag(schema, "x-kubernetes-int-or-string"), schema.path("x-kubernetes-list-type").stringValue(""),
                 strings(schema.path("x-kubernetes-list-map-keys")),
-                schema.path("x-kubernetes-map-type").stringValue(""), rules(schema.path("x-kubernetes-validations")));
+                schema.path("x-kubernetes-map-type").stringValue(""), rules(schema.path("x-kubernetes-validations")),
+                Nested.of(properties.values(), ofItems, ofAdditional));
     }
 
     private static List<Rule> rules(JsonNode list) {
@@ -101,13 +126,23 @@ public record Structural(JsonNode source, String type, Map<String, Structural> p
         return embedded
                 ? this
                 : new Structural(source, type, properties, items, additional, permitsAdditional, nullable,
-                        defaultValue, preservesUnknown, true, intOrString, listType, mapKeys, mapType, rules);
+                        defaultValue, preservesUnknown, true, intOrString, listType, mapKeys, mapType, rules, nested);
     }
 
     /** Returns the schema of an object's field, or null if it has none. */
     public @Nullable Structural field(String name) {
         Structural property = properties.get(name);
         return property != null ? property : additional;
+    }
+
+    /** Whether this schema or any nested one is an embedded resource. */
+    boolean hasEmbedded() {
+        return embedded || nested.embedded;
+    }
+
+    /** Whether this schema or any nested one is a list of type {@code set} or {@code map}. */
+    boolean hasUniqueLists() {
+        return listType.equals("set") || listType.equals("map") || nested.uniqueLists;
     }
 
     /** Whether this schema or any nested one has CEL rules. */

@@ -209,6 +209,16 @@ final class PropertyMap extends AbstractMap<String, JsonNode> {
         return index < 0 ? null : removeAt(index);
     }
 
+    @Override
+    public void clear() {
+        ensureDecoded();
+        modified();
+        Arrays.fill(slots, 0, used, "");
+        used = 0;
+        names = 0;
+        table = null;
+    }
+
     private JsonNode removeAt(int index) {
         modified();
         JsonNode previous = (JsonNode) slots[index + 1];
