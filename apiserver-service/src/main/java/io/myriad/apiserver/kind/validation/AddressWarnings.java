@@ -16,9 +16,6 @@ public final class AddressWarnings {
     private AddressWarnings() {}
 
     public static List<String> ofAddress(String at, String text) {
-        if (text.indexOf(':') < 0 && !text.startsWith("0") && !text.contains(".0")) {
-            return List.of(); // Spares most pod status updates the parsing.
-        }
         InetAddress address = IpAddresses.tryParseLegacy(text);
         if (address == null) {
             return List.of();
@@ -57,9 +54,10 @@ public final class AddressWarnings {
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < addresses.size(); i++) {
             JsonNode address = addresses.get(i);
-            texts.addAll(address.isObject()
-                    ? ofAddress(at + "[" + i + "].ip", address.path("ip").stringValue(""))
-                    : ofAddress(at + "[" + i + "]", address.stringValue("")));
+            String text = (address.isObject() ? address.path("ip") : address).stringValue("");
+            if (!IpAddresses.isCanonicalV4(text)) {
+                texts.addAll(ofAddress(at + "[" + i + (address.isObject() ? "].ip" : "]"), text));
+            }
         }
         return texts;
     }

@@ -67,6 +67,9 @@ public final class Addresses {
     }
 
     private static List<String> problems(String text, boolean strict) {
+        if (IpAddresses.isCanonicalV4(text)) {
+            return List.of(); // Spares the addresses of Endpoints the regular expressions.
+        }
         if (!isAddress(text)) {
             return List.of(NOT_IP);
         }

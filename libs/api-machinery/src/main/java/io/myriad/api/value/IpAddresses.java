@@ -2,6 +2,7 @@ package io.myriad.api.value;
 
 import java.math.BigInteger;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,10 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses and formats IP addresses as Kubernetes does. Names are never looked up. */
 public final class IpAddresses {
-    private static final String OCTET = "(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
-    /** Excludes what only the JDK accepts: short IPv4 forms, leading zeros, brackets and zones. */
-    private static final Pattern SYNTAX = Pattern
-            .compile(OCTET + "(?:\\." + OCTET + "){3}|[0-9a-fA-F]*+:[0-9a-fA-F:.]*+");
+    private static final int IPV4_BYTES = 4;
+    /** Excludes what only the JDK accepts: brackets and zones. */
+    private static final Pattern IPV6_SYNTAX = Pattern.compile("[0-9a-fA-F]*+:[0-9a-fA-F:.]*+");
     private static final Pattern LEADING_ZEROS = Pattern.compile("(?<!\\p{XDigit})0+(?=\\p{XDigit})");
     private static final Pattern ZERO_GROUPS = Pattern.compile("\\b0(:0)+\\b");
 
@@ -22,10 +22,39 @@ public final class IpAddresses {
     /** The address, or null if the text is not one. An IPv4-mapped IPv6 address yields the IPv4 address. */
     public static @Nullable InetAddress tryParse(String text) {
         try {
-            return SYNTAX.matcher(text).matches() ? InetAddress.ofLiteral(text) : null;
-        } catch (IllegalArgumentException e) {
+            if (text.indexOf(':') >= 0) {
+                return IPV6_SYNTAX.matcher(text).matches() ? InetAddress.ofLiteral(text) : null;
+            }
+            return octets(text) instanceof byte[] octets ? InetAddress.getByAddress(octets) : null;
+        } catch (IllegalArgumentException | UnknownHostException e) {
             return null;
         }
+    }
+
+    /** Whether the text is an IPv4 address in its canonical form: four decimal numbers without leading zeros. */
+    public static boolean isCanonicalV4(String text) {
+        return octets(text) != null;
+    }
+
+    private static byte @Nullable [] octets(String text) {
+        byte[] octets = new byte[IPV4_BYTES];
+        int count = 0;
+        int value = -1;
+        for (int i = 0; i <= text.length(); i++) {
+            char next = i < text.length() ? text.charAt(i) : '.';
+            if (next == '.' && value >= 0 && count < IPV4_BYTES) {
+                octets[count++] = (byte) value;
+                value = -1;
+            } else if (next >= '0' && next <= '9' && value != 0) {
+                value = 10 * Math.max(value, 0) + (next - '0');
+            } else {
+                return null;
+            }
+            if (value > 255) {
+                return null;
+            }
+        }
+        return count == IPV4_BYTES ? octets : null;
     }
 
     /** Like {@link #tryParse}, but ignores leading zeros, which older API fields may contain. They are not octal. */
