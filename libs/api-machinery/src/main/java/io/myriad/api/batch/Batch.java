@@ -21,7 +21,7 @@ public final class Batch {
     public static final String VERSION = "1";
     public static final int MAX_WRITES = 64;
     /** The largest body of a batched write. The API server needs no memory budget for bodies of this size. */
-    public static final int MAX_BODY_BYTES = 8 << 10;
+    public static final int MAX_BODY_BYTES = 16 << 10;
 
     static final int ITEM_FIELD = 1;
     private static final int MAX_PATH_LENGTH = 512;
