@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.cache.LruCache;
@@ -25,13 +26,15 @@ final class ValidSpecs {
     private static final int MAX_ENCODED_BYTES = 2 << 20;
 
     /**
+     * @param spec missing until a second pod is created
      * @param hasWarnings whether the spec causes any
      * @param misses counts the other valid specs with the same {@code generateName}
      */
     private record Valid(JsonNode spec, String tokenVolume, boolean hasWarnings, AtomicInteger misses) {
         boolean matches(JsonNode other) {
             String volume = ValidSpecs.tokenVolume(other);
-            return tokenVolume.length() == volume.length() && new Renaming(tokenVolume, volume).maps(spec, other);
+            return !spec.isMissingNode() && tokenVolume.length() == volume.length()
+                    && new Renaming(tokenVolume, volume).maps(spec, other);
         }
     }
 
@@ -49,11 +52,15 @@ final class ValidSpecs {
         if (generateName.isEmpty() || spec.errorCount() != errors) {
             return;
         }
-        // A spec is replaced ever more rarely, since the pods of a DaemonSet all differ.
-        if (known == null || Integer.bitCount(known.misses.incrementAndGet()) == 1) {
+        if (known == null) {
+            // The first pod may be the only one, and only later ones have the encoded parts of their template.
+            specs.put(generateName, new Valid(MissingNode.getInstance(), "", true, new AtomicInteger()),
+                    generateName.length());
+        } else if (Integer.bitCount(known.misses.incrementAndGet()) == 1) {
+            // A spec is replaced ever more rarely, since the pods of a DaemonSet all differ.
             Copier copier = new Copier();
             Valid valid = new Valid(copier.copy(spec.value()), tokenVolume(spec.value()),
-                    !PodWarnings.ofSpec(spec.value()).isEmpty(), known == null ? new AtomicInteger() : known.misses);
+                    !PodWarnings.ofSpec(spec.value()).isEmpty(), known.misses);
             specs.put(generateName, valid,
                     (long) generateName.length() + JsonWriter.write(spec.value()).length + copier.retainedBytes);
         }
