@@ -18,7 +18,8 @@ final class KubeletEvents {
     private static final int MESSAGE_LENGTH_MAX = 4_096;
     /** The memory for the queued events of each kind for a node in Kubemark mode. Further ones are dropped. */
     private static final int NODE_QUEUE_BYTES = 32 << 10;
-    private static final int SHARED_TEXTS_BYTES = 512 << 10;
+    /** Enough for the messages about the images of 2,000 applications. */
+    private static final int SHARED_TEXTS_BYTES = 4 << 20;
     /** A shared message of up to this length is charged to its first event only, a longer one to each. */
     private static final int SHORT_MESSAGE_LENGTH = 256;
 

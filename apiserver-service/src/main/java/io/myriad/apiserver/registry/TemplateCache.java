@@ -14,15 +14,16 @@ import io.myriad.api.value.Timestamps;
  * each object decodes and encodes only the parts that admission and validation need. Thread-safe.
  */
 final class TemplateCache {
-    /** Enough for about 200 templates of production-sized pods. */
-    private static final int MAX_BYTES = 4 << 20;
+    /** The limit holds at least 200 templates of production-sized pods, and 2,000 with a heap of 10 GiB. */
+    private static final int HEAP_DIVISOR = 256;
+    private static final int MIN_BYTES = 4 << 20;
     private static final int MAX_BODY_BYTES = 128 << 10;
 
     /** Everything that determines a new object before admission, apart from the time. */
     record Key(BytesKey body, String mediaType, GroupVersionKind kind, String namespace, String manager,
             FieldValidation fieldValidation) {}
 
-    private final LruCache<Key, byte[]> templates = new LruCache<>(MAX_BYTES);
+    private final LruCache<Key, byte[]> templates = LruCache.withPartOfHeap(HEAP_DIVISOR, MIN_BYTES);
     private final Writes writes;
 
     TemplateCache(Writes writes) {

@@ -18,13 +18,15 @@ import io.myriad.api.tree.JsonNodes;
 final class FieldsV1 {
     private static final int SLOTS = 512;
     private static final int MAX_SMALL_BYTES = 2 << 10;
-    /** The limit for the text of the larger cached sets. Parsed, they take about five times as much. */
-    private static final int LARGE_SETS_BYTES = 2 << 20;
+    /** The limit for the text of the larger cached sets: 2,000 templates with 8 GiB. Parsed sets take more. */
+    private static final int LARGE_SETS_HEAP_DIVISOR = 512;
+    private static final int LARGE_SETS_MIN_BYTES = 1 << 20;
     /** Deeper sets become ordinary trees, whose depth is checked before they are stored. */
     private static final int MAX_LAZY_DEPTH = 100;
     /** Many small sets occur only once, since they contain a pod's IP address. They must not evict those of templates. */
     private static final DirectMappedCache<FieldSet> SMALL = new DirectMappedCache<>(SLOTS);
-    private static final LruCache<BytesKey, FieldSet> LARGE = new LruCache<>(LARGE_SETS_BYTES);
+    private static final LruCache<BytesKey, FieldSet> LARGE = LruCache.withPartOfHeap(LARGE_SETS_HEAP_DIVISOR,
+            LARGE_SETS_MIN_BYTES);
 
     private FieldsV1() {}
 

@@ -57,7 +57,7 @@ sealed interface PathElement extends Comparable<PathElement> {
     /** A list element by index. The server never produces these, but clients may send them. */
     record Index(int index) implements PathElement {}
 
-    /** Cache for the path elements that contain JSON. */
+    /** Spares the parsing of path elements that contain JSON, and lets cached sets share their names. */
     PathElementCache RECENT = new PathElementCache();
 
     private static JsonNode canonical(JsonNode value) {
@@ -76,7 +76,7 @@ sealed interface PathElement extends Comparable<PathElement> {
             throw new IllegalArgumentException("not a path element: " + text);
         }
         return switch (text.charAt(0)) {
-            case 'f' -> new Name(text.substring(2));
+            case 'f' -> RECENT.step(text, field -> new Name(field.substring(2)));
             case 'k', 'v' -> RECENT.step(text, PathElement::parseJson);
             case 'i' -> new Index(Integer.parseInt(text.substring(2)));
             default -> null;

@@ -25,6 +25,11 @@ public final class LruCache<K, V> {
         this.maxBytes = maxBytes;
     }
 
+    /** Returns a cache whose limit is the heap's size divided by a number, or a minimum if that is more. */
+    public static <K, V> LruCache<K, V> withPartOfHeap(int divisor, long minBytes) {
+        return new LruCache<>(Math.max(minBytes, Runtime.getRuntime().maxMemory() / divisor));
+    }
+
     public synchronized @Nullable V get(K key) {
         Weighted<V> known = entries.get(key);
         return known == null ? null : known.value;

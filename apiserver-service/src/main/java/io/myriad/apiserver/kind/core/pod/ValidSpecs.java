@@ -22,8 +22,9 @@ import io.myriad.apiserver.kind.validation.Check;
  * token volume, and replacing one valid name by another throughout a spec keeps it valid. Thread-safe.
  */
 final class ValidSpecs {
-    /** The limit for the encoded size of the cached specs. Decoded parts take about ten times as much. */
-    private static final int MAX_ENCODED_BYTES = 2 << 20;
+    /** The limit for the encoded size of the cached specs and their templates. Decoded parts take more. */
+    private static final int HEAP_DIVISOR = 256;
+    private static final int MIN_ENCODED_BYTES = 1 << 20;
 
     /**
      * @param spec missing until a second pod is created
@@ -39,7 +40,7 @@ final class ValidSpecs {
     }
 
     /** A valid spec for each {@code generateName}. */
-    private final LruCache<String, Valid> specs = new LruCache<>(MAX_ENCODED_BYTES);
+    private final LruCache<String, Valid> specs = LruCache.withPartOfHeap(HEAP_DIVISOR, MIN_ENCODED_BYTES);
 
     /** Reports the same errors as {@link PodSpecValidation}. */
     void validate(String generateName, Check spec) {
