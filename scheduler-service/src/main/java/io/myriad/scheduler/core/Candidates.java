@@ -100,7 +100,7 @@ final class Candidates {
         NodeState node = nodes[index];
         if (absoluteScores[index] == UNSCORED && node.node != null) {
             absoluteScores[index] = NodeScorer.absoluteScore(pods, node, cluster);
-            intolerableTaints[index] = node.node.taints().isEmpty()
+            intolerableTaints[index] = node.plain
                     ? 0
                     : Toleration.countIntolerablePreferNoSchedule(pods.template.tolerations(), node.node.taints());
             preference[index] = pods.preferredNodes.isEmpty()

@@ -1,12 +1,14 @@
 package io.myriad.scheduler.core;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +21,19 @@ final class Images {
         final int id;
         final long sizeBytes;
         int nodes;
+        /** The IDs of the nodes that have it, or null until a pod needs it. Most images are of no pending pod. */
+        @Nullable
+        BitSet holders;
 
         Image(int id, long sizeBytes) {
             this.id = id;
             this.sizeBytes = sizeBytes;
+        }
+
+        private void hold(int node, boolean has) {
+            if (holders != null) {
+                holders.set(node, has);
+            }
         }
     }
 
@@ -30,8 +41,14 @@ final class Images {
     private static final long MAX_BYTES_PER_CONTAINER = 1000L * 1024 * 1024;
 
     private final Map<String, Image> images = new HashMap<>();
+    private final Supplier<List<NodeState>> nodes;
     private int nextId;
     private long epoch;
+
+    /** @param nodes supplies all nodes */
+    Images(Supplier<List<NodeState>> nodes) {
+        this.nodes = nodes;
+    }
 
     /** Returns a counter that changes whenever an image score may change. */
     long epoch() {
@@ -40,7 +57,15 @@ final class Images {
 
     /** Returns those of the named images that some node has. The result is valid until the epoch changes. */
     List<Image> known(List<String> names) {
-        return names.stream().map(images::get).filter(Objects::nonNull).toList();
+        List<Image> known = names.stream().map(images::get).filter(Objects::nonNull).toList();
+        for (Image image : known) {
+            if (image.holders == null) {
+                BitSet holders = new BitSet();
+                nodes.get().forEach(node -> holders.set(node.id, Arrays.binarySearch(node.imageIds, image.id) >= 0));
+                image.holders = holders;
+            }
+        }
+        return known;
     }
 
     /** Applies a change of a node, before its state has the new version. */
@@ -59,6 +84,8 @@ final class Images {
             after.images().forEach(image -> image.names()
                     .forEach(name -> images.computeIfAbsent(name, added -> new Image(nextId++, image.sizeBytes()))));
         }
+        old.forEach(name -> of(name).hold(state.id, false));
+        now.forEach(name -> of(name).hold(state.id, true));
         now.forEach(name -> of(name).nodes++);
         state.imageIds = now.stream().mapToInt(name -> of(name).id).sorted().toArray();
         old.forEach(name -> {
@@ -96,7 +123,7 @@ final class Images {
         long sum = 0;
         for (int i = 0; i < known.size(); i++) {
             Image image = known.get(i);
-            if (Arrays.binarySearch(node.imageIds, image.id) >= 0) {
+            if (image.holders != null && image.holders.get(node.id)) {
                 sum += (long) (image.sizeBytes * ((double) image.nodes / nodes));
             }
         }

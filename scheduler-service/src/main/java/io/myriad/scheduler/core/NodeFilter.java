@@ -47,6 +47,9 @@ final class NodeFilter {
 
     /** Filters on the node's own properties: unschedulable, taints and node affinity. */
     static @Nullable Rejection rejectNode(PodClass pods, NodeState state) {
+        if (state.plain && pods.acceptsPlainNodes) {
+            return null;
+        }
         Node node = state.node;
         if (node == null || node.unschedulable() && !pods.toleratesUnschedulable) {
             return Rejection.UNSCHEDULABLE;
@@ -72,7 +75,7 @@ final class NodeFilter {
     }
 
     private static boolean fits(PodClass pods, NodeState node) {
-        if (node.pods.size() >= node.allowedPods) {
+        if (node.podCount >= node.allowedPods) {
             return false;
         }
         if (pods.hasNoRequests) {
@@ -102,7 +105,7 @@ final class NodeFilter {
     static List<String> missing(PodClass pods, NodeState node, ResourceNumbers names) {
         List<String> missing = new ArrayList<>(2);
         Resources asked = pods.template.requests().resources();
-        if (node.pods.size() >= node.allowedPods) {
+        if (node.podCount >= node.allowedPods) {
             missing.add("Too many pods");
         }
         if (lacks(asked.milliCpu(), node.allocatableMilliCpu, node.usedMilliCpu)) {

@@ -27,6 +27,10 @@ final class NodeState {
     long version;
     /** The sorted IDs of its image names; see {@link Images}. */
     int[] imageIds = new int[0];
+    /** Whether the node exists, is schedulable and has no taints, so that most filters need not read it. */
+    boolean plain;
+    /** The size of {@link #pods}. */
+    int podCount;
     long allocatableMilliCpu;
     long allocatableMemoryBytes;
     long usedMilliCpu;
@@ -50,6 +54,7 @@ final class NodeState {
 
     void setNode(@Nullable Node newNode, ResourceNumbers numbers) {
         node = newNode;
+        plain = newNode != null && !newNode.unschedulable() && newNode.taints().isEmpty();
         Resources allocatable = newNode == null ? Resources.NONE : newNode.allocatable();
         allocatableMilliCpu = allocatable.milliCpu();
         allocatableMemoryBytes = allocatable.memoryBytes();
@@ -102,6 +107,7 @@ final class NodeState {
 
     void add(Pod pod, TemplateState template) {
         pods.add(pod);
+        podCount++;
         use(template, 1);
         if (!pod.template().hostPorts().isEmpty()) {
             List<HostPort> taken = ports == null ? new ArrayList<>(2) : ports;
@@ -128,6 +134,7 @@ final class NodeState {
     void remove(Pod pod, TemplateState template) {
         pods.set(slot(pod), pods.getLast());
         pods.removeLast();
+        podCount--;
         use(template, -1);
         List<HostPort> taken = ports;
         if (taken != null) {

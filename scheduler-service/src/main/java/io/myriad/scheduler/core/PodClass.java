@@ -71,6 +71,8 @@ final class PodClass {
     final List<DiskUse> disks;
     final Set<String> features;
     final boolean needsRoom;
+    /** Whether no node affinity applies, so that every {@linkplain NodeState#plain plain} node is admitted. */
+    final boolean acceptsPlainNodes;
     final int[] scalarNumbers;
     final long[] scalarAmounts;
     final List<PreferredNodeTerm> preferredNodes;
@@ -120,6 +122,7 @@ final class PodClass {
                 || Toleration.tolerated(template.tolerations(), Taint.UNSCHEDULABLE);
         this.tolerations = profile.filters(Plugin.TAINT_TOLERATION) ? template.tolerations() : ALL_TOLERATED;
         this.nodes = profile.filters(Plugin.NODE_AFFINITY) ? template.nodes() : NodeRequirement.NONE;
+        this.acceptsPlainNodes = nodes.isNone() && profile.nodes().isNone();
         this.hostPorts = profile.filters(Plugin.NODE_PORTS) ? template.hostPorts() : List.of();
         this.disks = profile.filters(Plugin.VOLUME_RESTRICTIONS) ? template.disks() : List.of();
         this.features = profile.filters(Plugin.NODE_DECLARED_FEATURES) ? template.features() : Set.of();

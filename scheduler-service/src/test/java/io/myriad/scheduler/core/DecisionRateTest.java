@@ -17,7 +17,8 @@ import io.myriad.scheduler.model.PodTemplate;
 
 /**
  * Prints the CPU time that the scheduling algorithm takes to place a pod on 10,000 nodes, without watches and bindings.
- * The clock advances as if 500 pods arrived per second, so the decisions do not depend on the machine.
+ * The clock advances as if 500 pods arrived per second, so the decisions do not depend on the machine. Tests
+ * run without the optimizing compiler unless {@code _JAVA_OPTIONS} has {@code -XX:TieredStopAtLevel=4}.
  */
 @Tag("long")
 class DecisionRateTest {
