@@ -30,8 +30,8 @@ import static io.myriad.apiserver.registry.RegistryInMemory.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Prints what the writes of a production-sized rollout cost in the registry, from the request body to the storage: warm,
- * on one thread, with the default admission plugins. {@code -Dwrites=pods} selects a part.
+ * Prints what the writes of a production-sized rollout cost in the registry, from the request body to the storage:
+ * warm, on one thread, with the default admission plugins. {@code -Dwrites=pods} selects a part.
  */
 @Tag("long")
 class ProductionWriteSpeedTest {

@@ -22,7 +22,7 @@ import io.myriad.apiserver.registry.subresource.PodBinding;
 import static io.myriad.apiserver.registry.RegistryInMemory.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Production-sized pods with the default admission plugins get the same bytes and warnings with and without sharing. */
+/** Production-sized pods with default admission get the same bytes and warnings with and without sharing. */
 class SharedTemplatesTest {
     /** Each replaces the first occurrence of a text in a pod. */
     private static final List<List<String>> VARIANTS = List.of(List.of("", ""), List.of("SETTING_1", "SETTING_0"),
@@ -56,7 +56,7 @@ class SharedTemplatesTest {
             List<String> variant = VARIANTS.get(app);
             byte[] body = ProductionLoad.json(pod.replaceFirst(Pattern.quote(variant.get(0)), variant.get(1)));
             ServedResource pods = general.resource("", "v1", "pods");
-            // A new registry and strategy have cached nothing, and managed fields are cached only in their encoded form.
+            // A new registry and strategy have cached nothing, and managed fields are cached only if encoded.
             List<String> expected = rollOut(general.registry.withHooks(Map.of()),
                     new ServedResource(pods.resource(), new PodStrategy(() -> now, Features.LATEST), pods.storage(),
                             pods.form().withoutLazyDecoding(), null),

@@ -23,7 +23,7 @@ final class FieldsV1 {
     private static final int LARGE_SETS_MIN_BYTES = 1 << 20;
     /** Deeper sets become ordinary trees, whose depth is checked before they are stored. */
     private static final int MAX_LAZY_DEPTH = 100;
-    /** Many small sets occur only once, since they contain a pod's IP address. They must not evict those of templates. */
+    /** Many small sets contain a pod's IP address and occur only once. They must not evict those of templates. */
     private static final DirectMappedCache<FieldSet> SMALL = new DirectMappedCache<>(SLOTS);
     private static final LruCache<BytesKey, FieldSet> LARGE = LruCache.withPartOfHeap(LARGE_SETS_HEAP_DIVISOR,
             LARGE_SETS_MIN_BYTES);

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache that evicts the least recently used entries. It suits keys that are used in a burst and then never again, like
- * the templates of a rollout, which {@link Caches} would keep for their past frequency at the cost of new ones.
+ * A cache that evicts the least recently used entries. It suits keys that are used in a burst and then never again,
+ * like the templates of a rollout, which {@link Caches} would keep for their past frequency at the cost of new ones.
  * Thread-safe.
  */
 public final class LruCache<K, V> {

@@ -270,7 +270,7 @@ public record FlatEvent(String namespace, String name, Reference about, @Nullabl
                 } else if (part != Part.METADATA || number > 8) {
                     unusual = true;
                 } else {
-                    // Encoders write the metadata up to creationTimestamp even if it is unset. Only generation is a number.
+                    // Encoders write unset metadata up to creationTimestamp. Only generation is a number.
                     unusual |= number == 7 ? wire.number() != 0 : !text(wire).isEmpty();
                 }
             }

@@ -19,9 +19,9 @@ import io.myriad.api.schema.Shape;
 import io.myriad.api.tree.JsonNodes;
 
 /**
- * Decodes JSON as encoders write it, with the result of {@link JsonReader}, which needs a tokenizer and the current path
- * for its errors. Each method returns null for anything that would be an error or is rare, such as an unknown field or
- * a fraction.
+ * Decodes JSON as encoders write it, with the result of {@link JsonReader}, which needs a tokenizer and the current
+ * path for its errors. Each method returns null for anything that would be an error or is rare, such as an unknown
+ * field or a fraction.
  */
 final class PlainJsonReader {
     private static final JsonNodeFactory NODES = JsonNodes.FACTORY;
@@ -32,6 +32,7 @@ final class PlainJsonReader {
     private static final int MAX_DIGITS = 18;
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long EACH_BYTE = 0x0101010101010101L;
+    private static final long HIGH_BITS = 0x8080808080808080L;
 
     private final byte[] data;
     private int at;
@@ -179,7 +180,7 @@ final class PlainJsonReader {
             long word = (long) LONGS.get(data, end);
             // A subtraction sets the high bit of the first byte that is too small, and perhaps of later ones.
             long found = (word | (word - ' ' * EACH_BYTE) | ((word ^ ('"' * EACH_BYTE)) - EACH_BYTE)
-                    | ((word ^ ('\\' * EACH_BYTE)) - EACH_BYTE)) & (0x80 * EACH_BYTE);
+                    | ((word ^ ('\\' * EACH_BYTE)) - EACH_BYTE)) & HIGH_BITS;
             if (found != 0) {
                 return end + Long.numberOfTrailingZeros(found) / Byte.SIZE;
             }

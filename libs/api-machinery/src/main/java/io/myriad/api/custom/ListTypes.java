@@ -25,7 +25,8 @@ public final class ListTypes {
     private static void check(JsonNode value, Structural schema, String path, List<FieldError> errors) {
         if (value.isObject()) {
             value.forEachEntry((name, field) -> {
-                if (!field.isContainer() || !(schema.field(name) instanceof Structural below && below.hasUniqueLists())) {
+                Structural below = field.isContainer() ? schema.field(name) : null;
+                if (below == null || !below.hasUniqueLists()) {
                     return;
                 }
                 String step = schema.properties().containsKey(name)

@@ -33,8 +33,8 @@ public final class Nesting {
     }
 
     /**
-     * Returns an upper bound of the depth of embedded JSON, by counting the brackets that are not closed at once. Most of
-     * those in managed fields are.
+     * Returns an upper bound of the depth of embedded JSON, by counting the brackets that are not closed at once.
+     * Most of those in managed fields are.
      */
     private static int embeddedDepthBound(Encoded encoded) {
         byte[] data = encoded.data();

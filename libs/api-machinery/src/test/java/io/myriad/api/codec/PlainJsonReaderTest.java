@@ -25,10 +25,12 @@ class PlainJsonReaderTest {
             'time':~'2026-01-01T01:00:00+01:00'~,'fieldsV1':~{'f:a':{'k:{\\'n#\\':1}':{}}}~}]},'spec':{
             'hostNetwork':~true~,'priority':~-5~,'containers':[~{}~,{'resources':{'limits':{'cpu':~'0.1'~}},
             'livenessProbe':{'tcpSocket':{'port':~8080~}}}#]#}}#""";
-    private static final List<String> VALUES = List.of("null", "true", "0", "-0", "01", "- 1", "1.0", "1.5", "1e3", "''",
+    private static final List<String> VALUES = List.of(
+            "null", "true", "0", "-0", "01", "- 1", "1.0", "1.5", "1e3", "''",
             "2147483648", "999999999999999999", "9223372036854775808", "'x'", "{}", "[]", "[null]", "{'a':null}",
             "{'a':1,'a':2}", "[1,]", "nul", "nullx", "'0001-01-01T00:00:00Z'", "[".repeat(120) + "]".repeat(120));
-    private static final List<String> INSERTIONS = List.of(" ", "\t\r\n", ",", "\\n", "\\/", "\\x", "\\u003c", "\\u00e4",
+    private static final List<String> INSERTIONS = List.of(
+            " ", "\t\r\n", ",", "\\n", "\\/", "\\x", "\\u003c", "\\u00e4",
             "\\u00", "\\u0000", "\\ud83d", "\\ud83d\\ude00", "ä\\t€", "\uD83D\uDE00", "\0", "\u007f", "'name':null,",
             "'name':'b',", "'creationTimestamp':null,", "'creationTimestamp':'2026-01-01T00:00:00Z',", "'a':'b',", "}");
 
