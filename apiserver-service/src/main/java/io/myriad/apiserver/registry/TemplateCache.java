@@ -9,7 +9,7 @@ import io.myriad.api.cache.LruCache;
 import io.myriad.api.value.Timestamps;
 
 /**
- * Shares decoding, defaults and managed fields among the objects that a controller creates from one template. Their
+ * Shares decoding, defaults and managed fields among the pods that a controller creates from one template. Their
  * requests are equal, so the results differ only in the time that the managed fields record. Templates stay encoded, so
  * each object decodes and encodes only the parts that admission and validation need. Thread-safe.
  */
@@ -30,10 +30,11 @@ final class TemplateCache {
         this.writes = writes;
     }
 
-    /** Returns the key of a request, or null if its result cannot be cached. */
+    /** Returns the key of a request, or null if it is not cached. Other kinds' defaults may depend on the time. */
     static @Nullable Key key(ServedResource resource, RequestBody body, WriteRequest request) {
         byte[] bytes = body.bytes();
-        return resource.form().servesStoredProtobuf() && bytes.length <= MAX_BODY_BYTES
+        return resource.groupResource().equals("pods") && resource.form().servesStoredProtobuf()
+                && bytes.length <= MAX_BODY_BYTES
                 ? new Key(new BytesKey(bytes, 0, bytes.length), body.mediaType(), resource.kind(), request.namespace(),
                         request.manager(), request.fieldValidation())
                 : null;
