@@ -1,5 +1,6 @@
 package io.myriad.control.events;
 
+import java.time.Instant;
 import java.time.InstantSource;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -66,5 +67,21 @@ class EventRecorderTest {
         ScriptedServer.Call again = server.next();
         assertThat(again.method()).isEqualTo("POST");
         assertThat(again.body()).contains("\"count\":2");
+    }
+
+    @Test
+    void anEventOfTheNewApiHasItsFields() throws Exception {
+        InstantSource clock = InstantSource.fixed(Instant.parse("2026-01-01T00:00:01.000002003Z"));
+        try (EventRecorder scheduler = new EventRecorder(client, EventRecorder.Api.EVENTS, "scheduler", "host", clock,
+                registry)) {
+            scheduler.record(new Event(ObjectReference.of("v1", "Pod", "shop", "web", "1", "2"),
+                    ObjectReference.of("v1", "Pod", "shop", "other", "3", ""), false, "Preempted", "Preempting", "Hi"));
+            assertThat(server.next().body().replace('"', '\'')).contains("'namespace':'shop'",
+                    "'eventTime':'2026-01-01T00:00:01.000002Z','reportingController':'scheduler'",
+                    "'reportingInstance':'host','action':'Preempting','reason':'Preempted'",
+                    "'regarding':{'kind':'Pod','namespace':'shop','name':'web','uid':'1','apiVersion':'v1',"
+                            + "'resourceVersion':'2'},'related':{'kind':'Pod','namespace':'shop','name':'other'",
+                    "'note':'Hi','type':'Normal'");
+        }
     }
 }
