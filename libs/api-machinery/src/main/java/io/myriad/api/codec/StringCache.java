@@ -1,6 +1,10 @@
 package io.myriad.api.codec;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +20,23 @@ final class StringCache {
      * repeated.
      */
     private static final int MAX_LENGTH = 64;
-    /** Accessed without synchronization: strings are immutable, and each hit is verified. */
-    private static final @Nullable String[] TEXTS = new String[1 << SLOT_BITS];
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
+    private static final long SIGN_BITS = 0x8080808080808080L;
+
+    /** A string with a copy of its bytes, which can be compared eight at a time. */
+    private static final class Entry {
+        final byte[] bytes;
+        final String text;
+
+        Entry(byte[] bytes) {
+            this.bytes = bytes;
+            this.text = new String(bytes, StandardCharsets.ISO_8859_1);
+        }
+    }
+
+    /** Accessed without synchronization: entries are immutable, and each hit is verified. */
+    private static final @Nullable Entry[] ENTRIES = new Entry[1 << SLOT_BITS];
     /** The hash of each string, so that a miss need not load it from memory. */
     private static final int[] HASHES = new int[1 << SLOT_BITS];
 
@@ -29,33 +48,29 @@ final class StringCache {
             return null;
         }
         int end = offset + length;
-        int hash = length;
-        int signs = 0;
-        for (int i = offset; i < end; i++) {
-            byte next = source[i];
-            signs |= next;
-            hash = 31 * hash + next;
+        long mixed = length;
+        long signs = 0;
+        int at = offset;
+        for (; at <= end - Long.BYTES; at += Long.BYTES) {
+            long word = (long) LONGS.get(source, at);
+            signs |= word;
+            mixed = Long.rotateLeft((mixed ^ word) * HASH_MULTIPLIER, Integer.SIZE);
         }
-        if (signs < 0) {
+        long tail = 0;
+        for (; at < end; at++) {
+            tail = (tail << Byte.SIZE) | (source[at] & 0xFF);
+        }
+        if (((signs | tail) & SIGN_BITS) != 0) {
             return null;
         }
-        int place = hash * 0x9E3779B9 >>> -SLOT_BITS;
-        String known = HASHES[place] == hash ? TEXTS[place] : null;
-        if (known != null && known.length() == length && matches(known, source, offset)) {
-            return known;
+        int hash = (int) (((mixed ^ (tail << Byte.SIZE)) * HASH_MULTIPLIER) >>> Integer.SIZE);
+        int place = hash >>> -SLOT_BITS;
+        Entry known = HASHES[place] == hash ? ENTRIES[place] : null;
+        if (known == null || !Arrays.equals(known.bytes, 0, known.bytes.length, source, offset, end)) {
+            known = new Entry(Arrays.copyOfRange(source, offset, end));
+            ENTRIES[place] = known;
+            HASHES[place] = hash;
         }
-        String text = new String(source, offset, length, StandardCharsets.ISO_8859_1);
-        TEXTS[place] = text;
-        HASHES[place] = hash;
-        return text;
-    }
-
-    private static boolean matches(String text, byte[] source, int offset) {
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) != source[offset + i]) {
-                return false;
-            }
-        }
-        return true;
+        return known.text;
     }
 }
