@@ -29,9 +29,8 @@ final class PodAnnotationValidation {
         if (annotations.empty()) {
             return;
         }
-        Set<String> containers = new HashSet<>();
-        CONTAINER_LISTS
-                .forEach(list -> spec.path(list).forEach(one -> containers.add(one.path("name").stringValue(""))));
+        // Most pods have no annotation that needs the containers, which then stay encoded.
+        Set<String> containers = namesProfile(annotations.value()) ? containerNames(spec) : Set.of();
         annotations.entries((key, annotation) -> {
             String text = annotation.text();
             if (key.equals(MIRROR) && spec.path("nodeName").stringValue("").isEmpty()) {
@@ -52,6 +51,22 @@ final class PodAnnotationValidation {
                 }
             }
         });
+    }
+
+    /** Whether any annotation sets a seccomp or AppArmor profile. */
+    private static boolean namesProfile(JsonNode annotations) {
+        for (String key : annotations.propertyNames()) {
+            if (key.equals(SECCOMP_POD) || key.startsWith(SECCOMP_PREFIX) || key.startsWith(APP_ARMOR_PREFIX)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Set<String> containerNames(JsonNode spec) {
+        Set<String> names = new HashSet<>();
+        CONTAINER_LISTS.forEach(list -> spec.path(list).forEach(one -> names.add(one.path("name").stringValue(""))));
+        return names;
     }
 
     private static boolean isCost(String text) {
@@ -87,7 +102,7 @@ final class PodAnnotationValidation {
 
     /** Requires that a profile set by both an annotation and a field has the same value in both. */
     static void matchFields(JsonNode annotations, Check spec) {
-        if (annotations.isEmpty()) {
+        if (!namesProfile(annotations)) {
             return;
         }
         Check ofPod = spec.at("securityContext");
