@@ -1,5 +1,7 @@
 package io.myriad.apiserver.http.transport;
 
+import io.myriad.process.Carriers;
+import java.util.concurrent.Executor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -134,6 +136,7 @@ public final class HttpListener implements AutoCloseable {
     /** The event loops for responses to in-process clients: waking a thread is much cheaper than waking a selector. */
     private final EventLoopGroup localLoops;
     private final ExecutorService callThreads;
+    private final UserThreads userThreads;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Set<InProcessResponse> localResponses = ConcurrentHashMap.newKeySet();
     private final AtomicInteger callsInFlight = new AtomicInteger();
@@ -161,6 +164,7 @@ public final class HttpListener implements AutoCloseable {
         this.localLoops = new DefaultEventLoopGroup(threads, new DefaultThreadFactory("apiserver-local", true));
         this.callThreads = Executors
                 .newThreadPerTaskExecutor(Thread.ofVirtual().name("apiserver-call-", 0).factory());
+        this.userThreads = new UserThreads(callThreads, Carriers::backlog);
         try {
             this.listening = bind(address);
         } catch (IOException | RuntimeException e) {
@@ -313,9 +317,19 @@ public final class HttpListener implements AutoCloseable {
         return cached.text();
     }
 
+    /** Starts handling a request that has arrived on a connection. */
     void dispatch(HttpCall call) {
+        dispatch(call, userThreads.executorFor(call.header("User-Agent")));
+    }
+
+    /** Starts handling a request of a component in this process. */
+    void dispatchLocal(HttpCall call) {
+        dispatch(call, callThreads);
+    }
+
+    private void dispatch(HttpCall call, Executor threads) {
         callsInFlight.incrementAndGet();
-        callThreads.execute(() -> call.runHandler(() -> handle(call)));
+        threads.execute(() -> call.runHandler(() -> handle(call)));
     }
 
     private void handle(HttpCall call) {
@@ -518,5 +532,6 @@ public final class HttpListener implements AutoCloseable {
         localLoops.shutdownGracefully(0, 2, TimeUnit.SECONDS);
         loops.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
         callThreads.shutdownNow();
+        userThreads.close();
     }
 }

@@ -79,7 +79,7 @@ public final class InProcessTransport {
             throw new IllegalArgumentException("not a path: " + target);
         }
         listener.remember(answer);
-        listener.dispatch(call);
+        listener.dispatchLocal(call);
         return answer;
     }
 }
