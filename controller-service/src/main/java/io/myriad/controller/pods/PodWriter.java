@@ -1,5 +1,6 @@
 package io.myriad.controller.pods;
 
+import java.util.IdentityHashMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -84,8 +85,12 @@ public final class PodWriter {
      */
     public void createWithGeneratedNames(ObjectReference owner, List<ObjectNode> pods, Consumer<ObjectNode> created,
             Consumer<Supplier<List<ObjectNode>>> inDoubt) {
+        ApiPath path = ApiPath.of(Resources.PODS).in(owner.namespace());
+        // A ReplicaSet passes the same object for all its pods.
+        IdentityHashMap<ObjectNode, Supplier<CompletableFuture<ObjectNode>>> creations = new IdentityHashMap<>();
         try {
-            create(owner, pods, any -> CompletableFuture.completedFuture(null), created);
+            createInBatches(owner, pods, pod -> creations.computeIfAbsent(pod, _ -> client.creation(path, pod)).get(),
+                    created);
         } catch (StatusException | TransportException e) {
             if (ApiClient.mayBeApplied(e)) {
                 String labels = commonLabels(pods);
@@ -122,12 +127,18 @@ public final class PodWriter {
             Function<ObjectNode, CompletableFuture<Void>> before,
             Consumer<ObjectNode> created) {
         ApiPath path = ApiPath.of(Resources.PODS).in(owner.namespace());
+        createInBatches(owner, pods, pod -> before.apply(pod).thenCompose(ready -> client.createAsync(path, pod)),
+                created);
+    }
+
+    private void createInBatches(ObjectReference owner, List<ObjectNode> pods,
+            Function<ObjectNode, CompletableFuture<ObjectNode>> send, Consumer<ObjectNode> created) {
         int done = 0;
         for (int batch = Math.min(pods.size(), 1); batch > 0; batch = Math.min(Math.min(2 * batch, IN_FLIGHT_MAX),
                 pods.size() - done)) {
             List<CompletableFuture<ObjectNode>> asked = new ArrayList<>(batch);
             for (ObjectNode pod : pods.subList(done, done + batch)) {
-                asked.add(limited(() -> before.apply(pod).thenCompose(ready -> client.createAsync(path, pod))));
+                asked.add(limited(() -> send.apply(pod)));
             }
             @Nullable
             RuntimeException failure = null;

@@ -1,5 +1,6 @@
 package io.myriad.control.client;
 
+import java.util.function.Supplier;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -155,6 +156,12 @@ public final class ApiClient implements AutoCloseable {
         return write("POST", path, ApiRequest.JSON, object);
     }
 
+    /** Returns a function that creates the object each time it is called. The object is encoded only once. */
+    public Supplier<CompletableFuture<ObjectNode>> creation(ApiPath path, ObjectNode object) {
+        byte[] body = Json.write(object);
+        return () -> write("POST", path, ApiRequest.JSON, body);
+    }
+
     /** Updates an object. If its {@code metadata.resourceVersion} is set, a concurrent change causes a conflict. */
     public ObjectNode update(ApiPath path, ObjectNode object) {
         return await(updateAsync(path, object));
@@ -174,7 +181,11 @@ public final class ApiClient implements AutoCloseable {
     }
 
     private CompletableFuture<ObjectNode> write(String method, ApiPath path, String contentType, JsonNode body) {
-        ApiRequest request = ApiRequest.of(method, path.text()).withBody(contentType, Json.write(body))
+        return write(method, path, contentType, Json.write(body));
+    }
+
+    private CompletableFuture<ObjectNode> write(String method, ApiPath path, String contentType, byte[] body) {
+        ApiRequest request = ApiRequest.of(method, path.text()).withBody(contentType, body)
                 .withAccept(accept(path, ""));
         WriteFence gate = fence;
         return (gate == null || method.equals("DELETE")
