@@ -28,7 +28,7 @@ import io.myriad.scheduler.model.Workload;
 public final class ClusterState {
     final ResourceNumbers resources = new ResourceNumbers();
     final WorkloadSelectors workloads = new WorkloadSelectors();
-    final Images images = new Images(this::states);
+    final Images images = new Images();
     final CounterIndex counters = new CounterIndex(resources, this::states);
     private final VolumeState volumes = new VolumeState();
     private final DeviceState devices;

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,21 +17,36 @@ import io.myriad.scheduler.model.Node;
 final class Images {
     /** An image name that some node has. */
     static final class Image {
-        final int id;
         final long sizeBytes;
         int nodes;
-        /** The IDs of the nodes that have it, or null until a pod needs it. Most images are of no pending pod. */
+        /** The IDs of the nodes that have it, in the first {@link #nodes} elements. */
+        private int[] nodeIds = new int[1];
+        /** The same IDs for lookups, or null until a pod needs it. Most images are of no pending pod. */
         @Nullable
         BitSet holders;
 
-        Image(int id, long sizeBytes) {
-            this.id = id;
+        Image(long sizeBytes) {
             this.sizeBytes = sizeBytes;
         }
 
-        private void hold(int node, boolean has) {
+        private void add(int node) {
+            if (nodes == nodeIds.length) {
+                nodeIds = Arrays.copyOf(nodeIds, 2 * nodes);
+            }
+            nodeIds[nodes++] = node;
             if (holders != null) {
-                holders.set(node, has);
+                holders.set(node);
+            }
+        }
+
+        private void remove(int node) {
+            int index = 0;
+            while (nodeIds[index] != node) {
+                index++;
+            }
+            nodeIds[index] = nodeIds[--nodes];
+            if (holders != null) {
+                holders.clear(node);
             }
         }
     }
@@ -41,14 +55,7 @@ final class Images {
     private static final long MAX_BYTES_PER_CONTAINER = 1000L * 1024 * 1024;
 
     private final Map<String, Image> images = new HashMap<>();
-    private final Supplier<List<NodeState>> nodes;
-    private int nextId;
     private long epoch;
-
-    /** @param nodes supplies all nodes */
-    Images(Supplier<List<NodeState>> nodes) {
-        this.nodes = nodes;
-    }
 
     /** Returns a counter that changes whenever an image score may change. */
     long epoch() {
@@ -61,7 +68,7 @@ final class Images {
         for (Image image : known) {
             if (image.holders == null) {
                 BitSet holders = new BitSet();
-                nodes.get().forEach(node -> holders.set(node.id, Arrays.binarySearch(node.imageIds, image.id) >= 0));
+                Arrays.stream(image.nodeIds, 0, image.nodes).forEach(holders::set);
                 image.holders = holders;
             }
         }
@@ -82,14 +89,12 @@ final class Images {
         epoch++;
         if (after != null) {
             after.images().forEach(image -> image.names()
-                    .forEach(name -> images.computeIfAbsent(name, added -> new Image(nextId++, image.sizeBytes()))));
+                    .forEach(name -> images.computeIfAbsent(name, added -> new Image(image.sizeBytes()))));
         }
-        old.forEach(name -> of(name).hold(state.id, false));
-        now.forEach(name -> of(name).hold(state.id, true));
-        now.forEach(name -> of(name).nodes++);
-        state.imageIds = now.stream().mapToInt(name -> of(name).id).sorted().toArray();
-        old.forEach(name -> {
-            if (--of(name).nodes == 0) {
+        now.stream().filter(name -> !old.contains(name)).forEach(name -> of(name).add(state.id));
+        old.stream().filter(name -> !now.contains(name)).forEach(name -> {
+            of(name).remove(state.id);
+            if (of(name).nodes == 0) {
                 images.remove(name);
             }
         });

@@ -25,8 +25,6 @@ final class NodeState {
     Node node;
     /** Incremented on every change that can affect this node's feasibility or score. */
     long version;
-    /** The sorted IDs of its image names; see {@link Images}. */
-    int[] imageIds = new int[0];
     /** Whether the node exists, is schedulable and has no taints, so that most filters need not read it. */
     boolean plain;
     /** The size of {@link #pods}. */
