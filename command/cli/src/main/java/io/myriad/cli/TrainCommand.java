@@ -1,5 +1,9 @@
 package io.myriad.cli;
 
+import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.codec.JsonReader;
+import tools.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,7 +28,6 @@ import io.myriad.terminal.UserError;
 
 import static io.myriad.cli.command.CommandSpecs.command;
 import static io.myriad.cli.command.CommandSpecs.positional;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * {@code train DIR}, used only by {@code dist/build.sh}: the training run for the JVM's ahead-of-time cache. It takes a
@@ -42,6 +45,8 @@ final class TrainCommand implements Action {
     /** Overrides the number of training pods, for tests that need no warm profiles. */
     private static final String PODS_VARIABLE = "MYRIAD_TRAINING_PODS";
     private static final String PODS = "1000";
+    /** The Deployments of the training: one of bare pods, and an application with large pods. */
+    private static final List<String> WORKLOADS = List.of("training-deployment.json", "training-application.json");
     private static final int NODES = JavaCommand.SMALL_CLUSTER_NODES + 1;
 
     static CommandSpec spec() {
@@ -55,10 +60,11 @@ final class TrainCommand implements Action {
         Terminal silent = new Terminal(new PrintStream(OutputStream.nullOutputStream()), session.terminal().err(),
                 false, false);
         Session training = session.isolatedIn(directory, silent);
-        require(Myriad.run(training, "create", "cluster", "--name", NAME, "--nodes", Integer.toString(NODES)));
+        require(Myriad.run(training, "create", "cluster", "--name", NAME, "--nodes", Integer.toString(NODES),
+                "--zones", "3"));
         ClusterState state = training.clusters().load(NAME);
         try (ApiClient client = AdminClients.of(state.cluster())) {
-            runPods(client, session.environment().getOrDefault(PODS_VARIABLE, PODS));
+            runPods(client, Integer.parseInt(session.environment().getOrDefault(PODS_VARIABLE, PODS)));
             require(Myriad.run(training, "get", "clusters"));
             require(Myriad.run(training, "status", "--name", NAME));
             require(Myriad.run(training, "logs", "apiserver", "--name", NAME));
@@ -69,20 +75,34 @@ final class TrainCommand implements Action {
     }
 
     /** Runs a typical workload through every service. If the pods do not start in time, the cache is still written. */
-    private static void runPods(ApiClient client, String pods) throws IOException, InterruptedException {
-        try (InputStream deployment = TrainCommand.class.getResourceAsStream("training-deployment.json")) {
-            if (deployment == null) {
-                throw new IllegalStateException("training-deployment.json is not on the class path");
-            }
-            client.send(ApiRequest.of("POST", DEPLOYMENTS).withBody(ApiRequest.JSON,
-                    new String(deployment.readAllBytes(), UTF_8)
-                            .replace("\"replicas\": " + PODS, "\"replicas\": " + pods).getBytes(UTF_8)));
+    private static void runPods(ApiClient client, int pods) throws IOException, InterruptedException {
+        create(client, "/api/v1/namespaces/default/services", resource("training-service.json"));
+        create(client, "/apis/policy/v1/namespaces/default/poddisruptionbudgets", resource("training-budget.json"));
+        int replicas = Math.ceilDiv(pods, WORKLOADS.size());
+        for (String workload : WORKLOADS) {
+            ObjectNode deployment = resource(workload);
+            deployment.withObjectProperty("spec").put("replicas", replicas);
+            create(client, DEPLOYMENTS, deployment);
         }
         long deadlineNanos = System.nanoTime() + PODS_LIMIT.toNanos();
-        while (!new String(client.send(ApiRequest.of("GET", DEPLOYMENTS)).body(), UTF_8)
-                .contains("\"readyReplicas\":" + pods + ",") && System.nanoTime() < deadlineNanos) {
+        while (client.send(ApiRequest.of("GET", DEPLOYMENTS)).tree().path("items").valueStream()
+                .anyMatch(deployment -> deployment.path("status").path("readyReplicas").asInt(0) < replicas)
+                && System.nanoTime() < deadlineNanos) {
             Thread.sleep(POLL_INTERVAL);
         }
+    }
+
+    private static ObjectNode resource(String name) throws IOException {
+        try (InputStream in = TrainCommand.class.getResourceAsStream(name)) {
+            if (in == null) {
+                throw new IllegalStateException(name + " is not on the class path");
+            }
+            return JsonReader.read(in.readAllBytes(), null).object();
+        }
+    }
+
+    private static void create(ApiClient client, String path, ObjectNode object) {
+        client.send(ApiRequest.of("POST", path).withBody(ApiRequest.JSON, JsonWriter.write(object)));
     }
 
     private static void require(int exitCode) {
