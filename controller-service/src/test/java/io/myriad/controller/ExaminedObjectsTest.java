@@ -1,7 +1,5 @@
 package io.myriad.controller;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -27,6 +25,8 @@ import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.controller.model.Samples;
 import io.myriad.testing.Await;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The objects that controllers examine per pod do not grow with the number of applications in a namespace. The count

@@ -35,9 +35,10 @@ final class TemplateCache {
         byte[] bytes = body.bytes();
         return resource.groupResource().equals("pods") && resource.form().servesStoredProtobuf()
                 && bytes.length <= MAX_BODY_BYTES
-                ? new Key(new BytesKey(bytes, 0, bytes.length), body.mediaType(), resource.kind(), request.namespace(),
-                        request.manager(), request.fieldValidation())
-                : null;
+                        ? new Key(new BytesKey(bytes, 0, bytes.length), body.mediaType(), resource.kind(),
+                                request.namespace(),
+                                request.manager(), request.fieldValidation())
+                        : null;
     }
 
     /** Whether a decoded body looks like one of many from a controller, whose managed fields will have one entry. */

@@ -24,7 +24,8 @@ class LargeObjectsTest {
     private static final ObjectStorage.ListQuery ALL = CacheFixture.query(CacheFixture.select("", "", ""));
 
     private final Random random = new Random(1);
-    private final long limit = (PODS + 1) * CacheMemory.sizeOf(LargePods.object(LargePods.tree(0, "p10", random))) - 1_000;
+    private final long limit = (PODS + 1) * CacheMemory.sizeOf(LargePods.object(LargePods.tree(0, "p10", random)))
+            - 1_000;
     private final CacheLimits limits = new CacheLimits(16, 256, 75_000, limit, 1 << 20, 8, 2_000, 5_000, 8 << 20);
 
     @Test

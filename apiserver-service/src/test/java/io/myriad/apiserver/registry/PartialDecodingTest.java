@@ -102,9 +102,9 @@ class PartialDecodingTest {
             byte[] patch = json(PATCHES.get(random.nextInt(PATCHES.size())));
             switch (random.nextInt(20)) {
                 case 0, 1, 2 -> name = ((Result.Stored) registry.create(pods, RegistryInMemory.body(pods, json(
-                                POD.replace("IMAGE",
-                                        List.of("web", "web", "web", "web:#", "").get(random.nextInt(5))))),
-                                RegistryInMemory.request("", "", manager))).object().name();
+                        POD.replace("IMAGE",
+                                List.of("web", "web", "web", "web:#", "").get(random.nextInt(5))))),
+                        RegistryInMemory.request("", "", manager))).object().name();
                 case 3 -> new PodBinding(registry).bind(pods, JsonReader
                         .read(json("{'metadata':{'name':'" + name + "'},'target':{'name':'n#'}}"), null).object(),
                         request);

@@ -1,19 +1,19 @@
 package io.myriad.cli;
 
-import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.codec.JsonReader;
-import tools.jackson.databind.node.ObjectNode;
-import java.util.List;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
+import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.codec.JsonReader;
+import io.myriad.api.codec.JsonWriter;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
 import io.myriad.control.client.ApiClient;

@@ -65,7 +65,6 @@ public final class ClusterInformers {
         return service == null ? List.of() : List.of(key.namespace() + "/" + service);
     });
 
-
     /** Indexes unclaimed volumes by storage class name. */
     public static final Index<CachedVolume> FREE_VOLUMES_BY_CLASS = new Index<>("class",
             (key, volume) -> volume.fields().isFree() ? List.of(volume.fields().className()) : List.of());

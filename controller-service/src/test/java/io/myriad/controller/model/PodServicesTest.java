@@ -1,10 +1,10 @@
 package io.myriad.controller.model;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 class PodServicesTest {
     private long nanos;

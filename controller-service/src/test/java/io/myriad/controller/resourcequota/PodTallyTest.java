@@ -1,7 +1,5 @@
 package io.myriad.controller.resourcequota;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +10,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.controller.model.Samples;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** Compares the usage of grouped pods with the sum over the whole pods. */
 class PodTallyTest {

@@ -1,7 +1,5 @@
 package io.myriad.scheduler.core;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
 import java.util.Random;
@@ -14,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import io.myriad.scheduler.core.Applications.Constraints;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PodTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Prints the CPU time that the scheduling algorithm takes to place a pod on 10,000 nodes, without watches and bindings.

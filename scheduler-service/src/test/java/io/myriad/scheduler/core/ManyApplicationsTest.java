@@ -1,7 +1,5 @@
 package io.myriad.scheduler.core;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.Arrays;
 import java.util.Random;
 
@@ -10,6 +8,8 @@ import org.junit.jupiter.api.Test;
 import io.myriad.scheduler.core.Applications.Constraints;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PodTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** The structures that keep the scheduler's work and memory per pod independent of the number of applications. */
 class ManyApplicationsTest {

@@ -1,9 +1,5 @@
 package io.myriad.scheduler.core;
 
-import static io.myriad.scheduler.core.Nodes.node;
-import static io.myriad.scheduler.core.Pods.pods;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +16,10 @@ import io.myriad.scheduler.model.DisruptionBudgets;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PodTemplate;
 import io.myriad.scheduler.model.SpreadConstraint;
+
+import static io.myriad.scheduler.core.Nodes.node;
+import static io.myriad.scheduler.core.Pods.pods;
+import static org.assertj.core.api.Assertions.assertThat;
 
 class PreemptorTest {
     private final ClusterState cluster = new ClusterState();

@@ -1,13 +1,8 @@
 package io.myriad.scheduler.core;
 
-import static io.myriad.scheduler.core.Nodes.node;
-import static io.myriad.scheduler.core.Pods.pods;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Random;
 
 import org.junit.jupiter.api.Test;
@@ -20,6 +15,10 @@ import io.myriad.scheduler.config.ConfigurationFile;
 import io.myriad.scheduler.model.DisruptionBudgets;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.Workload;
+
+import static io.myriad.scheduler.core.Nodes.node;
+import static io.myriad.scheduler.core.Pods.pods;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** What profiles change. {@link RealSchedulerTest} compares more of them with upstream. */
 class ProfileTest {

@@ -1,9 +1,5 @@
 package io.myriad.scheduler.core;
 
-import static io.myriad.scheduler.RealScheduler.FEATURES;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +47,10 @@ import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PodReader;
 import io.myriad.scheduler.model.StorageCapacity;
 import io.myriad.scheduler.model.Workload;
+
+import static io.myriad.scheduler.RealScheduler.FEATURES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Myriad's scheduler and the real kube-scheduler judge the same pods in the same clusters: the same nodes are feasible with

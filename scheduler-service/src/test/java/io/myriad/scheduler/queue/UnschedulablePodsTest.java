@@ -1,7 +1,5 @@
 package io.myriad.scheduler.queue;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +13,8 @@ import io.myriad.scheduler.core.Plugin;
 import io.myriad.scheduler.core.Pods;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.model.PodTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** Compares the indexed lookup of the pods that an event helps with a test of every pod. */
 class UnschedulablePodsTest {

@@ -78,7 +78,8 @@ public final class ObjectEncoder {
     /** Writes an object as PartialObjectMetadata in JSON. */
     public void partialJson(ServedResource resource, CachedObject object, String version, ByteSink out) {
         if (resource.form().encoding() == Encoding.PROTOBUF) {
-            ProtobufToJson.transcode(object.bytes(), 0, object.size(), partialType, META_GROUP + "/" + version, PARTIAL, out);
+            ProtobufToJson.transcode(object.bytes(), 0, object.size(), partialType, META_GROUP + "/" + version, PARTIAL,
+                    out);
         } else if (resource.form().servesStoredBytes()) {
             byte[] bytes = object.bytes();
             long place = ObjectBytes.of(bytes).find(metadata);

@@ -13,9 +13,11 @@ import io.myriad.apiserver.storage.ProtobufMetadata;
 
 /** The part of a protobuf object that a response contains. It is copied from the cache into the output. */
 public enum StoredMessage {
-    WHOLE(true, true), WITHOUT_MANAGED_FIELDS(true, false),
+    WHOLE(true, true),
+    WITHOUT_MANAGED_FIELDS(true, false),
     /** The object's PartialObjectMetadata. */
-    METADATA(false, true), METADATA_WITHOUT_MANAGED_FIELDS(false, false);
+    METADATA(false, true),
+    METADATA_WITHOUT_MANAGED_FIELDS(false, false);
 
     private final boolean content;
     private final boolean managedFields;

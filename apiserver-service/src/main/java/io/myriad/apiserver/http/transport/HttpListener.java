@@ -1,7 +1,5 @@
 package io.myriad.apiserver.http.transport;
 
-import io.myriad.process.Carriers;
-import java.util.concurrent.Executor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -14,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -58,6 +57,7 @@ import io.myriad.apiserver.http.call.CallHandler;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.overload.BodyBudget;
 import io.myriad.apiserver.http.overload.QueueDelayProbe;
+import io.myriad.process.Carriers;
 import io.myriad.process.HeapShare;
 
 /**

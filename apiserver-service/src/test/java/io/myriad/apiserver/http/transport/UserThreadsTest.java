@@ -42,7 +42,8 @@ class UserThreadsTest {
 
     @Test
     void componentsAndAServerWithoutBacklogUseVirtualThreads() {
-        for (String component : List.of("kubelet/v1.37.2", "kube-scheduler/myriad", "kube-controller-manager/v1.37.2")) {
+        for (String component : List.of("kubelet/v1.37.2", "kube-scheduler/myriad",
+                "kube-controller-manager/v1.37.2")) {
             threads.executorFor(component).execute(() -> {});
         }
         backlog.decrementAndGet();

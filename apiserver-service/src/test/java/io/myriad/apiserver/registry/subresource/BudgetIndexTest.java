@@ -1,7 +1,5 @@
 package io.myriad.apiserver.registry.subresource;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +13,8 @@ import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.JsonIndexer;
 import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.testing.InMemoryStore;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 class BudgetIndexTest {
     private final ObjectStorage storage = new InMemoryStore().storage("poddisruptionbudgets.policy",

@@ -44,8 +44,21 @@ public record FlatEvent(String namespace, String name, Reference about, @Nullabl
     public record Creation(String uid, long second, String manager, Api api, byte[] fieldsV1) {}
 
     private enum Part {
-        METADATA, ABOUT, REASON, MESSAGE, SOURCE, FIRST_TIME, LAST_TIME, COUNT, TYPE, EVENT_TIME, SERIES, ACTION,
-        RELATED, COMPONENT, INSTANCE
+        METADATA,
+        ABOUT,
+        REASON,
+        MESSAGE,
+        SOURCE,
+        FIRST_TIME,
+        LAST_TIME,
+        COUNT,
+        TYPE,
+        EVENT_TIME,
+        SERIES,
+        ACTION,
+        RELATED,
+        COMPONENT,
+        INSTANCE
     }
 
     /** The two APIs of Events, whose messages have the same fields under different numbers. */

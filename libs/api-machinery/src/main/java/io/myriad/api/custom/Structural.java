@@ -58,7 +58,6 @@ public record Structural(JsonNode source, String type, Map<String, Structural> p
         }
     }
 
-
     /**
      * A CEL validation rule from {@code x-kubernetes-validations}.
      *

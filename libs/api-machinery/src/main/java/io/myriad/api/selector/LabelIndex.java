@@ -106,9 +106,7 @@ public final class LabelIndex<T> {
     }
 
     /** Whether the index has no items. */
-    public boolean isEmpty() {
-        return namespaces.isEmpty();
-    }
+    public boolean isEmpty() { return namespaces.isEmpty(); }
 
     /** Returns the number of label sets that lookups have tested. */
     public long examined() {

@@ -31,9 +31,7 @@ public final class SelectorIndex<T> {
         final Map<Edge, Node<T>> children = HashMap.newHashMap(1);
         final Map<LabelSelector, Set<T>> items = HashMap.newHashMap(1);
 
-        boolean isEmpty() {
-            return children.isEmpty() && items.isEmpty();
-        }
+        boolean isEmpty() { return children.isEmpty() && items.isEmpty(); }
     }
 
     private final Map<String, Node<T>> namespaces = new HashMap<>();
@@ -57,9 +55,7 @@ public final class SelectorIndex<T> {
     }
 
     /** Whether the index has no items. */
-    public boolean isEmpty() {
-        return namespaces.isEmpty();
-    }
+    public boolean isEmpty() { return namespaces.isEmpty(); }
 
     /** Returns the number of selectors that lookups have tested. */
     public long examined() {

@@ -1,7 +1,5 @@
 package io.myriad.api.selector;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** Compares {@link LabelIndex} and {@link SelectorIndex} with a scan, and counts what they examine. */
 class IndexModelTest {

@@ -12,7 +12,8 @@ import java.util.function.BiFunction;
  * @param values the index function, which must depend only on the object's key and value
  */
 public record Index<T>(String name, BiFunction<ObjectKey, T, Collection<String>> values)
-        implements InformerIndex<T> {
+        implements
+            InformerIndex<T> {
     /** Returns an index by namespace. */
     public static <T> Index<T> byNamespace() {
         return new Index<>("namespace", (key, value) -> List.of(key.namespace()));
