@@ -27,7 +27,8 @@ public enum LoadOption {
     DURATION(1, Duration.ofHours(24).toMillis(), "duration of the measurement, such as 30s"),
     TIMEOUT(1, Duration.ofHours(24).toMillis(), "time limit for each phase, such as for all pods to become ready"),
     SETTLE(1, Duration.ofHours(24).toMillis(), "time limit for the number of Events to stop growing"),
-    COMPACTION(1, Duration.ofHours(24).toMillis(), "time limit for compacting and defragmenting a local store");
+    COMPACTION(1, Duration.ofHours(24).toMillis(),
+            "with --shape production: time limit for compacting and defragmenting a local store");
 
     private final long min;
     private final long max;

@@ -128,7 +128,7 @@ public final class RolloutLoad {
             });
         }
         try (InformerFactory informers = new InformerFactory(client, new CompositeMeterRegistry());
-                DiskUsage disk = local.map(DiskUsage::new).orElse(null)) {
+                DiskUsage disk = shape == Shape.PRODUCTION ? local.map(DiskUsage::new).orElse(null) : null) {
             watch(informers, workspace);
             ProductionNodes.size(client).ifPresent(figures::add);
             OptionalLong dropped = droppedEvents();

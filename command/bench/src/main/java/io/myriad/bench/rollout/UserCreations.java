@@ -22,7 +22,8 @@ import io.myriad.control.client.Resources;
 
 /**
  * Creates Deployments without pods during a rollout, as another user of the cluster would: with a request on a
- * connection of its own, and with {@code kubectl create deployment} if there is a kubectl.
+ * connection of its own, and with {@code kubectl create deployment} if there is a kubectl. The shape {@code bare}
+ * has no such user.
  */
 final class UserCreations implements AutoCloseable {
     /** The pause between creations, which keeps kubectl's own CPU time small against that of the cluster. */
@@ -78,6 +79,9 @@ final class UserCreations implements AutoCloseable {
     UserCreations(Target target, Settings settings, Workspace workspace, Shape shape, int applications) {
         this.client = target.connectWithoutRetries(REQUEST_LIMIT);
         this.numbers = new AtomicInteger(applications);
+        if (shape == Shape.BARE) {
+            return;
+        }
         ways.add(new Way("a user's request to create a Deployment", number -> ApiClient.await(workspace.create(client,
                 Resources.DEPLOYMENTS, shape.deployment(workspace.objects(), number, 0)))));
         if (settings.has(Settings.KUBECTL)) {
