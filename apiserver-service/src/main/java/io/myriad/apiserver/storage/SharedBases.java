@@ -72,6 +72,7 @@ public final class SharedBases {
                         previous instanceof DeltaObject delta ? delta.base() : null);
     }
 
+    @SuppressWarnings("ReferenceEquality") // only avoids a second attempt with the same array
     private synchronized CachedObject share(CachedObject object, int headLength, Family family,
             byte @Nullable [] previousBase) {
         CachedObject shared = previousBase != null && hasSimilarLength(object, headLength, previousBase)

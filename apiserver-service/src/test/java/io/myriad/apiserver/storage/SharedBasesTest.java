@@ -113,10 +113,13 @@ class SharedBasesTest {
         WeakReference<byte[]> base = new WeakReference<>(
                 ((DeltaObject) bases.share(LargePods.object(LargePods.tree(0, "p", new Random(4))), null)).base());
 
-        System.gc();
+        try {
+            System.gc();
 
-        assertThat(base.get()).isNull();
-        Reference.reachabilityFence(bases);
+            assertThat(base.get()).isNull();
+        } finally {
+            Reference.reachabilityFence(bases);
+        }
     }
 
     private static long retained(List<CachedObject> objects) {

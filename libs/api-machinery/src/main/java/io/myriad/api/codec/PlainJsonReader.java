@@ -94,7 +94,10 @@ final class PlainJsonReader {
 
     private @Nullable JsonNode untyped(int depth) {
         return switch (peek()) {
-            case '"' -> string(false) instanceof String text ? NODES.stringNode(text) : null;
+            case '"' -> {
+                String text = string(false);
+                yield text == null ? null : NODES.stringNode(text);
+            }
             case '{' -> take('{') ? object(null, ANY, depth + 1) : null;
             case '[' -> take('[') ? array(ANY, depth + 1) : null;
             case 't' -> take("true") ? NODES.booleanNode(true) : null;

@@ -20,7 +20,8 @@ public final class Nesting {
 
     /** Whether an object or array, which counts as one level, has more levels than these. */
     public static boolean isDeeperThan(JsonNode container, int levels) {
-        if (JsonNodes.encoded(container) instanceof Encoded encoded && (MAX_TYPE_DEPTH + encoded.length() < levels
+        Encoded encoded = JsonNodes.encoded(container);
+        if (encoded != null && (MAX_TYPE_DEPTH + encoded.length() < levels
                 || MAX_TYPE_DEPTH + embeddedDepthBound(encoded) < levels)) {
             return false;
         }

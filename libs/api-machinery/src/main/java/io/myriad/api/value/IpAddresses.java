@@ -2,7 +2,6 @@ package io.myriad.api.value;
 
 import java.math.BigInteger;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,39 +21,31 @@ public final class IpAddresses {
     /** The address, or null if the text is not one. An IPv4-mapped IPv6 address yields the IPv4 address. */
     public static @Nullable InetAddress tryParse(String text) {
         try {
-            if (text.indexOf(':') >= 0) {
-                return IPV6_SYNTAX.matcher(text).matches() ? InetAddress.ofLiteral(text) : null;
-            }
-            return octets(text) instanceof byte[] octets ? InetAddress.getByAddress(octets) : null;
-        } catch (IllegalArgumentException | UnknownHostException e) {
+            return isCanonicalV4(text) || IPV6_SYNTAX.matcher(text).matches() ? InetAddress.ofLiteral(text) : null;
+        } catch (IllegalArgumentException e) {
             return null;
         }
     }
 
     /** Whether the text is an IPv4 address in its canonical form: four decimal numbers without leading zeros. */
     public static boolean isCanonicalV4(String text) {
-        return octets(text) != null;
-    }
-
-    private static byte @Nullable [] octets(String text) {
-        byte[] octets = new byte[IPV4_BYTES];
         int count = 0;
         int value = -1;
         for (int i = 0; i <= text.length(); i++) {
             char next = i < text.length() ? text.charAt(i) : '.';
             if (next == '.' && value >= 0 && count < IPV4_BYTES) {
-                octets[count++] = (byte) value;
+                count++;
                 value = -1;
             } else if (next >= '0' && next <= '9' && value != 0) {
                 value = 10 * Math.max(value, 0) + (next - '0');
             } else {
-                return null;
+                return false;
             }
             if (value > 255) {
-                return null;
+                return false;
             }
         }
-        return count == IPV4_BYTES ? octets : null;
+        return count == IPV4_BYTES;
     }
 
     /** Like {@link #tryParse}, but ignores leading zeros, which older API fields may contain. They are not octal. */

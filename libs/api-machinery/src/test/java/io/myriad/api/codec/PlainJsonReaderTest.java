@@ -46,7 +46,8 @@ class PlainJsonReaderTest {
             assertThat(outcome(() -> JsonReader.read(json, type))).as("round %d", round)
                     .isEqualTo(outcome(() -> JsonReader.readTokens(json, type)));
             plain += PlainJsonReader.read(json, type) == null ? 0 : 1;
-            if (untyped(json) instanceof ObjectNode tree) {
+            ObjectNode tree = untyped(json);
+            if (tree != null) {
                 assertThat(outcome(() -> JsonReader.reread(tree, type))).as("tree of round %d", round)
                         .isEqualTo(outcome(() -> JsonReader.readTokens(JsonWriter.write(tree), type)));
             }

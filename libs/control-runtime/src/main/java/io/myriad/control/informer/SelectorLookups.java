@@ -16,8 +16,9 @@ import io.myriad.api.selector.SelectorIndex;
  * One thread at a time updates, and any thread looks up; each index is guarded by itself.
  */
 final class SelectorLookups<T> {
-    private final Map<InformerIndex.ByLabels<T>, LabelIndex<ObjectKey>> byLabels = new IdentityHashMap<>(2);
-    private final Map<InformerIndex.BySelector<T>, SelectorIndex<ObjectKey>> bySelector = new IdentityHashMap<>(2);
+    private final IdentityHashMap<InformerIndex.ByLabels<T>, LabelIndex<ObjectKey>> byLabels = new IdentityHashMap<>(2);
+    private final IdentityHashMap<InformerIndex.BySelector<T>, SelectorIndex<ObjectKey>> bySelector = new IdentityHashMap<>(
+            2);
 
     SelectorLookups(List<InformerIndex<T>> indexes) {
         for (InformerIndex<T> index : indexes) {

@@ -79,7 +79,8 @@ final class ValidSpecs {
         private int retainedBytes;
 
         JsonNode copy(JsonNode value) {
-            if (JsonNodes.encoded(value) instanceof Encoded part && !new String(part.data(), part.offset(),
+            Encoded part = JsonNodes.encoded(value);
+            if (part != null && !new String(part.data(), part.offset(),
                     part.length(), StandardCharsets.ISO_8859_1).contains(Names.TOKEN_VOLUME_PREFIX)) {
                 retainedBytes = Math.max(retainedBytes, part.data().length);
                 return value.deepCopy();
