@@ -34,7 +34,7 @@ class UnschedulablePodsTest {
                 } else {
                     QueuedPod queued = new QueuedPod(pod);
                     random.ints(random.nextInt(3), 0, Plugin.values().length)
-                            .forEach(plugin -> queued.rejectedBy.add(Plugin.values()[plugin]));
+                            .forEach(plugin -> queued.rejectedBy.add(List.of(Plugin.values()).get(plugin)));
                     pods.add(queued);
                     model.add(queued);
                 }
