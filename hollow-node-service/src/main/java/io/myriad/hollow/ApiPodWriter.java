@@ -67,7 +67,8 @@ final class ApiPodWriter implements PodApi {
         this.programs = programs;
         this.objectCalls = sender.gate("object", OBJECT_CALLS_MAX, Integer.MAX_VALUE);
         this.eventCalls = sender.gate("event", EVENT_CALLS_MAX, HeapShare.NODE_EVENTS.bytes());
-        registry.more().counter("hollow_events_dropped", Tags.empty(), eventCalls, CallGate::dropped);
+        registry.more().counter("hollow_events_dropped", Tags.empty(), eventCalls,
+                gate -> (double) gate.dropped() + events.failed());
     }
 
     @Override

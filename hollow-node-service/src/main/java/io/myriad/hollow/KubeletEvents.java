@@ -1,5 +1,9 @@
 package io.myriad.hollow;
 
+import io.myriad.control.client.Futures;
+import io.myriad.api.StatusReason;
+import io.myriad.api.StatusException;
+import java.util.concurrent.atomic.LongAdder;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,11 +31,17 @@ final class KubeletEvents {
     private final InstantSource clock;
     private final AtomicLong numbers;
     private final LruCache<String, String> texts = new LruCache<>(SHARED_TEXTS_BYTES);
+    private final LongAdder failed = new LongAdder();
 
     KubeletEvents(NodeClients clients, InstantSource clock) {
         this.clients = clients;
         this.clock = clock;
         this.numbers = new AtomicLong(clock.millis() * 1_000_000);
+    }
+
+    /** Returns the number of events whose request has failed. They are not sent again. */
+    long failed() {
+        return failed.sum();
     }
 
     /** Records an event about a pod, or about its container if {@code fieldPath} is not empty. */
@@ -74,17 +84,23 @@ final class KubeletEvents {
         if (RecordedReasons.include(event.reason())) {
             int kubelet = clients.withIdentity(event.node());
             clients.gate(kubelet, gate, NODE_QUEUE_BYTES).call(event.type() == EventType.WARNING,
-                    new Creation(clients, kubelet, event, bytes));
+                    new Creation(this, kubelet, event, bytes));
         }
     }
 
-    private record Creation(NodeClients clients, int kubelet, KubeletEvent event,
+    private record Creation(KubeletEvents events, int kubelet, KubeletEvent event,
             int weight) implements CallGate.Weighted {
         @Override
         public CompletableFuture<?> get() {
             ApiRequest request = ApiRequest.of("POST", ApiPath.of(Resources.EVENTS).in(event.eventNamespace()).text())
                     .withBody(ApiRequest.PROTOBUF, event.requestBody()).withoutResponseBody();
-            return clients.call(kubelet, client -> client.sendAsync(request));
+            return events.clients.call(kubelet, client -> client.sendAsync(request)).whenComplete((_, error) -> {
+                // An event that a node reports only once may exist already.
+                if (error != null && !(Futures.cause(error) instanceof StatusException refused
+                        && refused.status().reason() == StatusReason.ALREADY_EXISTS)) {
+                    events.failed.increment();
+                }
+            });
         }
     }
 }

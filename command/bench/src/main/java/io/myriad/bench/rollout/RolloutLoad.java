@@ -137,7 +137,7 @@ public final class RolloutLoad {
             if (complete) {
                 attempt("counting the Events", () -> awaitEvents(workspace, series.getLast().seconds()));
             }
-            addDroppedEvents(dropped);
+            addDroppedEvents(dropped, complete);
             if (complete && !settings.isSet(Settings.SKIP_UPDATE) && processes.exited() == 0) {
                 attempt("rolling update", () -> update(workspace));
             }
@@ -285,12 +285,27 @@ public final class RolloutLoad {
         return local.map(LocalCluster::droppedEvents).orElse(OptionalLong.empty());
     }
 
-    private void addDroppedEvents(OptionalLong before) {
+    /**
+     * Waits while the number of dropped Events grows, as it does until the queues are empty if the server rejects them.
+     * Returns false at the time limit.
+     */
+    private boolean awaitDrops(long first) throws IOException, InterruptedException {
+        EventGrowth drops = new EventGrowth(rollout.seconds(), first);
+        return await("Counting the dropped Events", Duration.ofMillis(settings.get(LoadOption.SETTLE)), POLL_INTERVAL,
+                () -> {
+                    droppedEvents().ifPresent(count -> drops.add(rollout.seconds(), count));
+                    return drops.isSettled();
+                }, () -> "");
+    }
+
+    private void addDroppedEvents(OptionalLong before, boolean complete) throws IOException, InterruptedException {
+        OptionalLong first = droppedEvents();
+        boolean growing = first.isPresent() && !first.equals(before) && complete && !awaitDrops(first.getAsLong());
         OptionalLong now = droppedEvents();
         // The counters of a process that has exited are lost.
         if (before.isPresent() && now.isPresent() && processes.exited() == 0) {
             figures.add(
-                    Figure.of("Events dropped", (double) (now.getAsLong() - before.getAsLong()), Figure.Unit.OBJECTS));
+                    Figure.of(growing ? "Events dropped so far" : "Events dropped", (double) (now.getAsLong() - before.getAsLong()), Figure.Unit.OBJECTS));
         } else {
             progress.line("The number of dropped Events is unknown; it needs the metrics of a local Myriad cluster");
         }
