@@ -1,16 +1,16 @@
 package io.myriad.hollow;
 
-import io.myriad.control.client.Futures;
-import io.myriad.api.StatusReason;
-import io.myriad.api.StatusException;
-import java.util.concurrent.atomic.LongAdder;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 
+import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
 import io.myriad.api.cache.LruCache;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
+import io.myriad.control.client.Futures;
 import io.myriad.control.client.Resources;
 import io.myriad.control.events.RecordedReasons;
 import io.myriad.hollow.api.EventType;

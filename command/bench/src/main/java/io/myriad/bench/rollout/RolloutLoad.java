@@ -305,7 +305,8 @@ public final class RolloutLoad {
         // The counters of a process that has exited are lost.
         if (before.isPresent() && now.isPresent() && processes.exited() == 0) {
             figures.add(
-                    Figure.of(growing ? "Events dropped so far" : "Events dropped", (double) (now.getAsLong() - before.getAsLong()), Figure.Unit.OBJECTS));
+                    Figure.of(growing ? "Events dropped so far" : "Events dropped",
+                            (double) (now.getAsLong() - before.getAsLong()), Figure.Unit.OBJECTS));
         } else {
             progress.line("The number of dropped Events is unknown; it needs the metrics of a local Myriad cluster");
         }
