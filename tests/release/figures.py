@@ -29,7 +29,7 @@ SCHEDULER = {
     "PRODUCTION EQUAL 20,000": "20,000 pods, in applications of 100 equal pods",
     "PRODUCTION EQUAL 200,000": "200,000 such pods",
     "PRODUCTION INTERLEAVED 30,000": "30,000 such pods, whose applications take turns",
-    "PRODUCTION DISTINCT 20,000": "20,000 pods, of which no two are equal",
+    "PRODUCTION DISTINCT 10,000": "10,000 pods, of which no two are equal",
 }
 NO_RUN = "There is no recorded run."
 
