@@ -61,7 +61,7 @@ public final class StoreMaintenance {
             call(member, "maintenance/defragment", "{}");
         }
         if (!Waiting.until(remaining(), () -> members.stream().allMatch(this::hasDeletedItsOldLog))) {
-            throw new IOException("the store is still deleting its old log");
+            throw new IOException("timed out waiting for the store to delete its obsolete log files");
         }
     }
 
