@@ -5,7 +5,10 @@ import java.util.List;
 
 import io.myriad.bench.Figure;
 
-/** Compares the CPU time per pod in the first and the last tenth of a rollout, to show a cost that grows. */
+/**
+ * Compares the CPU time per pod in a whole rollout with that in its first tenth, to show a cost that grows. The later
+ * tenths cannot be compared, because the status of Deployments lags behind their pods and catches up at the end.
+ */
 final class CostPerPod {
     static final int TENTHS = 10;
 
@@ -29,7 +32,7 @@ final class CostPerPod {
         marks.add(mark);
     }
 
-    /** Returns the figures that the tenths so far allow. A tenth that one status update has skipped has none. */
+    /** Returns the figures that the tenths so far allow. */
     List<Figure> figures() {
         List<Figure> figures = new ArrayList<>();
         if (marks.isEmpty() || marks.getFirst().cpuMillis <= 0 || marks.getFirst().ready == 0) {
@@ -42,13 +45,6 @@ final class CostPerPod {
             return figures;
         }
         Mark end = marks.getLast();
-        Mark before = marks.get(TENTHS - 2);
-        if (end.ready > before.ready) {
-            double last = (double) (end.cpuMillis - before.cpuMillis) / (end.ready - before.ready);
-            figures.add(Figure.of("processor time per pod, last tenth", last, Figure.Unit.MILLIS));
-            figures.add(Figure.of("processor time per pod, last tenth against first", last / first,
-                    Figure.Unit.FACTOR));
-        }
         figures.add(Figure.of("processor time per pod, all against first tenth",
                 (double) end.cpuMillis / end.ready / first, Figure.Unit.FACTOR));
         return figures;

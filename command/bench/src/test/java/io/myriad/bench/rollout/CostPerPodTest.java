@@ -22,7 +22,7 @@ final class CostPerPodTest {
     @Test
     void showsACostThatGrows() {
         assertThat(figures(10, 100, ready -> (long) ready * ready)).extracting(Figure::value)
-                .containsExactly(10.0, 100.0, 190.0, 19.0, 10.0);
+                .containsExactly(10.0, 100.0, 10.0);
     }
 
     @Test
@@ -31,8 +31,7 @@ final class CostPerPodTest {
     }
 
     @Test
-    void hasNoFigureWithoutPodsOrProcessorTime() {
-        assertThat(figures(10, 1, ready -> 5)).extracting(Figure::name).noneMatch(name -> name.contains("last"));
+    void hasNoFigureWithoutProcessorTime() {
         assertThat(figures(10, 100, ready -> 0)).isEmpty();
     }
 }
