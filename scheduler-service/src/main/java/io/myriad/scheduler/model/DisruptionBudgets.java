@@ -1,6 +1,5 @@
 package io.myriad.scheduler.model;
 
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,12 +12,6 @@ import io.myriad.api.selector.SelectorIndex;
 public final class DisruptionBudgets {
     private final Map<String, DisruptionBudget> byKey = new HashMap<>();
     private final SelectorIndex<DisruptionBudget> index = new SelectorIndex<>();
-
-    public static DisruptionBudgets of(Collection<DisruptionBudget> budgets) {
-        DisruptionBudgets all = new DisruptionBudgets();
-        budgets.forEach(budget -> all.set(budget.namespace(), budget.name(), budget));
-        return all;
-    }
 
     /** Adds or updates a budget, or removes it if null. */
     public void set(String namespace, String name, @Nullable DisruptionBudget budget) {

@@ -28,7 +28,9 @@ class PreemptorTest {
 
     private Preemptor.Outcome preempt(Pod pod, DisruptionBudget... budgets) {
         Decision.Unschedulable refuse = (Decision.Unschedulable) placer.decide(pod, 0);
-        return preemptor.find(pod, refuse.diagnosis(), DisruptionBudgets.of(List.of(budgets)));
+        DisruptionBudgets all = new DisruptionBudgets();
+        List.of(budgets).forEach(budget -> all.set(budget.namespace(), budget.name(), budget));
+        return preemptor.find(pod, refuse.diagnosis(), all);
     }
 
     private Pod place(Pods pods, String node, String name, int priority, long startMillis) {

@@ -223,13 +223,12 @@ class RealSchedulerTest {
         Diagnosis diagnosis = refuse.diagnosis();
         Map<String, Set<String>> victims = new TreeMap<>();
         List<Preemptor.Candidate> candidates = myriad.preemptor.candidates(pod, diagnosis.preemptionCandidates(),
-                DisruptionBudgets.of(myriad.budgets),
-                new TreeMap<>());
+                myriad.budgets, new TreeMap<>());
         for (Preemptor.Candidate candidate : candidates) {
             victims.put(candidate.node().name,
                     candidate.victims().stream().map(Pod::uid).collect(Collectors.toCollection(TreeSet::new)));
         }
-        Preemptor.Outcome outcome = myriad.preemptor.find(pod, diagnosis, DisruptionBudgets.of(myriad.budgets));
+        Preemptor.Outcome outcome = myriad.preemptor.find(pod, diagnosis, myriad.budgets);
         if (pod.pending().preempts() && !victims.equals(real.victims)) {
             return pod.name() + ": victims are " + real.victims + ", not " + victims + "; " + real.message;
         }
@@ -261,7 +260,7 @@ class RealSchedulerTest {
         final ClusterState cluster = new ClusterState();
         final SchedulingAlgorithm placer;
         final Preemptor preemptor;
-        final List<DisruptionBudget> budgets = new ArrayList<>();
+        final DisruptionBudgets budgets = new DisruptionBudgets();
 
         Myriad(Map<String, List<ObjectNode>> objects, Profile profile) {
             this.placer = new SchedulingAlgorithm(cluster, profile, Extenders.NONE, new Random(1));
@@ -281,7 +280,10 @@ class RealSchedulerTest {
                 case "services" -> cluster.setService(namespace, name, PodReader.strings(selector));
                 case "replicasets" -> cluster.setWorkload(namespace, new Workload(Workload.Kind.REPLICA_SET, name),
                         LabelSelector.of(selector));
-                case "poddisruptionbudgets" -> budgets.add(DisruptionBudget.read(object));
+                case "poddisruptionbudgets" -> {
+                    DisruptionBudget budget = DisruptionBudget.read(object);
+                    budgets.set(budget.namespace(), budget.name(), budget);
+                }
                 case "persistentvolumeclaims" ->
                     cluster.volumes().setClaim(namespace, name, PersistentVolumeClaim.of(object));
                 case "persistentvolumes" -> cluster.volumes().setVolume(name, PersistentVolume.of(object));
