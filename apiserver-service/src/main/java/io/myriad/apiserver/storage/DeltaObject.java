@@ -51,7 +51,7 @@ final class DeltaObject extends CachedObject {
     public byte[] bytes() {
         ByteArraySink out = new ByteArraySink(size);
         writeTo(0, size, out);
-        return out.array().length == size ? out.array() : out.toByteArray();
+        return out.finish();
     }
 
     @Override

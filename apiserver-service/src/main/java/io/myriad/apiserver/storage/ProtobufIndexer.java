@@ -35,7 +35,6 @@ public final class ProtobufIndexer implements Indexer {
 
     private final Map<String, @Nullable Selectable> selectable = new LinkedHashMap<>();
     private final List<String> selectableNames;
-    private final int metadata;
     private final int labels;
 
     /**
@@ -46,7 +45,6 @@ public final class ProtobufIndexer implements Indexer {
      * @throws IllegalArgumentException if a path does not exist in the type
      */
     public ProtobufIndexer(ObjectType type, Map<String, List<String>> selectableFields) {
-        this.metadata = number(type, "metadata");
         ObjectType meta = structure(type, "metadata");
         this.labels = number(meta, "labels");
         selectableFields.forEach((name, path) -> selectable.put(name, selectable(type, path)));
@@ -172,7 +170,7 @@ public final class ProtobufIndexer implements Indexer {
 
     @Override
     public void labels(CachedObject object, LabelVisitor visitor) {
-        WireReader meta = metadata(object);
+        WireReader meta = ProtobufMetadata.fields(object);
         while (meta != null && meta.next()) {
             if (meta.fieldNumber() == labels) {
                 visitor.label(entryText(meta, MAP_KEY), entryText(meta, MAP_VALUE));
@@ -182,7 +180,7 @@ public final class ProtobufIndexer implements Indexer {
 
     @Override
     public @Nullable String label(CachedObject object, String key) {
-        WireReader meta = metadata(object);
+        WireReader meta = ProtobufMetadata.fields(object);
         while (meta != null && meta.next()) {
             if (meta.fieldNumber() == labels) {
                 WireReader entry = meta.message();
@@ -191,21 +189,6 @@ public final class ProtobufIndexer implements Indexer {
                         return entryText(meta, MAP_VALUE);
                     }
                 }
-            }
-        }
-        return null;
-    }
-
-    private @Nullable WireReader metadata(CachedObject object) {
-        WireReader first = ProtobufMetadata.fields(object);
-        if (first != null) {
-            return first;
-        }
-        byte[] data = object.bytes();
-        WireReader reader = new WireReader(data, 0, data.length);
-        while (reader.next()) {
-            if (reader.fieldNumber() == metadata) {
-                return new WireReader(data, reader.offset(), reader.length());
             }
         }
         return null;

@@ -68,10 +68,9 @@ public enum StoredMessage {
         if (this == WHOLE) {
             return object.bytes();
         }
-        int size = size(object);
-        ByteArraySink out = new ByteArraySink(size);
+        ByteArraySink out = new ByteArraySink(size(object));
         write(object, out);
-        return out.array().length == size ? out.array() : out.toByteArray();
+        return out.finish();
     }
 
     private int end(CachedObject object) {

@@ -82,6 +82,11 @@ public final class ByteArraySink implements ByteSink {
         return Arrays.copyOf(bytes, size);
     }
 
+    /** Returns the bytes written, without copying them if they fill the backing array. The sink must not be used again. */
+    public byte[] finish() {
+        return bytes.length == size ? bytes : toByteArray();
+    }
+
     private void grow(int length) {
         long needed = (long) size + length;
         if (needed > MAX_SIZE_BYTES) {

@@ -60,7 +60,7 @@ final class FieldSplice {
         Varints.write(value.length, out);
         out.write(value, 0, value.length);
         out.write(message, to, message.length - to);
-        return out.array().length == out.size() ? out.array() : out.toByteArray();
+        return out.finish();
     }
 
     private static WireReader find(byte[] message, int offset, int length, int number) {
