@@ -88,7 +88,7 @@ class BenchTest {
     void rollsOutApplicationsAndRestoresTheNodes() throws IOException, InterruptedException {
         assertThat(bench("rollout", "--shape", "production", "--deployments", "2", "--replicas", "1", "--timeout", "2m",
                 "--settle", "1ms", "--skip-update")).contains("\"name\": \"all pods ready\"",
-                        "\"name\": \"Events dropped\"", "\"name\": \"disk space, peak\"",
+                        "\"name\": \"Events dropped so far\"", "\"name\": \"disk space, peak\"",
                         "\"name\": \"disk space, after compaction and defragmentation\"");
         assertThat(cluster.kubectl().run("get", "nodes", "--output=json")).doesNotContain("bench-added", "sizeBytes");
     }

@@ -64,6 +64,8 @@ public final class RolloutLoad {
     private final NodeReadiness nodes = new NodeReadiness();
     private final List<Figure> figures = new ArrayList<>();
     private long startCpuMillis;
+    /** Whether the number of stored Events has stopped growing. Until then, queued ones may still be dropped. */
+    private boolean eventsSettled;
 
     public RolloutLoad(Target target, Settings settings, Progress progress) {
         this.target = target;
@@ -137,7 +139,7 @@ public final class RolloutLoad {
             if (complete) {
                 attempt("counting the Events", () -> awaitEvents(workspace, series.getLast().seconds()));
             }
-            addDroppedEvents(dropped, complete);
+            addDroppedEvents(dropped);
             if (complete && !settings.isSet(Settings.SKIP_UPDATE) && processes.exited() == 0) {
                 attempt("rolling update", () -> update(workspace));
             }
@@ -273,7 +275,8 @@ public final class RolloutLoad {
             return events.isSettled();
         }, () -> "");
         figures.addAll(events.figures());
-        if (events.isSettled()) {
+        eventsSettled = events.isSettled();
+        if (eventsSettled) {
             addUsage("last Event stored", cpuMillis.get() - startCpuMillis, pods);
         } else {
             addUsage("Events still arriving", processes.cpuMillis() - startCpuMillis, pods);
@@ -298,9 +301,10 @@ public final class RolloutLoad {
                 }, () -> "");
     }
 
-    private void addDroppedEvents(OptionalLong before, boolean complete) throws IOException, InterruptedException {
+    private void addDroppedEvents(OptionalLong before) throws IOException, InterruptedException {
         OptionalLong first = droppedEvents();
-        boolean growing = first.isPresent() && !first.equals(before) && complete && !awaitDrops(first.getAsLong());
+        boolean growing = !eventsSettled
+                || (first.isPresent() && !first.equals(before) && !awaitDrops(first.getAsLong()));
         OptionalLong now = droppedEvents();
         // The counters of a process that has exited are lost.
         if (before.isPresent() && now.isPresent() && processes.exited() == 0) {
