@@ -203,6 +203,7 @@ public final class RolloutLoad {
             CostPerPod cost = awaitPods(workspace, applications);
             List<RolloutResult.Sample> series = rollout.series();
             addReadiness(series);
+            figures.add(Figure.of("most nodes NotReady, while pods start", nodes.mostNotReady(), Figure.Unit.COUNT));
             figures.addAll(cost.figures());
             figures.addAll(applications.failures());
             figures.addAll(user.finish());
