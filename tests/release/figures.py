@@ -1,11 +1,14 @@
 """Formats the recorded figures of the benchmarks as tables and headlines."""
 import math
+import textwrap
 from collections.abc import Callable, Iterable
 
 from parts import BENCHMARKS, STORE_LOADS
 from record import Attempt, Figure, Record
 
 ONE_PROCESS = "all services in one process"
+# The record has the whole text of a failure.
+FAILURE_WIDTH = 100
 REQUESTS = {
     "fill: writes": "writes, 64 at a time",
     "list: protobuf, p50": "list of all pods as protobuf, p50",
@@ -97,7 +100,7 @@ def circumstances(attempts: list[Attempt], configuration: str) -> list[str]:
         if options := attempt.outcome.options:
             lines.append(f"{subject} had `{' '.join(f'{flag} {value}' for flag, value in options.items())}`.")
         if failed := attempt.outcome.failed:
-            lines.append(f"**{subject} failed:** {'; '.join(failed)}.")
+            lines.append(f"**{subject} failed:** {'; '.join(textwrap.shorten(failure, FAILURE_WIDTH, placeholder=' ...') for failure in failed)}.")
     return lines
 
 

@@ -93,6 +93,10 @@ class ManualTest(unittest.TestCase):
         self.assertIn("1 member | per second | 14,217 | 34,556 | 2.4 |", text)
         self.assertIn("**This run failed:** exit code 1.", text)
 
+    def test_a_long_failure_is_shortened(self):
+        text = "\n".join(figures.store(attempts(Outcome(1, ["too slow: " + "detail " * 100, "exit code 1"], {}))))
+        self.assertRegex(text, r"failed:\*\* too slow:( detail){1,15} \.\.\.; exit code 1\.")
+
     def test_a_ratio_to_zero_is_left_empty(self):
         for ours, ratio in ((0, "NaN"), (52, "Infinity")):
             measured = {"list: EXTRA_MEMORY": {"etcd": 0, "myriad": ours, "ratio": ratio}}
