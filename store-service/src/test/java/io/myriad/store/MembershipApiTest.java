@@ -121,18 +121,21 @@ final class MembershipApiTest {
         first = start("m0", "new");
         long gone = id(first);
         write(first, "c");
-        TestStore removed = first;
+        // A removed member closes its application context, so it cannot be looked up afterwards.
+        StoreMember removed = first.member();
         assertThat(remove(second, gone)).hasSize(2);
-        Await.until("the removed member has stopped", () -> removed.member().isClosed());
-        removed.close(); // its process ends, and with it the lock on its directory
+        Await.until("the removed member has stopped", removed::isClosed);
+        first.close(); // its process ends, and with it the lock on its directory
         write(second, "d");
         assertThatThrownBy(() -> start("m0", "new")).isInstanceOf(StoreStartException.class)
                 .hasMessageContaining("permanently removed");
 
         TestStore third = stores.get("m2");
+        StoreMember thirdMember = third.member();
         remove(second, id(third));
         // Until it ends it is what it was, not again the learner that it was when it started.
-        assertThat(refusalsUntilItEnds(third)).doesNotContain("etcdserver: rpc not supported for learner");
+        assertThat(refusalsUntilItEnds(third, thirdMember))
+                .doesNotContain("etcdserver: rpc not supported for learner");
         write(second, "e");
         Await.until("the other member is considered alive", () -> second.member().log().readsAreLocal());
         refused(Status.Code.UNKNOWN, "etcdserver: re-configuration failed due to not enough started members",
@@ -141,8 +144,7 @@ final class MembershipApiTest {
         write(start("m1", "existing"), "f");
     }
 
-    private static Set<String> refusalsUntilItEnds(TestStore store) {
-        StoreMember member = store.member();
+    private static Set<String> refusalsUntilItEnds(TestStore store, StoreMember member) {
         Set<String> refusals = new HashSet<>();
         Await.until("the removed member stops", () -> {
             try {
