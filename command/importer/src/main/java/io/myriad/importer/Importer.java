@@ -63,6 +63,12 @@ public final class Importer {
      * @throws UserError if the source cannot be read, or has no objects
      */
     public static Copy read(ImportSource source, Progress progress) throws IOException, InterruptedException {
+        return read(source, progress, (object, place) -> {});
+    }
+
+    /** Also shows each object to an observer before it is adapted. The observer must neither modify nor keep it. */
+    public static Copy read(ImportSource source, Progress progress, ObjectSink observer)
+            throws IOException, InterruptedException {
         String name = source.arguments().getFirst();
         boolean mayPrompt = source instanceof ImportSource.Live live
                 && UserKubeconfig.context(live.kubeconfigs(), live.context()).hasPlugin();
@@ -71,6 +77,7 @@ public final class Importer {
             ClusterCopy builder = new ClusterCopy(notes, InstantSource.system(), new SecureRandom());
             AtomicInteger count = new AtomicInteger();
             read(source, notes, (object, place) -> {
+                observer.accept(object, place);
                 builder.add(object, place);
                 if (count.incrementAndGet() % PROGRESS_OBJECTS == 0) {
                     step.detail("(" + count + " objects)");

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +27,7 @@ import io.myriad.scheduler.config.Scheduling;
 import io.myriad.scheduler.core.Profile;
 import io.myriad.terminal.Json;
 import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 import io.myriad.whatif.change.Outcome;
 import io.myriad.whatif.change.Plan;
 import io.myriad.whatif.change.Rehearsal;
@@ -37,9 +37,11 @@ import io.myriad.whatif.copy.Manifests;
 import io.myriad.whatif.copy.RunningCopy;
 import io.myriad.whatif.launch.WhatIfRequest;
 import io.myriad.whatif.launch.WhatIfResponse;
+import io.myriad.whatif.manifest.Originals;
 import io.myriad.whatif.rank.Ranking;
 import io.myriad.whatif.report.FindingsText;
 import io.myriad.whatif.report.HtmlReport;
+import io.myriad.whatif.source.PodSpecs;
 import io.myriad.whatif.source.Source;
 import io.myriad.whatif.verdict.Assessment;
 import io.myriad.whatif.verdict.Findings;
@@ -57,6 +59,7 @@ final class Question implements AutoCloseable {
     private KubernetesVersion version = KubernetesVersion.LATEST;
     private final Scenario scenario;
     private final Manifests manifests;
+    private final Originals originals;
     private final Policy policy;
     private List<String> schedulers = List.of();
     private @Nullable RunningCopy running;
@@ -77,8 +80,8 @@ final class Question implements AutoCloseable {
                                 .others(),
                 request.fitPools());
         this.manifests = Manifests.read(request.apply().stream().map(Path::of).toList());
-        this.policy = new Policy(request.assume().stream().map(Unknown.Kind::of).collect(Collectors.toSet()),
-                request.failOnNew());
+        this.originals = new Originals(manifests.all().stream().map(Manifests.Manifest::object).toList());
+        this.policy = Policy.of(request.assume(), request.failOnNew());
     }
 
     /** Returns the profiles that the scheduler of a copy has. */
@@ -90,7 +93,8 @@ final class Question implements AutoCloseable {
     }
 
     WhatIfResponse answer() throws IOException, InterruptedException {
-        Copy copy = Importer.read(ImportSource.ofArguments(request.source()), progress);
+        Copy copy = Importer.read(ImportSource.ofArguments(request.source()), progress,
+                (object, place) -> originals.offer(object));
         progress.line(copy.report().text());
         version = KubernetesVersion.find(request.kubernetesVersion()).orElse(copy.report().sourceVersion().nearest());
         progress.line(copy.report().sourceVersion().describeCopy(version));
@@ -99,6 +103,7 @@ final class Question implements AutoCloseable {
         Assessment assessment = new Assessment(policy, Set.copyOf(schedulers));
         Source source = new Source(copy,
                 request.poolLabel().isEmpty() ? NodeInfo.POOL_LABELS : List.of(request.poolLabel(), NodePool.LABEL));
+        requireNodes(source);
         if (request.loseEach().isEmpty()) {
             Outcome outcome = rehearse("Applying the change", new Plan(source, scenario));
             return response(outcome, assessment.of(outcome));
@@ -116,10 +121,22 @@ final class Question implements AutoCloseable {
         return response(worst.outcome(), worst.findings());
     }
 
+    /** Without nodes no pod runs, so a change could break nothing that has worked before. */
+    private void requireNodes(Source source) {
+        boolean hasPods = !source.snapshot().controllers().isEmpty()
+                || manifests.all().stream().anyMatch(manifest -> PodSpecs.pod(manifest.object()).has("spec"));
+        if (hasPods && source.gaps().isModel() && source.snapshot().nodes().isEmpty()
+                && scenario.addNodes().isEmpty()) {
+            throw new UserError("the source has no Nodes, so no pod can run; add Nodes to it, or define a pool with"
+                    + " --pools FILE and pass --add-nodes POOL=N");
+        }
+    }
+
     private Outcome rehearse(String title, Plan plan) throws IOException, InterruptedException {
         RunningCopy copy = progress.step("Starting the copy", step -> {
             close();
-            return new RunningCopy(cluster.with(version), plan, manifests, schedulers,
+            return new RunningCopy(cluster.with(version), plan, manifests, originals,
+                    budget -> policy.assumes(Unknown.Kind.CONTROLLERS, "budget " + budget), schedulers,
                     Duration.ofMillis(request.waitMillis()));
         });
         running = copy;

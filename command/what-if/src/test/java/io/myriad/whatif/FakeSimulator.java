@@ -34,6 +34,7 @@ import io.myriad.whatif.change.Scenario;
 import io.myriad.whatif.change.Settling;
 import io.myriad.whatif.change.Simulator;
 import io.myriad.whatif.change.Upgrade;
+import io.myriad.whatif.manifest.Review;
 import io.myriad.whatif.node.NodeModel;
 import io.myriad.whatif.source.PodSpecs;
 import io.myriad.whatif.source.ServiceInfo;
@@ -172,7 +173,7 @@ public final class FakeSimulator implements Simulator {
 
     @Override
     public Activity takeActivity() {
-        Activity activity = new Activity(Map.copyOf(newPods), Set.copyOf(claims), List.of(), Set.of());
+        Activity activity = new Activity(Map.copyOf(newPods), Set.copyOf(claims), List.of(), Set.of(), Set.of());
         newPods.clear();
         claims.clear();
         return activity;
@@ -191,6 +192,16 @@ public final class FakeSimulator implements Simulator {
             }
         });
         return refusals;
+    }
+
+    @Override
+    public boolean liftBudget(ObjectKey budget, PodInfo pod) {
+        return false;
+    }
+
+    @Override
+    public Review review(ClusterSnapshot settled) {
+        return Review.NONE;
     }
 
     @Override

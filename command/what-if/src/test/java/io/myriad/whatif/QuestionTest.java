@@ -1,46 +1,22 @@
 package io.myriad.whatif;
 
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
-import java.util.function.BinaryOperator;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.analysis.NodeInfo;
 import io.myriad.api.patch.ClientSideApply;
-import io.myriad.local.cluster.Cluster;
-import io.myriad.local.cluster.Clusters;
-import io.myriad.local.settings.ClusterSettings;
-import io.myriad.local.settings.Setting;
-import io.myriad.terminal.Progress;
-import io.myriad.terminal.Terminal;
-import io.myriad.terminal.UserError;
-import io.myriad.whatif.launch.WhatIfRequest;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Changes on full copies, whose services run in this process. */
 @Tag("imports")
-final class QuestionTest {
+final class QuestionTest extends FullCopies {
     private static final String SIDECAR = """
             {spec: {containers: [{name: app, image: app, resources: {requests: {cpu: 1}}},
               {name: proxy, image: proxy, resources: {requests: {cpu: 1}}}]}}""";
@@ -48,62 +24,11 @@ final class QuestionTest {
             {apiVersion: v1, kind: ResourceQuota, metadata: {name: cpu, namespace: shop}, spec: {hard: {requests.cpu: %1$d}},
              status: {hard: {requests.cpu: %1$d}, used: {requests.cpu: 2}}}""";
 
-    @TempDir
-    Path home;
-
-    /** Answers flags of the form {@code name=value}. The value of {@code apply} is the text of a file. */
-    private JsonNode ask(Fixture cluster, String... flags) throws Exception {
-        Function<String, List<String>> all = name -> Stream.of(flags).filter(flag -> flag.startsWith(name + "="))
-                .map(flag -> flag.substring(name.length() + 1)).toList();
-        BinaryOperator<String> one = (name, standard) -> all.apply(name).stream().findFirst().orElse(standard);
-        Path directory = Files.createTempDirectory(home, "run");
-        Path apply = Files.writeString(directory.resolve("new.yaml"), String.join("\n---\n", all.apply("apply")));
-        WhatIfRequest request = new WhatIfRequest(
-                List.of(Files.writeString(directory.resolve("dump.json"), cluster.text()).toString()),
-                all.apply("lose"), all.apply("remove"), all.apply("drain"),
-                all.apply("add").stream().collect(Collectors.toMap(pool -> pool, pool -> 1, Integer::sum)),
-                all.apply("apply").isEmpty() ? List.of() : List.of(apply.toString()),
-                new WhatIfRequest.Upgrade(all.apply("upgrade"), one.apply("surge", "1"),
-                        one.apply("max-unavailable", "0"),
-                        one.apply("surge-zone", ""), one.apply("replace-with", "")),
-                one.apply("lose-each", ""), one.apply("pools", ""), "", List.of(), List.of(), false, 120_000, true, "",
-                "");
-        Cluster copy = Clusters.of(Map.of("MYRIAD_HOME", directory.toString()))
-                .create(ClusterSettings.resolve(Map.of(Setting.NODES, "0"), Map.of(), Optional.empty()),
-                        directory.resolve("kubeconfig"), new Random())
-                .cluster();
-        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
-        try (Question question = new Question(request, copy,
-                new Progress(new Terminal(nowhere, nowhere, false, false)))) {
-            return JsonMapper.shared().readTree(question.answer().output());
-        }
-    }
-
-    private static void assertSafe(JsonNode findings) {
-        assertThat(findings.path("verdict").asString()).as(findings.toPrettyString()).isEqualTo("safe");
-    }
-
-    private static void assertProblems(JsonNode findings, String... problems) {
-        assertThat(findings.path("problems").valueStream()
-                .map(one -> one.path("state").asString() + " " + one.at("/object/name").asString()))
-                .as(findings.toPrettyString()).containsExactlyInAnyOrder(problems);
-        assertThat(findings.path("verdict").asString()).isEqualTo("problems");
-    }
-
-    private static String cause(JsonNode findings) {
-        return findings.at("/pending/0/cause").asString();
-    }
-
     private static Fixture appliedBefore(Fixture cluster, String manifest) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").putObject("annotations").put(ClientSideApply.ANNOTATION,
                 Fixture.yaml(manifest).toString());
         return cluster.edit("Deployment", "web", patch.toString());
-    }
-
-    private static String web(int replicas, int cpus, String spec) {
-        return Fixture.manifest("Deployment", "web", replicas, Fixture.template("web", cpus, spec))
-                .replace(", uid: Deployment-web", "");
     }
 
     @Test
@@ -240,11 +165,25 @@ final class QuestionTest {
     }
 
     @Test
-    void anInvalidManifestIsNamedByFileAndLine() {
-        assertThatThrownBy(() -> ask(new Fixture().nodes("a1"), "apply=" + QUOTA.formatted(1),
-                "apply=" + web(1, 1, "nodeSelectr: {}")))
-                .isInstanceOf(UserError.class).hasMessageContaining("new.yaml:4: Deployment web: ")
-                .hasMessageContaining("nodeSelectr");
+    void aManifestsPodsRunBeforeTheirZoneIsLost() throws Exception {
+        Fixture cluster = new Fixture().nodes("a1", "b1").add(Fixture.manifest("StatefulSet", "db", 1,
+                Fixture.template("db", 1, "nodeSelector: {topology.kubernetes.io/zone: a}")));
+
+        assertProblems(ask(cluster, "lose=zone=a"), "down db");
+    }
+
+    @Test
+    void anUpgradeContinuesIfAnOperatorIsAssumedToLiftItsBudget() throws Exception {
+        Fixture cluster = new Fixture().nodes("a1", "a2").operator("db", 1, "a1").budget("db", "minAvailable: 1")
+                .edit("PodDisruptionBudget", "db",
+                        """
+                                {metadata: {ownerReferences: [{apiVersion: example.com/v1, kind: Queue, name: db, uid: Queue-db}]}}""");
+
+        JsonNode findings = ask(cluster, "upgrade=pool=main", "assume=controllers=shop/db");
+
+        assertSafe(findings);
+        assertThat(findings.at("/upgrade/completedWaves").asInt()).isEqualTo(2);
+        assertThat(findings.at("/unknowns/0/subjects/0").asString()).isEqualTo("budget shop/db");
     }
 
     /** A quorum of three with zonal disks, on one node in each zone, as in Azure/AKS#3292. */

@@ -120,7 +120,7 @@ public final class BehaviorReader {
     private Assumption assumption() {
         Assumption assumption = Assumption.of(text("assume"));
         if (!assumption.text().equals(text("assume"))) {
-            ignore("assume", "is neither healthy nor unchanged");
+            ignore("assume", "is none of healthy, programs-healthy, unchanged");
         }
         return assumption;
     }

@@ -8,19 +8,27 @@ import tools.jackson.databind.node.ObjectNode;
 /** Reduces the spec of a pod that is assumed to be healthy. */
 final class HealthySpec {
     private static final List<String> CONTAINER_FIELDS = List.of("startupProbe", "livenessProbe", "readinessProbe",
-            "lifecycle", "env", "envFrom", "imagePullPolicy");
+            "lifecycle", "imagePullPolicy");
+    private static final List<String> VARIABLES = List.of("env", "envFrom");
 
     private HealthySpec() {}
 
-    /** Returns a copy without probes, hooks, a deadline, and references to anything but claims. */
-    static JsonNode of(JsonNode spec) {
+    /**
+     * Returns a copy without probes, hooks and a deadline.
+     *
+     * @param withReferences whether it keeps its references to objects other than claims
+     */
+    static JsonNode of(JsonNode spec, boolean withReferences) {
         ObjectNode healthy = spec.deepCopy().asObject();
         healthy.remove("activeDeadlineSeconds");
         for (Container.Kind kind : Container.Kind.values()) {
-            healthy.path(kind.list).forEach(container -> container.asObject().remove(CONTAINER_FIELDS));
+            healthy.path(kind.list).forEach(container -> container.asObject().remove(CONTAINER_FIELDS)
+                    .remove(withReferences ? List.of() : VARIABLES));
         }
-        healthy.path("volumes")
-                .forEach(volume -> volume.asObject().retain("name", "persistentVolumeClaim", "ephemeral"));
+        if (!withReferences) {
+            healthy.path("volumes")
+                    .forEach(volume -> volume.asObject().retain("name", "persistentVolumeClaim", "ephemeral"));
+        }
         return healthy;
     }
 }

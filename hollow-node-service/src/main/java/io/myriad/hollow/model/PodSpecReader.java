@@ -20,6 +20,7 @@ import io.myriad.hollow.preflight.ContainerChecks;
 import io.myriad.hollow.preflight.Image;
 import io.myriad.hollow.preflight.PodChecks;
 import io.myriad.hollow.time.Millis;
+import io.myriad.model.simulation.Assumption;
 
 /** Reads a {@link PodSpec} from a Pod, omitting fields that differ between the pods of one controller. */
 final class PodSpecReader {
@@ -44,7 +45,9 @@ final class PodSpecReader {
     /** @param annotations the pod's annotations, including those added by a behavior rule */
     static PodSpec read(JsonNode pod, JsonNode annotations) {
         Behavior behavior = BehaviorReader.read(annotations, pod.path("spec"));
-        JsonNode spec = behavior.isInterpreted() ? pod.path("spec") : HealthySpec.of(pod.path("spec"));
+        JsonNode spec = behavior.isInterpreted()
+                ? pod.path("spec")
+                : HealthySpec.of(pod.path("spec"), behavior.assumption() == Assumption.PROGRAMS_HEALTHY);
         String namespace = pod.path("metadata").path("namespace").asString("");
         PodSpecReader reader = new PodSpecReader(namespace, spec, behavior.isInterpreted());
         List<Container> containers = new ArrayList<>();

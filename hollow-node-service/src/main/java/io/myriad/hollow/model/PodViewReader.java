@@ -117,7 +117,7 @@ public final class PodViewReader {
         return new PodView(metadata.at("uid").text(), share(metadata.at("namespace").text()),
                 metadata.at("name").text(), metadata.at("generation").integer(), parsed.spec,
                 tokenVolume(spec.at("volumes")),
-                behavior.assumption() == Assumption.HEALTHY
+                behavior.assumption() == Assumption.HEALTHY || behavior.assumption() == Assumption.PROGRAMS_HEALTHY
                         ? ""
                         : share(gateProblem(spec.at("readinessGates"), conditions)),
 

@@ -26,6 +26,14 @@ class PodAssumptionTest extends PodFixture {
         assertThat(after(500)).isEqualTo("Failed i=Completed(0) c=Error(143)");
     }
 
+    @Test
+    void aPodWithHealthyProgramsWaitsOnlyForItsReferences() {
+        annotate("assume=programs-healthy");
+        start(containers(sh("c", "exit 3", FAILING_PROBE), app("d", "'envFrom':[{'secretRef':{'name':'absent'}}]")));
+
+        assertThat(after(60_000)).isEqualTo("Pending c=Ready d=CreateContainerConfigError");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"sleep 60", "exit 1"})
     void anUnchangedPodKeepsItsStatusUntilItIsDeleted(String script) {
@@ -58,6 +66,7 @@ class PodAssumptionTest extends PodFixture {
         start(NEVER + containers(sh("c", "exit 3")));
 
         assertThat(after(2_000)).isEqualTo("Failed c=Error(3)");
-        assertThat(events("InvalidAnnotation")).singleElement().asString().contains("neither healthy nor unchanged");
+        assertThat(events("InvalidAnnotation")).singleElement().asString()
+                .contains("none of healthy, programs-healthy, unchanged");
     }
 }

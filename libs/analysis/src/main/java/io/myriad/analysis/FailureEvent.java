@@ -16,8 +16,9 @@ import io.myriad.control.client.ApiObject;
  */
 public record FailureEvent(Workload about, String reason, String message, long version) {
     public static final String FAILED_ATTACH = "FailedAttachVolume";
-    /** Why a controller cannot create a pod, and why a pod cannot attach a volume. */
-    public static final List<String> REASONS = List.of("FailedCreate", FAILED_ATTACH);
+    public static final String FAILED_MOUNT = "FailedMount";
+    /** Why a controller cannot create a pod, and why a pod cannot attach or mount a volume. */
+    public static final List<String> REASONS = List.of("FailedCreate", FAILED_ATTACH, FAILED_MOUNT);
 
     public static FailureEvent of(ApiObject object) {
         ObjectView event = Views.of(object);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param cause the reasons of one of the pods, that of the most nodes first
  */
 public record PendingGroup(Workload workload, long pods, List<String> reasons, String cause) {
-    static final String STUCK = "the old pod stays Terminating until its node recovers or is deleted";
+    public static final String STUCK = "the old pod stays Terminating until its node recovers or is deleted";
     private static final Pattern DIAGNOSIS = Pattern.compile("0/\\d+ nodes are available: (.*?)\\.(?: |$)");
     private static final Pattern BETWEEN_REASONS = Pattern.compile(", (?=\\d+ )");
     private static final Pattern NODES = Pattern.compile("^(\\d{1,9}) ");
@@ -56,6 +56,11 @@ public record PendingGroup(Workload workload, long pods, List<String> reasons, S
         return awaitedPod == null
                 ? "its controller has not acted yet, or reports the cause in a FailedCreate event"
                 : "the StatefulSet waits for pod " + awaitedPod + " to be ready";
+    }
+
+    /** Whether the scheduler has found no node for these pods. */
+    public boolean lacksNode() {
+        return NODES.matcher(cause).find() || cause.startsWith("no nodes available");
     }
 
     public static long total(List<PendingGroup> groups) {

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -36,6 +37,11 @@ public record PodInfo(ObjectKey key, String uid, Workload owner, Management mana
     private static final Set<String> BUILTIN_VERSIONS = Set.of("v1", "apps/v1", "batch/v1");
     private static final Set<String> REPLICATING_KINDS = Set.of("ReplicaSet", "ReplicationController", "StatefulSet",
             "Job");
+
+    /** The reasons of a waiting container whose message names the faulty field. */
+    private static final Set<String> CONFIGURATION_ERRORS = Set.of("CreateContainerConfigError", "InvalidImageName");
+    /** The part of a kubelet's message that differs between the pods of one workload. */
+    private static final Pattern POD_NAME = Pattern.compile("\\(pod: \"[^\"]*\", ");
 
     /** The phase, with running pods divided by their readiness. */
     public enum Phase {
@@ -96,6 +102,12 @@ public record PodInfo(ObjectKey key, String uid, Workload owner, Management mana
         return !terminating && phase != Phase.ENDED;
     }
 
+    /** Whether its kubelet has reported why it cannot start. */
+    public boolean isBlocked() {
+        String reason = waiting.split(":", 2)[0];
+        return CONFIGURATION_ERRORS.contains(reason) || FailureEvent.REASONS.contains(reason);
+    }
+
     /** Whether a scheduler has rejected it, and it could run on a new node. */
     public boolean needsNode() {
         return isActive() && placement != null && placement.rejected && management != Management.NODE;
@@ -118,9 +130,11 @@ public record PodInfo(ObjectKey key, String uid, Workload owner, Management mana
     private static String waiting(ObjectView status) {
         for (String list : List.of("initContainerStatuses", "containerStatuses")) {
             for (ObjectView container : status.at(list)) {
-                String reason = container.at("state").at("waiting").at("reason").text();
+                ObjectView waiting = container.at("state").at("waiting");
+                String reason = waiting.at("reason").text();
+                String message = CONFIGURATION_ERRORS.contains(reason) ? waiting.at("message").text() : "";
                 if (!reason.isEmpty()) {
-                    return reason;
+                    return message.isEmpty() ? reason : reason + ": " + POD_NAME.matcher(message).replaceFirst("(");
                 }
             }
         }

@@ -79,7 +79,8 @@ public final class WhatIfCommand implements Action {
                 .addOption(repeated(DRAIN, "SELECTOR",
                         "nodes that are drained within the disruption budgets, and switched off"))
                 .addOption(repeated(ADD_NODES, "POOL=N", "nodes that are added first"))
-                .addOption(repeated(APPLY, "FILE", "manifests that are applied"))
+                .addOption(repeated(APPLY, "FILE",
+                        "manifests that are applied: a file, a directory with its subdirectories, or - for standard input"))
                 .addOption(repeated(UPGRADE, "SELECTOR", "nodes that are replaced in waves"))
                 .addOption(text(SURGE, "N", "new nodes that are added before each wave: a number or a percentage (1)"))
                 .addOption(
@@ -88,7 +89,8 @@ public final class WhatIfCommand implements Action {
                         "add the surge nodes once, in this zone, and remove them after the last wave"))
                 .addOption(text(REPLACE_WITH, "POOL", "the pool of the upgrade's new nodes (that of each old node)"))
                 .addOption(text(LOSE_EACH, "zone|node", "rank all zones or all nodes by the damage of losing them"))
-                .addOption(repeated(ASSUME, "KIND", "accept the unknowns of a kind that the report names"))
+                .addOption(repeated(ASSUME, "KIND[=NAME]",
+                        "accept the unknowns of a kind that the report names, or only those of one webhook or object"))
                 .addOption(text(FAIL_ON, "any|new", "new ignores the problems that existed before the change (any)"))
                 .addOption(CommandSpecs.kubernetesVersion("the copy's version of Kubernetes",
                         "the nearest to its source's"))

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -30,6 +31,7 @@ public final class ClusterCopy {
     private static final String INVALID = "objects with missing or invalid fields";
 
     private final Notes notes;
+    private final RandomGenerator random;
     private final CopiedObjects objects;
     private final Adaptations adaptations;
     private final RedactedAddresses addresses = new RedactedAddresses();
@@ -40,6 +42,7 @@ public final class ClusterCopy {
 
     public ClusterCopy(Notes notes, InstantSource clock, RandomGenerator random) {
         this.notes = notes;
+        this.random = random;
         this.objects = new CopiedObjects(clock, random);
         this.adaptations = new Adaptations(notes, Timestamps.format(clock.instant()));
     }
@@ -101,6 +104,7 @@ public final class ClusterCopy {
             return;
         }
         Key key = Key.of(object);
+        GeneratedFields.add(key, object, random);
         if (!isWanted(key, object, place)) {
             return;
         }
@@ -202,8 +206,8 @@ public final class ClusterCopy {
         new DanglingOwners(objects, notes).remove();
         new ExclusiveVolumes(objects, notes).mark();
         Gaps gaps = notes.coverage().gaps(customKinds);
-        new Placeholders(objects, notes, gaps).add();
-        return new Copy(objects, notes.report(taken), gaps, List.copyOf(registrations.values()));
+        Set<Key> assumed = new Placeholders(objects, notes, gaps).add();
+        return new Copy(objects, notes.report(taken), gaps, List.copyOf(registrations.values()), assumed);
     }
 
     private void removePodsWithoutNode() {

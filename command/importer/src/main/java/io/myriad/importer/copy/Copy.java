@@ -1,6 +1,7 @@
 package io.myriad.importer.copy;
 
 import java.util.List;
+import java.util.Set;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -11,5 +12,7 @@ import io.myriad.importer.launch.ImportReport;
  *
  * @param registrations the webhook configurations and the APIServices of extension servers, without their CA bundles.
  *            They are not among the objects, so the copy never calls them
+ * @param assumed the objects that the source lacks, and for which the copy has placeholders
  */
-public record Copy(CopiedObjects objects, ImportReport report, Gaps gaps, List<ObjectNode> registrations) {}
+public record Copy(CopiedObjects objects, ImportReport report, Gaps gaps, List<ObjectNode> registrations,
+        Set<Key> assumed) {}

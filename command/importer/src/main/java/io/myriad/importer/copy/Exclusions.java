@@ -47,6 +47,9 @@ public final class Exclusions {
         if (key.kind().equals("Stage.kwok.x-k8s.io")) {
             return "KWOK stages, which would change the imported objects";
         }
+        if (Hooks.isProgram(object) && !object.path("metadata").has("resourceVersion")) {
+            return "manifests of hook Jobs and test pods, which end when a release is deployed";
+        }
         return isDefault(key, object) ? REGENERATED : "";
     }
 

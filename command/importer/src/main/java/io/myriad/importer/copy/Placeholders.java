@@ -1,5 +1,6 @@
 package io.myriad.importer.copy;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,7 @@ final class Placeholders {
     private final Set<String> unknownKinds;
     /** The missing ConfigMaps and Secrets, with the keys that pods refer to. */
     private final Map<Key, Set<String>> dataKeys = new LinkedHashMap<>();
+    private final Set<Key> added = new HashSet<>();
 
     Placeholders(CopiedObjects objects, Notes notes, Gaps gaps) {
         this.objects = objects;
@@ -50,7 +52,8 @@ final class Placeholders {
                 .collect(Collectors.toSet());
     }
 
-    void add() {
+    /** Returns the keys of the added objects. */
+    Set<Key> add() {
         objects.forEachView(Key.POD, this::forPod);
         WORKLOADS.forEach(kind -> objects.forEachView(kind, this::forWorkload));
         dataKeys.forEach((key, names) -> require(key, object -> names.forEach(name -> object.withObjectProperty("data")
@@ -60,6 +63,7 @@ final class Placeholders {
         ObjectNode driver = objects.placeholder(new Key(Key.CSI_DRIVER, "", Adaptations.PROVISIONER));
         driver.putObject("spec").put("attachRequired", false);
         objects.put(driver);
+        return Set.copyOf(added);
     }
 
     private void require(Key key, Consumer<ObjectNode> content) {
@@ -67,6 +71,7 @@ final class Placeholders {
             ObjectNode object = objects.placeholder(key);
             content.accept(object);
             objects.put(object);
+            added.add(key);
             notes.changed("placeholders for the kind " + key.shortKind()
                     + (key.kind().equals(Key.VOLUME) ? ", which are not tied to a zone" : ""), key);
         }

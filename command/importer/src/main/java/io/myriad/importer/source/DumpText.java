@@ -9,7 +9,6 @@ import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.util.Arrays;
-import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
 import io.myriad.files.TextFile;
@@ -25,8 +24,6 @@ final class DumpText extends Reader {
     private static final String MASK = "***HIDDEN***";
     private static final String LOG_START = "==== START logs for container ";
     private static final String LOG_END = "==== END logs for container ";
-    /** Unlike a flow mapping of YAML, a JSON object begins with a quoted name. */
-    private static final Pattern JSON = Pattern.compile("[\\s\\[]*+\\{\\s*+\"");
 
     private final String file;
     private final BufferedReader lines;
@@ -46,7 +43,7 @@ final class DumpText extends Reader {
             Charset charset = TextFile.charset(ByteBuffer.wrap(head));
             String start = new String(head, charset);
             int mark = start.startsWith("\uFEFF") ? 1 : 0;
-            this.json = JSON.matcher(start.substring(mark)).lookingAt();
+            this.json = JsonDocuments.isJson(start.substring(mark));
             this.lines = new BufferedReader(new InputStreamReader(in, charset), BUFFER_SIZE);
             lines.skip(mark);
         } catch (IOException e) {
@@ -107,7 +104,8 @@ final class DumpText extends Reader {
         }
         line++;
         inLog |= next.startsWith(LOG_START);
-        current = inLog ? "" : unmasked(next);
+        // Files that were joined keep their byte order marks.
+        current = inLog ? "" : unmasked(next.startsWith("\uFEFF") ? next.substring(1) : next);
         position = 0;
         inLog = inLog && !next.contains(LOG_END);
         return true;

@@ -13,9 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.myriad.analysis.ClusterSnapshot;
+import io.myriad.analysis.PendingGroup;
 import io.myriad.analysis.PodInfo;
+import io.myriad.analysis.Workload;
 import io.myriad.api.selector.SelectorIndex;
 import io.myriad.control.informer.ObjectKey;
+import io.myriad.whatif.source.StandIn;
 
 /**
  * Evicts the pods of cordoned nodes as fast as their budgets allow, like
@@ -56,7 +59,8 @@ public final class Drain {
             if (!evict(allowed())) {
                 ClusterSnapshot settled = copy.settle();
                 // Only the API server knows whether a budget without disruptions lets an unhealthy pod go.
-                if (!evict(allowed()) && !evict(remaining.values().stream().map(Drain::probes).toList())) {
+                if (!evict(allowed()) && !evict(remaining.values().stream().map(Drain::probes).toList())
+                        && !liftBudget(settled)) {
                     if (errors().isEmpty() || ++attempts == ATTEMPTS_MAX) {
                         return settled;
                     }
@@ -101,11 +105,30 @@ public final class Drain {
         refusals.putAll(refused);
         List<PodInfo> evicted = groups.stream().flatMap(List::stream).filter(pod -> !refused.containsKey(pod.uid()))
                 .toList();
-        Set<String> uids = evicted.stream().map(PodInfo::uid).collect(Collectors.toSet());
+        remove(before, evicted);
+        return !evicted.isEmpty();
+    }
+
+    /** Returns whether an operator has moved one of its pods. It does not while it waits for another one. */
+    private boolean liftBudget(ClusterSnapshot settled) {
+        Set<Workload> pending = PendingGroup.of(settled).stream().map(PendingGroup::workload)
+                .collect(Collectors.toSet());
+        for (Map.Entry<List<ObjectKey>, List<PodInfo>> group : remaining.entrySet()) {
+            PodInfo pod = group.getValue().getFirst();
+            if (group.getKey().size() == 1 && StandIn.isNeeded(pod) && !pending.contains(pod.owner())
+                    && copy.liftBudget(group.getKey().getFirst(), pod)) {
+                remove(settled, List.of(pod));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void remove(ClusterSnapshot before, List<PodInfo> gone) {
+        Set<String> uids = gone.stream().map(PodInfo::uid).collect(Collectors.toSet());
         remaining.values().forEach(pods -> pods.removeIf(pod -> uids.contains(pod.uid())));
         remaining.values().removeIf(List::isEmpty);
-        availability.observe(before, evicted);
-        return !evicted.isEmpty();
+        availability.observe(before, gone);
     }
 
     List<PodInfo> remainingPods() {

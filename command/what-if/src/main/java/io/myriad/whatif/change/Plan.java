@@ -62,9 +62,15 @@ public final class Plan {
         return open.isEmpty() ? all : open;
     }
 
-    /** Whether the copy starts after the loss. It cannot if new nodes have to be ready before. */
+    /** Whether the copy starts after the loss. It cannot if new nodes or the first pods have to be ready before. */
     boolean startsWithLoss() {
-        return scenario.addNodes().isEmpty() && !(targets.lost().isEmpty() && targets.removed().isEmpty());
+        return scenario.addNodes().isEmpty() && source.unstarted().isEmpty()
+                && !(targets.lost().isEmpty() && targets.removed().isEmpty());
+    }
+
+    /** Whether the change adds, stops or drains any nodes. */
+    public boolean changesNodes() {
+        return !newNodes.isEmpty() || !waves.isEmpty() || !targets.leaving().isEmpty();
     }
 
     /** Returns what has already happened when the copy starts. */

@@ -14,6 +14,7 @@ import io.myriad.analysis.ClusterSnapshot;
 import io.myriad.analysis.PendingGroup;
 import io.myriad.analysis.PodInfo;
 import io.myriad.control.informer.ObjectKey;
+import io.myriad.whatif.manifest.Review;
 import io.myriad.whatif.source.ServiceInfo;
 
 /** Carries out a plan on a copy that has started with the plan's initial outage. */
@@ -25,6 +26,7 @@ public final class Rehearsal {
     private final Availability availability;
     private final Machines machines;
     private List<Simulator.Applied> applied = List.of();
+    private @Nullable Review review;
     private Drain drain;
     private @Nullable Upgrade upgrade;
     private String unfinished;
@@ -80,7 +82,9 @@ public final class Rehearsal {
                         last.remainingPods().size(), false));
     }
 
-    private Function<CapacitySearch.Result, Outcome> observe(ClusterSnapshot after, Drain last) {
+    private Function<CapacitySearch.Result, Outcome> observe(ClusterSnapshot after, Drain last)
+            throws InterruptedException {
+        Review manifests = review == null ? copy.review(null) : review;
         Map<ObjectKey, ServiceInfo> services = copy.services();
         Simulator.Activity activity = copy.takeActivity();
         List<Availability.Low> lows = availability.lows();
@@ -90,7 +94,8 @@ public final class Rehearsal {
         Upgrade.Result course = upgrade == null ? null : upgrade.result();
         List<String> warnings = Stream.concat(plan.initialOutage().warnings().stream(), machines.warnings().stream())
                 .distinct().toList();
-        return capacity -> new Outcome(plan, before, after, services, applied, activity, lows, blocking, blocked,
+        return capacity -> new Outcome(plan, before, after, services, applied, manifests, activity, lows, blocking,
+                blocked,
                 errors, course, capacity, warnings, unfinished);
     }
 
@@ -102,7 +107,7 @@ public final class Rehearsal {
             machines.stop(targets.lost(), targets.removed());
         }
         applied = copy.apply();
-        copy.settle();
+        review = copy.review(copy.settle());
         if (!targets.drained().isEmpty()) {
             progress.accept("(draining)");
             drain = new Drain(copy, availability, targets.drained());

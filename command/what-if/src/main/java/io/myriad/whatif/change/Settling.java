@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.analysis.ClusterSnapshot;
 import io.myriad.analysis.ControllerInfo;
-import io.myriad.analysis.FailureEvent;
 import io.myriad.analysis.NodeInfo;
 import io.myriad.analysis.PodInfo;
 import io.myriad.analysis.Workload;
@@ -221,6 +220,6 @@ public final class Settling {
         }
         return cluster.isOnReadyNode(pod)
                 && (pod.terminating() || (pod.phase() != PodInfo.Phase.READY && pod.isActive() && !pod.held()
-                        && !pod.waiting().startsWith(FailureEvent.FAILED_ATTACH)));
+                        && !pod.isBlocked()));
     }
 }

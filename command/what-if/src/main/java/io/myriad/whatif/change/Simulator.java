@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.analysis.ClusterSnapshot;
@@ -14,6 +15,7 @@ import io.myriad.analysis.Workload;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.importer.copy.Key;
+import io.myriad.whatif.manifest.Review;
 import io.myriad.whatif.node.NodeModel;
 import io.myriad.whatif.source.ServiceInfo;
 
@@ -43,9 +45,10 @@ public interface Simulator {
      * @param newPods for each workload, the first pod that it tried to create
      * @param claims the PersistentVolumeClaims of all new pods
      * @param stalled the workloads and Nodes for which an expected step was not taken
+     * @param liftedBudgets the budgets for which {@link #liftBudget} has deleted a pod
      */
     record Activity(Map<Workload, JsonNode> newPods, Set<ObjectKey> claims, List<PodInfo> preempted,
-            Set<Workload> stalled) {}
+            Set<Workload> stalled, Set<ObjectKey> liftedBudgets) {}
 
     /**
      * Waits until nothing changes any more.
@@ -69,6 +72,12 @@ public interface Simulator {
     /** Evicts the groups concurrently and the pods of each in turn. Returns the refusals by the pods' UIDs. */
     Map<String, Refusal> evict(Collection<List<PodInfo>> groups) throws InterruptedException;
 
+    /**
+     * Deletes a pod in spite of its budget, if the user assumes that the budget's operator would allow that. Returns
+     * whether it has.
+     */
+    boolean liftBudget(ObjectKey budget, PodInfo pod);
+
     void add(List<NodeModel.NewNode> nodes) throws InterruptedException;
 
     void cordon(Collection<String> nodes, boolean cordoned) throws InterruptedException;
@@ -77,4 +86,11 @@ public interface Simulator {
 
     /** Applies the manifests of {@code --apply}. */
     List<Applied> apply() throws InterruptedException;
+
+    /**
+     * Returns what {@link #apply} has done.
+     *
+     * @param settled the state after it; null if the copy has not settled
+     */
+    Review review(@Nullable ClusterSnapshot settled) throws InterruptedException;
 }

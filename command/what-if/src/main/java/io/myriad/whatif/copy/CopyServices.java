@@ -31,12 +31,12 @@ import io.myriad.terminal.UserError;
 
 /** The services of a copy, in this process: without delays or timed evictions, and with few heartbeats. */
 final class CopyServices implements AutoCloseable {
-    /** What a new pod would do is unknown, so only its placement is simulated. */
+    /** What the programs of a new pod would do is unknown, so only its placement and its references are checked. */
     private static final String BEHAVIOR = """
             apiVersion: config.myriad.io/v1alpha1
             kind: Behavior
             rules:
-            - behavior: {assume: healthy}
+            - behavior: {assume: programs-healthy}
             """;
     private static final Map<ServiceKind, List<String>> FLAGS = Map.of(
             ServiceKind.STORE, List.of("unsafe-no-fsync=true"),

@@ -72,6 +72,13 @@ final class Disruptions {
         return refusals;
     }
 
+    /** Deletes a pod without regard to budgets. */
+    void delete(PodInfo pod) {
+        stopping.add(pod.uid());
+        client.delete(path(pod), DeleteOptions.ofUid(pod.uid()));
+        cluster.expectDeletion(pod);
+    }
+
     private void evict(PodInfo pod) {
         ObjectNode eviction = JsonNodes.FACTORY.objectNode().put("apiVersion", "policy/v1").put("kind",
                 "Eviction");
@@ -91,7 +98,9 @@ final class Disruptions {
                 .filter(cause -> cause.reason().equals(BUDGET_CAUSE)).findFirst()
                 .map(cause -> new Simulator.Refusal(true,
                         cause.message().replaceFirst("^The disruption budget \\S+ ", "")))
-                .orElse(new Simulator.Refusal(status.message().contains(SEVERAL_BUDGETS), status.message()));
+                .orElse(status.message().contains(SEVERAL_BUDGETS)
+                        ? new Simulator.Refusal(true, "shares a pod with another budget, which prevents its eviction")
+                        : new Simulator.Refusal(false, status.message()));
     }
 
     void inflict(Outage outage) throws InterruptedException {

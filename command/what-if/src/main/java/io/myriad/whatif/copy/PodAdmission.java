@@ -20,6 +20,7 @@ import io.myriad.control.informer.ObjectKey;
 import io.myriad.model.simulation.Imported;
 import io.myriad.scheduler.model.PodReader;
 import io.myriad.whatif.change.Outage;
+import io.myriad.whatif.manifest.References;
 import io.myriad.whatif.source.Endpoints;
 import io.myriad.whatif.source.Injections;
 import io.myriad.whatif.source.PodSpecs;
@@ -33,6 +34,7 @@ import io.myriad.whatif.source.Webhook;
  */
 final class PodAdmission implements AdmissionPlugin {
     private final Source source;
+    private final References references;
     private final Injections injections;
     private final List<String> schedulers;
     private final List<Webhook> gates;
@@ -41,8 +43,9 @@ final class PodAdmission implements AdmissionPlugin {
     private volatile Predicate<ServiceInfo> hasEndpoints;
 
     /** @param schedulers the scheduler names that the copy serves; the first takes the pods of all others */
-    PodAdmission(Source source, Outage initial, List<String> schedulers) {
+    PodAdmission(Source source, References references, Outage initial, List<String> schedulers) {
         this.source = source;
+        this.references = references;
         this.injections = new Injections(source);
         this.schedulers = schedulers;
         this.gates = source.webhooks().stream().filter(webhook -> webhook.failClosed() && !webhook.conditional())
@@ -82,6 +85,7 @@ final class PodAdmission implements AdmissionPlugin {
             newPods.computeIfAbsent(workload, first -> pod.deepCopy());
             claims.addAll(PodSpecs.claims(ObjectView.of(pod)));
             requireBackends(request.namespace(), pod);
+            references.relax(request.namespace(), pod);
         }
         if (!schedulers.contains(pod.path("spec").path("schedulerName").asString(""))) {
             pod.withObjectProperty("spec").put("schedulerName", schedulers.getFirst());

@@ -4,15 +4,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-import tools.jackson.databind.JsonNode;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.analysis.ClusterSnapshot;
@@ -20,14 +21,9 @@ import io.myriad.analysis.ControllerInfo;
 import io.myriad.analysis.PodInfo;
 import io.myriad.analysis.Workload;
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.StatusException;
-import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.tree.JsonNodes;
-import io.myriad.api.value.Quantity;
 import io.myriad.control.client.ApiClient;
-import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
-import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.control.informer.ObjectKey;
@@ -41,10 +37,12 @@ import io.myriad.whatif.change.Outage;
 import io.myriad.whatif.change.Plan;
 import io.myriad.whatif.change.Settling;
 import io.myriad.whatif.change.Simulator;
+import io.myriad.whatif.manifest.Originals;
+import io.myriad.whatif.manifest.References;
+import io.myriad.whatif.manifest.Review;
 import io.myriad.whatif.node.NodeModel;
 import io.myriad.whatif.source.ServiceInfo;
 import io.myriad.whatif.source.Source;
-import io.myriad.whatif.source.StandIn;
 
 /** A copy that runs in this process. */
 public final class RunningCopy implements Simulator, AutoCloseable {
@@ -52,7 +50,10 @@ public final class RunningCopy implements Simulator, AutoCloseable {
             Resources.CSI_NODES, "ResourceSlice", Resources.RESOURCE_SLICES);
 
     private final Source source;
-    private final Manifests manifests;
+    private final Predicate<ObjectKey> liftable;
+    private final Set<ObjectKey> lifted = new HashSet<>();
+    private final ManifestChange manifests;
+    private final DryRuns dryRuns;
     private final CopyServices services;
     private final PodAdmission admission;
     private final ApiClient client;
@@ -66,21 +67,26 @@ public final class RunningCopy implements Simulator, AutoCloseable {
     /**
      * Starts a copy in the state in which a plan begins.
      *
+     * @param liftable the budgets that the user expects their operators to lift
      * @param schedulers the scheduler names that the copy serves
      * @param limit how long it may take to settle after each step
      */
-    public RunningCopy(Cluster cluster, Plan plan, Manifests manifests, List<String> schedulers, Duration limit)
+    public RunningCopy(Cluster cluster, Plan plan, Manifests manifests, Originals originals,
+            Predicate<ObjectKey> liftable, List<String> schedulers, Duration limit)
             throws IOException, InterruptedException {
         this.source = plan.source();
-        this.manifests = manifests;
+        this.liftable = liftable;
+        References references = new References(source);
         InstantSource clock = InstantSource.system();
-        this.admission = new PodAdmission(source, plan.initialOutage(), schedulers);
+        this.admission = new PodAdmission(source, references, plan.initialOutage(), schedulers);
         this.services = new CopyServices(cluster, admission, NeededControllers.of(plan, !manifests.all().isEmpty()));
         services.start(InitialObjects.of(source, plan.initialOutage(), clock.instant()));
         this.client = AdminClients.of(cluster);
         this.watched = new WatchedCluster(client, source.poolLabels());
         this.standIns = new StandIns(source, client, watched);
         this.disruptions = new Disruptions(client, watched, clock);
+        this.dryRuns = new DryRuns(client, watched, references);
+        this.manifests = new ManifestChange(client, manifests, originals, dryRuns, source);
         this.settling = new Settling(new Probe(), Set.copyOf(schedulers), limit);
     }
 
@@ -112,12 +118,23 @@ public final class RunningCopy implements Simulator, AutoCloseable {
     @Override
     public Activity takeActivity() {
         return new Activity(admission.takeNewPods(), admission.takeClaims(), watched.takePreempted(),
-                settling.stalled());
+                settling.stalled(), Set.copyOf(lifted));
     }
 
     @Override
     public Map<String, Refusal> evict(Collection<List<PodInfo>> groups) throws InterruptedException {
         return disruptions.evict(groups);
+    }
+
+    @Override
+    public boolean liftBudget(ObjectKey budget, PodInfo pod) {
+        if (!liftable.test(budget) || !BudgetInfo
+                .isOfOperator(source.view("PodDisruptionBudget.policy", budget.namespace(), budget.name()))) {
+            return false;
+        }
+        disruptions.delete(pod);
+        lifted.add(budget);
+        return true;
     }
 
     @Override
@@ -153,39 +170,17 @@ public final class RunningCopy implements Simulator, AutoCloseable {
 
     @Override
     public List<Applied> apply() throws InterruptedException {
-        return new Applier(client, watched, settling).apply(manifests);
+        return manifests.apply(settling);
+    }
+
+    @Override
+    public Review review(@Nullable ClusterSnapshot settled) throws InterruptedException {
+        return manifests.review(settled);
     }
 
     /** Returns the workloads for which admission refuses a pod like their running ones, whatever room there is. */
     public Set<Workload> refusedWorkloads() throws InterruptedException {
-        Set<String> overdrawn = source.objects("ResourceQuota").filter(RunningCopy::isOverdrawn)
-                .map(ApiObject::namespace)
-                .collect(Collectors.toSet());
-        Set<Workload> refused = ConcurrentHashMap.newKeySet();
-        Concurrently.forEach(source.largestPods(pod -> pod.management() != PodInfo.Management.NODE).entrySet(),
-                entry -> {
-                    ObjectNode pod = new StandIn(source, entry.getValue()).manifest();
-                    pod.withObjectProperty("metadata").put("generateName", "dry-run-").remove("name");
-                    String namespace = entry.getKey().namespace();
-                    try {
-                        client.send(ApiRequest.of("POST", ApiPath.of(Resources.PODS).in(namespace).text())
-                                .withQuery(ApiRequest.query(Map.of("dryRun", "All")))
-                                .withBody(ApiRequest.JSON, JsonWriter.write(pod)));
-                    } catch (StatusException e) {
-                        // A replacement takes the share of the quota that its predecessor had.
-                        if (!e.status().message().contains("exceeded quota") || overdrawn.contains(namespace)) {
-                            refused.add(entry.getKey());
-                        }
-                    }
-                });
-        return refused;
-    }
-
-    private static boolean isOverdrawn(ApiObject quota) {
-        JsonNode used = quota.tree().path("status").path("used");
-        return quota.tree().path("spec").path("hard").propertyStream()
-                .anyMatch(limit -> Quantity.parse(used.path(limit.getKey()).asString("0"))
-                        .compareTo(Quantity.parse(limit.getValue().asString("0"))) > 0);
+        return dryRuns.refusedWorkloads(source);
     }
 
     @Override

@@ -126,6 +126,10 @@ public final class Ranking {
             doubts.add(new Doubt(Unknown.Kind.UNSETTLED, "the screening found damage in " + open
                     + " more losses, which no copy has confirmed; try them with --lose"));
         }
+        if (!source.unstarted().isEmpty() && unconfirmed().findAny().isPresent()) {
+            doubts.add(new Doubt(Unknown.Kind.ABSENT,
+                    "the source has manifests of workloads without their pods, so the screening cannot tell which losses would hit them"));
+        }
         List<Findings.Rank> ranking = Stream.concat(Stream.of(worst),
                 ranks.values().stream().filter(rank -> !rank.equals(worst)).sorted(Findings.Rank.WORST_FIRST)).toList();
         return new Result(outcome,

@@ -93,7 +93,7 @@ final class Screening {
                 controlPlane.without(nodes).size()
                         + unserved.stream().mapToInt(key -> dependents.getOrDefault(key, List.of()).size()).sum(),
                 down, lost.size() - down, unserved.size(), lost.values().stream().mapToLong(Long::longValue).sum(),
-                displaced.size(), false);
+                displaced.size(), lost.keySet().stream().sorted().toList(), false);
     }
 
     private Stream<PodInfo> endpoints(ObjectKey service) {

@@ -1,12 +1,17 @@
 package io.myriad.whatif.report;
 
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
+import io.myriad.analysis.PendingGroup;
+import io.myriad.terminal.Verdict;
 import io.myriad.whatif.change.CapacitySearch;
 import io.myriad.whatif.verdict.Findings;
 import io.myriad.whatif.verdict.Problem;
+import io.myriad.whatif.verdict.Unknown;
 
 /** Puts the verdict, the unknowns and the search for capacity into sentences. */
 final class Conclusion {
@@ -22,6 +27,10 @@ final class Conclusion {
             case INCONCLUSIVE -> "No problem is certain, but the answer depends on " + count(open, "unknown");
             case PROBLEMS -> problems(findings.problems());
         };
+        if (findings.verdict() == Verdict.SAFE && !findings.interrupted().isEmpty()) {
+            reason += " in the end, but " + count(findings.interrupted().size(), "workload")
+                    + (findings.interrupted().size() == 1 ? " has" : " have") + " no ready pod for a while";
+        }
         long assumed = findings.unknowns().size() - open;
         return "Verdict: " + findings.verdict().text() + ". " + reason
                 + (findings.ignoredProblems() == 0
@@ -38,6 +47,11 @@ final class Conclusion {
                     case NO_BACKEND -> state.getValue().size() == 1
                             ? "1 webhook or APIService without a backend"
                             : state.getValue().size() + " webhooks or APIServices without a backend";
+                    case REFUSED -> count(state.getValue().size(), "object") + " refused";
+                    case NO_PORT -> count(state.getValue().size(), "Service") + " without a port";
+                    case NO_ROUTE -> state.getValue().size()
+                            + (state.getValue().size() == 1 ? " Ingress" : " Ingresses") + " without a backend";
+                    case NOT_REPLACEABLE -> count(state.getValue().size(), "workload") + " whose next pod would fail";
                     case DOWN -> count(state.getValue().size(), "workload") + " down";
                     case NO_ENDPOINTS -> count(state.getValue().size(), "Service") + " without endpoints";
                     case DEGRADED -> count(state.getValue().size(), "workload") + " degraded";
@@ -50,21 +64,42 @@ final class Conclusion {
                         : "");
     }
 
-    /** Returns two lines for each unknown: what it is, and what resolves it. */
-    static List<String> unknowns(Findings findings) {
-        return findings.unknowns().stream().map(unknown -> (unknown.assumed() ? "Assumed (" : "Unknown (")
-                + unknown.kind().text() + "): " + unknown.message() + (unknown.assumed()
-                        ? ""
-                        : "\n  To resolve it, " + unknown.resolution() + "; to accept it, add --assume "
-                                + unknown.kind().text()))
+    /**
+     * A warning or an unknown.
+     *
+     * @param advice what to do about it; may be empty
+     */
+    record Note(String text, List<String> subjects, String advice) {}
+
+    static List<Note> warnings(Findings findings) {
+        return findings.warnings().stream().map(remark -> new Note("Warning: " + remark.text(), remark.subjects(), ""))
                 .toList();
+    }
+
+    /** Returns the unknowns. The last open one of each kind says what resolves them. */
+    static List<Note> unknowns(Findings findings) {
+        Map<Unknown.Kind, Unknown> last = new EnumMap<>(Unknown.Kind.class);
+        findings.unknowns().stream().filter(unknown -> !unknown.assumed())
+                .forEach(unknown -> last.put(unknown.kind(), unknown));
+        return findings.unknowns().stream().map(unknown -> new Note(
+                (unknown.assumed() ? "Assumed (" : "Unknown (") + unknown.kind().text() + "): "
+                        + unknown.remark().text(),
+                unknown.subjects(), unknown.equals(last.get(unknown.kind())) ? advice(unknown) : "")).toList();
+    }
+
+    private static String advice(Unknown unknown) {
+        return "To resolve it, " + unknown.resolution() + "; to accept it, add --assume " + unknown.kind().text()
+                + (unknown.subjects().isEmpty() ? "" : "[=NAME]");
     }
 
     /** Returns the advice about more nodes; empty if no pod needs one. */
     static String capacity(Findings findings) {
         CapacitySearch.Result capacity = findings.capacity();
-        if (findings.pending().isEmpty() && findings.blockingBudgets().isEmpty()) {
-            return "";
+        if (capacity.nodes().isEmpty() && findings.blockingBudgets().isEmpty()
+                && findings.pending().stream().noneMatch(PendingGroup::lacksNode)) {
+            return findings.pending().stream().anyMatch(group -> group.cause().equals(PendingGroup.STUCK))
+                    ? "To see what happens when the lost Nodes are deleted, use --remove instead of --lose."
+                    : "";
         }
         String limit = capacity.complete() ? "" : " The search for more nodes has stopped at its limit.";
         if (capacity.nodes().isEmpty()) {

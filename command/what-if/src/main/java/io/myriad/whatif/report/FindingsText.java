@@ -1,9 +1,11 @@
 package io.myriad.whatif.report;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,13 +18,17 @@ import io.myriad.files.ControlCharacters;
 import io.myriad.terminal.TextTable;
 import io.myriad.whatif.change.Availability;
 import io.myriad.whatif.change.Upgrade;
+import io.myriad.whatif.manifest.ObjectChange;
+import io.myriad.whatif.manifest.Trials;
 import io.myriad.whatif.verdict.Allocation;
 import io.myriad.whatif.verdict.Findings;
 import io.myriad.whatif.verdict.Impact;
+import io.myriad.whatif.verdict.Remark;
 
 /** Formats findings as short tables. */
 public final class FindingsText {
     private static final int ROWS_MAX = 20;
+    private static final int DAMAGED_MAX = 3;
 
     private FindingsText() {}
 
@@ -40,8 +46,8 @@ public final class FindingsText {
                 + table(one.rows.stream().limit(ROWS_MAX), one.headings.toArray(String[]::new)).indent(2)
                 + one.omitted(ROWS_MAX)));
         parts.add(lines(Stream.of(Conclusion.capacity(findings))));
-        parts.add(lines(findings.warnings().stream().map(warning -> "Warning: " + warning)));
-        parts.add(lines(Conclusion.unknowns(findings).stream()));
+        parts.add(lines(Conclusion.warnings(findings).stream().flatMap(FindingsText::lines)));
+        parts.add(lines(Conclusion.unknowns(findings).stream().flatMap(FindingsText::lines)));
         parts.add(lines(Stream.of(Conclusion.verdict(findings))));
         parts.removeIf(String::isEmpty);
         return ControlCharacters.escapeWithinLines(String.join("\n", parts));
@@ -51,15 +57,31 @@ public final class FindingsText {
         return lines.filter(line -> !line.isEmpty()).map(line -> line + "\n").collect(Collectors.joining());
     }
 
+    private static Stream<String> lines(Conclusion.Note note) {
+        int more = note.subjects().size() - Remark.SHOWN_MAX;
+        return Stream.of(Stream.of(note.text() + (note.subjects().isEmpty() ? "" : ":")),
+                note.subjects().stream().limit(Remark.SHOWN_MAX).map(subject -> "    " + subject),
+                Stream.of(more > 0 ? "    ... and " + more + " more" : "",
+                        note.advice().isEmpty() ? "" : "  " + note.advice()))
+                .flatMap(some -> some);
+    }
+
     /** Returns the tables that have rows. */
     static List<Table> tables(Findings findings) {
         Upgrade.Result upgrade = findings.upgrade();
         return Stream.of(
-                section("Damage of each loss, the worst first", findings.ranking(),
+                changes(findings),
+                section("Objects that the API server refuses", findings.changes().stream()
+                        .filter(change -> change.result() == ObjectChange.Result.REFUSED).toList(),
+                        change -> List.of(change.object().namespace(), change.object().reference(), change.cause()),
+                        "NAMESPACE", "OBJECT", "CAUSE"),
+                section("Damage of each loss, the worst first (OUTAGES are failed components of the control plane, webhooks and"
+                        + " APIServices; a screening is an estimate that no full copy has confirmed)",
+                        findings.ranking(),
                         rank -> List.of(rank.name(), rank.outages(), rank.down(), rank.degraded(), rank.services(),
                                 rank.lostPods() + " of " + rank.displacedPods(),
-                                rank.confirmed() ? "full copy" : "screening"),
-                        "LOST", "OUTAGES", "DOWN", "DEGRADED", "SERVICES", "UNREPLACED PODS", "BY"),
+                                rank.confirmed() ? "full copy" : "screening", damaged(rank)),
+                        "LOST", "OUTAGES", "DOWN", "DEGRADED", "SERVICES", "UNREPLACED PODS", "RESULT OF", "WORKLOADS"),
                 section("The control plane fails, so nothing below happens until it is restored",
                         findings.controlPlane(),
                         loss -> List.of(loss.component(), change(loss.members(), loss.remaining()),
@@ -73,8 +95,12 @@ public final class FindingsText {
                         "NAMESPACE", "WORKLOAD", "READY", "STATE"),
                 section("Services, fail-closed webhooks and APIServices without endpoints", findings.unserved(),
                         one -> List.of(one.object().reference(), one.service(),
-                                one.preexisting() ? "before the change" : "the change"),
-                        "OBJECT", "SERVICE", "SINCE"),
+                                one.preexisting() ? "before the change" : "the change", one.cause()),
+                        "OBJECT", "SERVICE", "SINCE", "CAUSE"),
+                section("Services and Ingresses without a backend port, and workloads whose next pod would fail",
+                        findings.broken(),
+                        one -> List.of(one.object().namespace(), one.object().reference(), one.cause()),
+                        "NAMESPACE", "OBJECT", "CAUSE"),
                 section("Pods that stay pending", findings.pending(),
                         group -> row(group.workload(), group.pods(), group.cause()),
                         "NAMESPACE", "WORKLOAD", "PODS", "CAUSE"),
@@ -95,8 +121,47 @@ public final class FindingsText {
                                 low.wave() == 0 ? "-" : String.valueOf(low.wave())),
                         "NAMESPACE", "WORKLOAD", "READY", "WAVE"),
                 pods("Preempted pods", findings.preempted()),
-                pods("Pods that were replaced by stand-ins", findings.standIns()), allocation(findings.allocation()))
+                pods("Pods that were replaced by stand-ins", findings.standIns()),
+                allocation(showsNodes(findings) ? findings.allocation() : List.of()))
                 .filter(one -> !one.rows.isEmpty()).toList();
+    }
+
+    /** Whether the utilization of the nodes helps to understand the findings. */
+    static boolean showsNodes(Findings findings) {
+        return findings.changes().isEmpty() || !findings.nodes().areUntouched() || !findings.preempted().isEmpty()
+                || findings.pending().stream().anyMatch(PendingGroup::lacksNode);
+    }
+
+    private static Table changes(Findings findings) {
+        Map<String, String> problems = findings.problems().stream().collect(Collectors.groupingBy(
+                problem -> problem.place() + Trials.origin(problem.object()).reference(),
+                Collectors.mapping(problem -> problem.state().text(), Collectors.joining(", "))));
+        Function<ObjectChange, String> problem = change -> problems
+                .getOrDefault(change.place() + change.object().reference(), "");
+        return section("Applied objects", findings.changes().stream()
+                .filter(change -> change.result() != ObjectChange.Result.UNCHANGED || !problem.apply(change).isEmpty())
+                .sorted(Comparator.comparing(change -> problem.apply(change).isEmpty())).toList(),
+                change -> List.of(change.object().namespace(), change.object().reference(), change.result().text(),
+                        problem.apply(change).isEmpty() ? "-" : problem.apply(change), change.place()),
+                "NAMESPACE", "OBJECT", "RESULT", "PROBLEM", "MANIFEST");
+    }
+
+    private static String damaged(Findings.Rank rank) {
+        int more = rank.damaged().size() - DAMAGED_MAX;
+        return rank.damaged().isEmpty()
+                ? "-"
+                : rank.damaged().stream().limit(DAMAGED_MAX).map(one -> one.namespace() + "/" + one.name())
+                        .collect(Collectors.joining(", ")) + (more > 0 ? " and " + more + " more" : "");
+    }
+
+    private static String objects(List<ObjectChange> changes) {
+        return changes.isEmpty()
+                ? ""
+                : changes.stream()
+                        .collect(Collectors.groupingBy(ObjectChange::result, TreeMap::new, Collectors.counting()))
+                        .entrySet().stream()
+                        .map(count -> count.getValue() + " " + count.getKey().text().replace('-', ' '))
+                        .collect(Collectors.joining(", ", "Objects: ", ".\n"));
     }
 
     static String summary(Findings findings) {
@@ -110,7 +175,7 @@ public final class FindingsText {
                 + unlessZero(nodes.added(), " added") + ". Pods: " + findings.displacedPods() + " displaced, "
                 + PendingGroup.total(findings.pending()) + " pending"
                 + unlessZero(findings.pendingBefore(), " pending before the change") + ".\n"
-                + course(findings.upgrade());
+                + objects(findings.changes()) + course(findings.upgrade());
     }
 
     private static String course(Upgrade.@Nullable Result upgrade) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,6 +25,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /** Formats an outcome as one HTML file, without scripts or references to other files. */
 public final class HtmlReport {
     private static final int ROWS_MAX = 1_000;
+    /** The number of nodes that are named below the map of a zone, for each state. */
+    private static final int NAMES_MAX = 20;
     private static final int HEAT_STEPS = 8;
     /** The area of a map in square pixels, from which the size of its cells follows. */
     private static final double MAP_AREA = 150_000;
@@ -41,12 +44,17 @@ public final class HtmlReport {
                 "cell", Math.clamp((long) Math.sqrt(MAP_AREA / Math.max(1, all.size())), 4, 44) + "px",
                 "style", findings.verdict().text(), "verdict", escape(Conclusion.verdict(findings)),
                 "summary", escape(FindingsText.summary(findings) + Conclusion.capacity(findings)),
-                "unknowns", elements("li", Conclusion.unknowns(findings)), "warnings",
-                elements("li", findings.warnings()),
-                "before", map(zones, before), "after", map(zones, after),
+                "unknowns", notes(Conclusion.unknowns(findings)), "warnings", notes(Conclusion.warnings(findings)),
+                "maps", FindingsText.showsNodes(findings)
+                        ? fill("maps.html", Map.of("before", map(zones, before), "after", map(zones, after)))
+                        : "",
                 "tables",
                 FindingsText.tables(findings).stream().map(HtmlReport::table).collect(Collectors.joining("\n")));
-        try (InputStream template = Objects.requireNonNull(HtmlReport.class.getResourceAsStream("report.html"))) {
+        return fill("report.html", parts);
+    }
+
+    private static String fill(String resource, Map<String, String> parts) throws IOException {
+        try (InputStream template = Objects.requireNonNull(HtmlReport.class.getResourceAsStream(resource))) {
             return Pattern.compile("\\$\\{(\\w+)}").matcher(new String(template.readAllBytes(), UTF_8))
                     .replaceAll(name -> Matcher.quoteReplacement(Objects.requireNonNull(parts.get(name.group(1)))));
         }
@@ -63,9 +71,32 @@ public final class HtmlReport {
                     .formatted(zone.isEmpty() ? "No zone" : escape(zone), schedulable));
             nodes.forEach(node -> html.append(cell(node.name(), cluster.nodes().get(node.name()),
                     requests.getOrDefault(node.name(), Amounts.NONE))));
-            html.append("</div>\n");
+            html.append("</div>\n")
+                    .append(names("Not ready", nodes, cluster, node -> !node.ready() && !node.cordoned()))
+                    .append(names("Cordoned", nodes, cluster, NodeInfo::cordoned));
         });
         return html.toString();
+    }
+
+    private static String names(String title, List<NodeInfo> nodes, ClusterSnapshot cluster,
+            Predicate<NodeInfo> selected) {
+        List<String> names = nodes.stream().map(node -> cluster.nodes().get(node.name()))
+                .filter(node -> node != null && selected.test(node)).map(NodeInfo::name).toList();
+        return names.isEmpty()
+                ? ""
+                : "<small>" + title + ": "
+                        + escape(String.join(", ", names.subList(0, Math.min(names.size(), NAMES_MAX))))
+                        + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : "")
+                        + "</small><br>\n";
+    }
+
+    private static String notes(List<Conclusion.Note> notes) {
+        return notes.stream().map(note -> "<li>" + escape(note.text()) + "<ul>"
+                + elements("li", note.subjects().stream().limit(ROWS_MAX).toList())
+                + (note.subjects().size() > ROWS_MAX
+                        ? "<li>and " + (note.subjects().size() - ROWS_MAX) + " more</li>"
+                        : "")
+                + "</ul>" + escape(note.advice()) + "</li>").collect(Collectors.joining());
     }
 
     private static String cell(String name, @Nullable NodeInfo node, Amounts used) {

@@ -23,6 +23,14 @@ public final class PodSpecs {
 
     private PodSpecs() {}
 
+    /** Returns a pod as it is, and of a workload its pod template. */
+    public static JsonNode pod(JsonNode object) {
+        JsonNode spec = object.path("spec");
+        return spec.has("containers")
+                ? object
+                : (spec.has("jobTemplate") ? spec.path("jobTemplate").path("spec") : spec).path("template");
+    }
+
     /** Returns the PersistentVolumeClaims that a pod names. */
     public static List<ObjectKey> claims(ObjectView pod) {
         List<ObjectKey> claims = new ArrayList<>(0);

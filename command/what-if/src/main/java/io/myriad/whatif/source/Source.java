@@ -46,6 +46,7 @@ public final class Source {
     private final List<Webhook> webhooks;
     private final Map<ObjectKey, ServiceInfo> services;
     private final Set<Workload> withoutPods = new TreeSet<>();
+    private final Set<Workload> unstarted = new TreeSet<>();
 
     /** @param poolLabels the labels that name a node's pool */
     public Source(Copy copy, List<String> poolLabels) {
@@ -63,11 +64,15 @@ public final class Source {
                     .anyMatch(field -> status.at(field).integer() > 0)) {
                 withoutPods.add(one.workload());
             }
+            if (copy.gaps().isModel() && one.desired() > 0 && status.at("observedGeneration").integer() == 0) {
+                unstarted.add(one.workload());
+            }
             // The status may be older than the pods, or absent.
             return one.with(Math.clamp(one.desired() - active.getOrDefault(one.id(), 0L), 0, one.missing()),
                     one.failure());
         }).toList();
         this.snapshot = ClusterSnapshot.of(pods, objects(Key.NODE).map(this::asSimulated).toList(), controllers);
+        pods.stream().map(snapshot::workload).forEach(unstarted::remove);
         this.webhooks = copy.registrations().stream().flatMap(Webhook::allOf).toList();
         this.services = objects("Service").map(ServiceInfo::of)
                 .collect(Collectors.toUnmodifiableMap(ServiceInfo::key, service -> service));
@@ -181,6 +186,25 @@ public final class Source {
 
     public Map<String, String> namespaceLabels(String namespace) {
         return labels("Namespace", "", namespace);
+    }
+
+    /** Whether the source lacks an object that it refers to, so that the copy has a placeholder with invented content. */
+    public boolean isAssumed(Key key) {
+        // A Secret of the source has the label because of its values, but its keys are real.
+        return copy.assumed().contains(key)
+                || (!key.kind().equals("Secret") && isPlaceholder(key.kind(), key.namespace(), key.name()));
+    }
+
+    /** Whether the source is an export with all objects of a kind, so that one that it lacks does not exist. */
+    public boolean hasAll(String kind) {
+        Gaps gaps = gaps();
+        return !gaps.isModel() && gaps.wasRead(kind) && gaps.limitedTo().isEmpty()
+                && gaps.all().stream().noneMatch(gap -> gap.kind().equals(kind));
+    }
+
+    /** Returns the workloads that are only manifests: they want pods, have none, and have never had a status. */
+    public Set<Workload> unstarted() {
+        return Collections.unmodifiableSet(unstarted);
     }
 
     public boolean isPlaceholder(String kind, String namespace, String name) {

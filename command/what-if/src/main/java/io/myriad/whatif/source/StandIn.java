@@ -29,8 +29,14 @@ public record StandIn(Source source, PodInfo original) {
     /** Returns the pod to create. */
     public ObjectNode manifest() {
         ObjectNode pod = source.tree(original).retain("apiVersion", "kind", "metadata", "spec");
-        ObjectNode metadata = pod.withObjectProperty("metadata").retain(keepsName() ? "name" : "generateName",
-                "namespace", "labels", "annotations", "ownerReferences");
+        pod.withObjectProperty("metadata").retain(keepsName() ? "name" : "generateName", "namespace", "labels",
+                "annotations", "ownerReferences");
+        return unscheduled(pod);
+    }
+
+    /** Removes what a pod has got since it was submitted, and returns it. */
+    public static ObjectNode unscheduled(ObjectNode pod) {
+        ObjectNode metadata = pod.withObjectProperty("metadata");
         metadata.withObjectProperty("labels").remove(TOPOLOGY_LABELS);
         metadata.withObjectProperty("annotations").remove(Assumption.ANNOTATION);
         // Admission sets these again, and refuses values that differ from its own.

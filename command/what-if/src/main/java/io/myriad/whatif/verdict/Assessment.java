@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.myriad.analysis.PendingGroup;
@@ -14,6 +15,8 @@ import io.myriad.analysis.Workload;
 import io.myriad.whatif.change.Outcome;
 import io.myriad.whatif.change.Targets;
 import io.myriad.whatif.change.Upgrade;
+import io.myriad.whatif.manifest.Breakage;
+import io.myriad.whatif.manifest.Trials;
 import io.myriad.whatif.source.Source;
 
 /**
@@ -52,7 +55,9 @@ public record Assessment(Policy policy, Set<String> schedulers) {
         List<ControlPlane.Loss> controlPlane = own.outages().stream().map(members::without)
                 .filter(lost -> !lost.isEmpty()).findFirst().orElse(List.of());
 
-        List<Problem> problems = Stream.of(controlPlane.stream().map(
+        ManifestFindings manifests = new ManifestFindings(source, outcome.review());
+        Map<Workload, String> places = manifests.places();
+        List<Problem> problems = Stream.of(manifests.problems().stream(), controlPlane.stream().map(
                 loss -> new Problem(Problem.State.NO_QUORUM, new Workload(COMPONENT, "", loss.component()), false)),
                 unserved.stream().map(one -> new Problem(
                         one.isService() ? Problem.State.NO_ENDPOINTS : Problem.State.NO_BACKEND, one.object(),
@@ -60,14 +65,21 @@ public record Assessment(Policy policy, Set<String> schedulers) {
                 ofWorkloads(outcome, losses, unready, pending).stream(),
                 outcome.blockingBudgets().stream().map(budget -> new Problem(Problem.State.BLOCKED,
                         new Workload(BUDGET, budget.namespace(), budget.name()), false)))
-                .flatMap(some -> some).sorted(Comparator.comparing(Problem::state)).toList();
+                .flatMap(some -> some).distinct().sorted(Comparator.comparing(Problem::state))
+                .map(problem -> new Problem(problem.state(), problem.object(), problem.preexisting(),
+                        places.getOrDefault(problem.object(),
+                                places.getOrDefault(Trials.origin(problem.object()), ""))))
+                .toList();
         List<Doubt> doubts = Stream
                 .of(UnreadObjects.of(source, change), UnsimulatedBehavior.of(source, change, schedulers),
-                        UncertainSteps.of(outcome, own), further)
+                        UncertainSteps.of(outcome, own), manifests.doubts(), further)
                 .flatMap(List::stream).toList();
         List<Problem> decisive = policy.decisive(problems, doubts);
         List<Unknown> unknowns = policy.unknowns(doubts);
 
+        Set<Workload> degraded = losses.stream().map(Impact.Loss::workload).collect(Collectors.toSet());
+        List<Workload> interrupted = own.interrupted().stream().filter(one -> !degraded.contains(one)).sorted()
+                .toList();
         Targets targets = outcome.plan().targets();
         return new Findings(Policy.verdict(decisive, unknowns), decisive,
                 policy.onlyNew() ? (int) problems.stream().filter(Problem::preexisting).count() : 0, unknowns,
@@ -77,8 +89,10 @@ public record Assessment(Policy policy, Set<String> schedulers) {
                 impact.notRecreated(), impact.standIns(), outcome.blockingBudgets(),
                 impact.groups(outcome.activity().preempted().stream(), "pods of higher priority needed the room"),
                 unserved, controlPlane, outcome.upgrade(), ranking,
-                Allocation.compare(outcome.before(), outcome.after()),
-                outcome.capacity(), Warnings.of(outcome, own, losses), source.report());
+                Allocation.compare(outcome.before(), outcome.after()), outcome.capacity(), outcome.review().changes(),
+                outcome.review().breakages().stream().filter(one -> one.kind() != Breakage.Kind.SELECTS_NOTHING)
+                        .toList(),
+                interrupted, Warnings.of(outcome, own, interrupted, problems), source.report());
     }
 
     /** Returns the unknowns that concern only the course of one simulation. */

@@ -5,12 +5,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.myriad.analysis.ControllerInfo;
 import io.myriad.analysis.PodInfo;
 import io.myriad.analysis.Workload;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.whatif.change.Outcome;
+import io.myriad.whatif.change.Simulator;
+import io.myriad.whatif.manifest.Breakage;
 import io.myriad.whatif.source.Endpoints;
 import io.myriad.whatif.source.ServiceInfo;
 import io.myriad.whatif.source.Source;
@@ -26,7 +30,7 @@ public final class Backends {
      * @param service its namespace and name
      * @param preexisting whether it had none before the change either
      */
-    public record Unserved(Workload object, String service, boolean preexisting) {
+    public record Unserved(Workload object, String service, boolean preexisting, String cause) {
         boolean isService() { return object.kind().equals(SERVICE); }
     }
 
@@ -37,20 +41,36 @@ public final class Backends {
         Endpoints before = new Endpoints(outcome.before());
         Endpoints after = new Endpoints(outcome.after());
         Map<ObjectKey, List<Workload>> dependents = dependents(source);
+        Map<Workload, String> causes = outcome.review().breakages().stream()
+                .filter(one -> one.kind() == Breakage.Kind.SELECTS_NOTHING)
+                .collect(Collectors.toMap(Breakage::object, Breakage::cause));
         List<Unserved> unserved = new ArrayList<>();
         new TreeMap<>(outcome.services()).forEach((key, service) -> {
             if (!service.selector().isNothing() && after.of(service).isEmpty()) {
                 ServiceInfo old = source.services().get(key);
                 List<PodInfo> former = old == null ? List.of() : before.of(old);
+                Workload self = new Workload(SERVICE, key.namespace(), key.name());
+                String cause = causes.getOrDefault(self,
+                        "no ready pod has the labels " + ServiceInfo.text(service.labels()));
                 dependents.getOrDefault(key, List.of())
-                        .forEach(object -> unserved.add(new Unserved(object, key.toString(), former.isEmpty())));
-                if (!former.stream().allMatch(pod -> isScaledToZero(outcome, pod))) {
-                    unserved.add(
-                            new Unserved(new Workload(SERVICE, key.namespace(), key.name()), key.toString(), false));
+                        .forEach(object -> unserved.add(new Unserved(object, key.toString(), former.isEmpty(), cause)));
+                if (causes.containsKey(self) || !former.stream().allMatch(pod -> isScaledToZero(outcome, pod))) {
+                    unserved.add(new Unserved(self, key.toString(), false, cause));
                 }
             }
         });
         return unserved;
+    }
+
+    /** Returns the Services whose workloads the change has scaled to zero. */
+    static Stream<ObjectKey> scaledToZero(Outcome outcome) {
+        if (outcome.applied().stream().noneMatch(Simulator.Applied::resized)) {
+            return Stream.empty();
+        }
+        Endpoints before = new Endpoints(outcome.before());
+        Endpoints after = new Endpoints(outcome.after());
+        return outcome.services().values().stream().filter(service -> after.of(service).isEmpty()
+                && before.of(service).stream().anyMatch(pod -> isScaledToZero(outcome, pod))).map(ServiceInfo::key);
     }
 
     private static boolean isScaledToZero(Outcome outcome, PodInfo pod) {

@@ -14,7 +14,6 @@ import io.myriad.analysis.PodInfo;
 import io.myriad.analysis.Workload;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.control.informer.ObjectKey;
-import io.myriad.model.simulation.Imported;
 import io.myriad.whatif.change.BudgetInfo;
 import io.myriad.whatif.change.Drain;
 import io.myriad.whatif.change.Outcome;
@@ -37,21 +36,24 @@ final class UncertainSteps {
         change.displaced().forEach(pod -> touched.add(outcome.before().workload(pod)));
         List<Workload> stalled = outcome.activity().stalled().stream().filter(object -> touched.contains(object)
                 || (object.kind().equals("Node") && !outcome.before().nodes().containsKey(object.name()))).toList();
-        Examples.after("a step that was due was not taken for", stalled.stream())
+        Remark.about("a step that was due was not taken for", stalled.stream())
                 .ifPresent(message -> doubts.add(new Doubt(Unknown.Kind.UNSETTLED, message, stalled::contains)));
         Source source = outcome.plan().source();
-        Examples.after("a drain waits until a controller removes the finalizers of these terminating pods",
+        Remark.about("a drain waits until a controller removes the finalizers of these terminating pods",
                 outcome.before().pods().stream().filter(pod -> pod.terminating() && outcome.before().isOnReadyNode(pod)
                         && Footprint.isEvicted(pod, outcome.plan().targets())
                         && !source.view(pod).at("metadata").at("finalizers").isEmpty()).map(PodInfo::key))
                 .ifPresent(message -> doubts.add(new Doubt(Unknown.Kind.CONTROLLERS, message)));
         Set<Workload> pending = PendingGroup.of(outcome.after()).stream().map(PendingGroup::workload)
                 .collect(Collectors.toSet());
-        Examples.after("these workloads share a ReadWriteOnce volume among pods, which can use it only if the"
+        Remark.about("these workloads share a ReadWriteOnce volume among pods, which can use it only if the"
                 + " scheduler happens to put them on the node that has it attached",
                 new SharedVolumes(outcome, change).workloads().filter(workload -> !pending.contains(workload)))
                 .ifPresent(message -> doubts.add(new Doubt(Unknown.Kind.PLACEMENT, message)));
         outcome.blockingBudgets().forEach(budget -> ofBudget(outcome, budget, pending).ifPresent(doubts::add));
+        Remark.about("the operators of these budgets move their pods or change the budgets during the drain",
+                outcome.activity().liftedBudgets().stream().map(key -> "budget " + key))
+                .ifPresent(remark -> doubts.add(new Doubt(Unknown.Kind.CONTROLLERS, remark)));
         return doubts;
     }
 
@@ -74,14 +76,12 @@ final class UncertainSteps {
                 || (spec.at("minAvailable").isPresent() && !spec.at("minAvailable").tree().isNumber());
         if (needsScale && pods.stream().anyMatch(pod -> pod.management() == PodInfo.Management.MISSING)) {
             return Optional.of(new Doubt(Unknown.Kind.ABSENT, "budget " + budget.key() + " depends on the replicas of "
-                    + Examples.of(owners.stream()) + ", which was not read", explains));
+                    + Remark.examples(owners.stream()) + ", which was not read", explains));
         }
-        ObjectView metadata = view.at("metadata");
-        return metadata.at("ownerReferences").isEmpty()
-                && !metadata.at("annotations").at(Imported.MISSING_OWNER).isPresent()
-                        ? Optional.empty()
-                        : Optional.of(new Doubt(Unknown.Kind.CONTROLLERS, "budget " + budget.key()
-                                + " blocks the drain, unless its operator moves the pods or changes the budget",
-                                explains));
+        return BudgetInfo.isOfOperator(view)
+                ? Optional.of(new Doubt(Unknown.Kind.CONTROLLERS, new Remark(
+                        "this budget blocks the drain, unless its operator moves the pods or changes the budget",
+                        List.of("budget " + budget.key())), explains))
+                : Optional.empty();
     }
 }

@@ -173,7 +173,10 @@ final class UnreadObjects {
                     growing.stream().filter(name -> source.isPlaceholder("Namespace", "", name)));
         }
         for (Simulator.Applied object : change.applied()) {
-            if (object.created() && Source.isController(object.key().kind())) {
+            if (object.created() && (Source.isController(object.key().kind())
+                    || source.webhooks().stream()
+                            .anyMatch(webhook -> UnsimulatedBehavior.isCalled(source, webhook, object)))
+                    && !object.key().kind().equals("Secret")) {
                 need(object.key().kind(), Set.of(object.key().namespace()), "the applied objects may exist already");
             }
         }
@@ -191,11 +194,11 @@ final class UnreadObjects {
         LabelIndex<ObjectKey> interrupted = new LabelIndex<>();
         change.displaced().stream().filter(pod -> change.interrupted().contains(cluster.workload(pod)))
                 .forEach(pod -> interrupted.add(pod.key().namespace(), pod.labels(), pod.key()));
-        Examples.after("one of them may depend on a Service that loses all its endpoints for a while",
+        Remark.about("one of them may depend on a Service that loses all its endpoints for a while",
                 source.services().values().stream().filter(service -> service.mayServeWebhook()
                         && !interrupted.selectedBy(service.key().namespace(), service.selector()).isEmpty())
                         .map(ServiceInfo::key))
-                .ifPresent(why -> WEBHOOK_KINDS.forEach(kind -> need(kind, CLUSTER_WIDE, why)));
+                .ifPresent(why -> WEBHOOK_KINDS.forEach(kind -> need(kind, CLUSTER_WIDE, why.toString())));
         add(Unknown.Kind.ABSENT, "the Services of these fail-closed webhooks for new pods were not found",
                 source.webhooks().stream().filter(webhook -> webhook.failClosed() && webhook.service() != null
                         && !source.services().containsKey(webhook.service())
@@ -229,7 +232,7 @@ final class UnreadObjects {
                 && (gap.namespace().isEmpty() || namespaces.contains("") || namespaces.contains(gap.namespace())))
                 .collect(Collectors.groupingBy(Gaps.Gap::cause, TreeMap::new, Collectors.toList()));
         byCause.forEach((cause, gaps) -> {
-            String details = " (" + Examples.of(gaps.stream().map(Gaps.Gap::detail)) + "); " + why;
+            String details = " (" + Remark.examples(gaps.stream().map(Gaps.Gap::detail)) + "); " + why;
             doubts.add(switch (cause) {
                 case FORBIDDEN ->
                     new Doubt(Unknown.Kind.FORBIDDEN, "no permission to list " + plural(kind) + "; " + why,
@@ -253,6 +256,6 @@ final class UnreadObjects {
     }
 
     private void add(Unknown.Kind kind, String text, Stream<?> things) {
-        Examples.after(text, things).ifPresent(message -> doubts.add(new Doubt(kind, message)));
+        Remark.about(text, things).ifPresent(message -> doubts.add(new Doubt(kind, message)));
     }
 }

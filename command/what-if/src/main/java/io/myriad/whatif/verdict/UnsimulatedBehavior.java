@@ -15,7 +15,6 @@ import io.myriad.analysis.ClusterSnapshot;
 import io.myriad.analysis.PodInfo;
 import io.myriad.analysis.Workload;
 import io.myriad.api.schema.Schema;
-import io.myriad.importer.copy.Key;
 import io.myriad.scheduler.model.PodReader;
 import io.myriad.whatif.change.Simulator;
 import io.myriad.whatif.source.Injections;
@@ -49,7 +48,7 @@ final class UnsimulatedBehavior {
         List<Workload> foreign = withSpec(spec -> !schedulers.contains(spec.path("schedulerName").asString("")));
         add(Unknown.Kind.CONTROLLERS, "the copy's scheduler has placed pods that name another one", foreign.stream());
         List<Workload> gated = withSpec(spec -> !spec.path("schedulingGates").isEmpty());
-        Examples.after("no controller removes the scheduling gates of new pods", gated.stream())
+        Remark.about("no controller removes the scheduling gates of new pods", gated.stream())
                 .ifPresent(message -> doubts.add(new Doubt(Unknown.Kind.CONTROLLERS, message, gated::contains)));
         add(Unknown.Kind.CONTROLLERS, "the operators of these pods may not run them again",
                 change.displaced().stream().filter(StandIn::isNeeded).filter(pod -> source.view(pod).isPresent()
@@ -66,8 +65,9 @@ final class UnsimulatedBehavior {
         add(Unknown.Kind.WEBHOOKS, "the copy calls no other servers, so these objects were not applied",
                 change.applied().stream().filter(object -> !object.stored()).map(Simulator.Applied::place));
         add(Unknown.Kind.CONTROLLERS, "the controllers of these applied objects do not run in the copy",
-                change.applied().stream().filter(object -> object.stored() && (object.key().kind().equals(Key.CRON_JOB)
-                        || Schema.builtin().resource(object.resource()) == null)).map(Simulator.Applied::place));
+                change.applied().stream()
+                        .filter(object -> object.stored() && Schema.builtin().resource(object.resource()) == null)
+                        .map(Simulator.Applied::place));
     }
 
     private void ofWebhooks() {
@@ -75,11 +75,7 @@ final class UnsimulatedBehavior {
         Injections injections = rolledOut.isEmpty() ? null : new Injections(source);
         add(Unknown.Kind.WEBHOOKS, "these webhooks may change or refuse the applied objects or their pods",
                 source.webhooks().stream().filter(webhook -> change.applied().stream()
-                        .anyMatch(object -> webhook.matches(object.created(), object.resource(),
-                                object.key().namespace().isEmpty()
-                                        ? null
-                                        : source.namespaceLabels(object.key().namespace()),
-                                object.labels()))
+                        .anyMatch(object -> isCalled(source, webhook, object))
                         || (injections != null && matchedWorkloads(source, change, webhook).filter(rolledOut::contains)
                                 .anyMatch(workload -> !webhook.mutating() || !injections.isKnown(workload))))
                         .map(Webhook::name));
@@ -93,6 +89,12 @@ final class UnsimulatedBehavior {
                                 .isPresent())
                         .filter(webhook -> matchedWorkloads(source, change, webhook).findAny().isPresent())
                         .map(Webhook::name));
+    }
+
+    static boolean isCalled(Source source, Webhook webhook, Simulator.Applied object) {
+        String namespace = object.key().namespace();
+        return webhook.matches(object.created(), object.resource(),
+                namespace.isEmpty() ? null : source.namespaceLabels(namespace), object.labels());
     }
 
     /** Returns the workloads for whose new pods a webhook is called. */
@@ -122,6 +124,6 @@ final class UnsimulatedBehavior {
     }
 
     private void add(Unknown.Kind kind, String text, Stream<?> things) {
-        Examples.after(text, things).ifPresent(message -> doubts.add(new Doubt(kind, message)));
+        Remark.about(text, things).ifPresent(message -> doubts.add(new Doubt(kind, message)));
     }
 }

@@ -28,26 +28,30 @@ final class Warnings {
 
     private final Outcome outcome;
     private final Source source;
-    private final List<String> warnings;
+    private final List<Remark> warnings;
 
     private Warnings(Outcome outcome) {
         this.outcome = outcome;
         this.source = outcome.plan().source();
-        this.warnings = new ArrayList<>(outcome.warnings());
+        this.warnings = new ArrayList<>(outcome.warnings().stream().map(Remark::new).toList());
     }
 
-    static List<String> of(Outcome outcome, Footprint change, List<Impact.Loss> losses) {
+    static List<Remark> of(Outcome outcome, Footprint change, List<Workload> interrupted, List<Problem> problems) {
         Warnings all = new Warnings(outcome);
         all.ofDrain(change);
-        all.ofNewPods(change, losses);
+        all.add("these workloads have no ready pod until their replacements have started", interrupted.stream());
+        all.ofNewPods(change, problems);
+        all.ofManifests();
         return all.warnings;
     }
 
     private void ofDrain(Footprint change) {
         Targets targets = outcome.plan().targets();
         List<PodInfo> evicted = change.displaced().stream().filter(pod -> Footprint.isEvicted(pod, targets)).toList();
-        add("these workloads lose the data in their emptyDir volumes", withVolume(evicted, "emptyDir"));
-        add("these workloads leave the data of their hostPath volumes behind", withVolume(evicted, "hostPath"));
+        Set<String> staying = outcome.after().pods().stream().map(PodInfo::uid).collect(Collectors.toSet());
+        List<PodInfo> gone = evicted.stream().filter(pod -> !staying.contains(pod.uid())).toList();
+        add("these workloads lose the data in their emptyDir volumes", withVolume(gone, "emptyDir"));
+        add("these workloads leave the data of their hostPath volumes behind", withVolume(gone, "hostPath"));
         List<String> nodes = Stream.concat(targets.drained().stream(), targets.upgraded().stream()).toList();
         HOLDING_ANNOTATIONS.forEach((annotation, harmless) -> {
             Predicate<ObjectView> holds = object -> {
@@ -66,8 +70,9 @@ final class Warnings {
                         || outcome.plan().initialOutage().unreachable().contains(name)));
         if (source.gaps().isModel() && !evicted.isEmpty()
                 && source.objects(Assessment.BUDGET + ".policy").findAny().isEmpty()) {
-            warnings.add("the files were not exported from a cluster, so they are taken as complete: there are no"
-                    + " PodDisruptionBudgets");
+            warnings.add(
+                    new Remark("the files were not exported from a cluster, so they are taken as complete: there are no"
+                            + " PodDisruptionBudgets"));
         }
     }
 
@@ -82,13 +87,23 @@ final class Warnings {
         }).map(outcome.before()::workload);
     }
 
-    private void ofNewPods(Footprint change, List<Impact.Loss> losses) {
-        Set<Workload> down = losses.stream().map(Impact.Loss::workload).collect(Collectors.toSet());
-        add("these workloads have no ready pod until their replacements have started",
-                change.interrupted().stream().filter(workload -> !down.contains(workload)));
+    private void ofManifests() {
+        outcome.review().cautions().forEach((text, objects) -> add(text, objects.stream()));
+        add("these Services have no endpoints, since their workloads are scaled to zero",
+                Backends.scaledToZero(outcome));
+        add("these were not read, and are assumed to exist because they were needed before the change",
+                outcome.review().assumed().stream());
+    }
+
+    private void ofNewPods(Footprint change, List<Problem> problems) {
         Set<Workload> rolledOut = change.rolledOut();
-        add("images and Secrets are not checked, so the new pods of these workloads are assumed to become ready",
-                rolledOut.stream());
+        Set<Workload> failing = problems.stream().map(Problem::object).collect(Collectors.toSet());
+        add("images and programs are not checked, so the new pods of these workloads are assumed to work",
+                rolledOut.stream().filter(workload -> !failing.contains(workload)));
+        if (!change.outages().isEmpty()) {
+            add("the source has no pods of these workloads, so the copy's scheduler has chosen their nodes",
+                    source.unstarted().stream());
+        }
         add("these ServiceAccounts were not read, and are assumed to exist", change.newPods().entrySet().stream()
                 .filter(pod -> rolledOut.contains(pod.getKey()))
                 .map(pod -> new ObjectKey(pod.getKey().namespace(),
@@ -102,6 +117,6 @@ final class Warnings {
     }
 
     private void add(String text, Stream<?> things) {
-        Examples.after(text, things).ifPresent(warnings::add);
+        Remark.about(text, things).ifPresent(warnings::add);
     }
 }

@@ -1,9 +1,13 @@
 package io.myriad.whatif.copy;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.terminal.UserError;
 
@@ -27,6 +31,28 @@ final class ManifestsTest {
         assertThat(read("a.json",
                 "{\n\t\"apiVersion\": \"v1\", \"kind\": \"Secret\",\n\t\"metadata\": {\"name\": \"s\"}\n}"))
                 .containsExactly("a.json:1: Secret s");
+    }
+
+    @Test
+    void readsJoinedFilesAndRenderedCharts() {
+        String json = "{\"apiVersion\": \"v1\", \"kind\": \"Secret\", \"metadata\": {\"name\": \"s\"}}";
+
+        assertThat(read("-", json + "\n" + json + json)).containsExactly("-:1: Secret s", "-:2: Secret s",
+                "-:2: Secret s");
+        assertThat(read("a.yaml",
+                "# Source: shop/templates/one.yaml\n" + MAP.formatted("one") + "\n---\n\uFEFF" + MAP.formatted("two")))
+                .containsExactly("a.yaml:2 (shop/templates/one.yaml): ConfigMap one", "a.yaml:4: ConfigMap two");
+    }
+
+    @Test
+    void readsSubdirectoriesUnlessTheyNeedRendering(@TempDir Path directory) throws IOException {
+        Files.writeString(Files.createDirectory(directory.resolve("web")).resolve("map.yaml"), MAP.formatted("one"));
+        Files.writeString(Files.createDirectory(directory.resolve(".github")).resolve("ci.yaml"), "on: push");
+        assertThat(Manifests.read(List.of(directory)).all()).extracting(Manifests.Manifest::name)
+                .containsExactly("one");
+
+        Files.writeString(directory.resolve("web/kustomization.yaml"), "resources: [map.yaml]");
+        assertThatThrownBy(() -> Manifests.read(List.of(directory))).hasMessageContaining("kubectl kustomize");
     }
 
     @Test

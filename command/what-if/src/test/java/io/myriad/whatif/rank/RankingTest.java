@@ -28,7 +28,7 @@ final class RankingTest {
 
     private Findings rank(Fixture cluster, String unit, Workload... refused) throws Exception {
         Source source = cluster.source();
-        return new Ranking(source, unit, new Assessment(new Policy(Set.of(), false), Set.of("default-scheduler")),
+        return new Ranking(source, unit, new Assessment(Policy.of(List.of(), false), Set.of("default-scheduler")),
                 Scheduling.standard("default-scheduler").profiles(), new Random(1))
                 .run((name, selectors, admission) -> {
                     confirmed.add(name);
@@ -51,9 +51,12 @@ final class RankingTest {
 
         assertThat(confirmed).containsExactly("c1");
         assertThat(findings.verdict()).isEqualTo(Verdict.PROBLEMS);
-        assertThat(findings.ranking()).startsWith(new Findings.Rank("c1", 0, 1, 0, 1, 1, 1, true),
-                new Findings.Rank("a2", 0, 0, 1, 0, 1, 1, false), new Findings.Rank("b2", 0, 0, 1, 0, 1, 1, false),
-                new Findings.Rank("a1", 0, 0, 0, 0, 0, 2, false)).hasSize(6);
+        assertThat(findings.ranking()).usingRecursiveFieldByFieldElementComparatorIgnoringFields("damaged")
+                .startsWith(new Findings.Rank("c1", 0, 1, 0, 1, 1, 1, List.of(), true),
+                        new Findings.Rank("a2", 0, 0, 1, 0, 1, 1, List.of(), false),
+                        new Findings.Rank("b2", 0, 0, 1, 0, 1, 1, List.of(), false),
+                        new Findings.Rank("a1", 0, 0, 0, 0, 0, 2, List.of(), false))
+                .hasSize(6).allSatisfy(rank -> assertThat(rank.damaged()).hasSize(rank.down() + rank.degraded()));
     }
 
     @Test

@@ -36,11 +36,11 @@ final class AssessmentTest {
     }
 
     private static Findings judge(Outcome outcome, Unknown.Kind... assumed) {
-        return new Assessment(new Policy(Set.of(assumed), false), Set.of("default-scheduler")).of(outcome);
+        return new Assessment(new Policy(Set.of(assumed), Map.of(), false), Set.of("default-scheduler")).of(outcome);
     }
 
     private static Findings judgeNew(Outcome outcome) {
-        return new Assessment(new Policy(Set.of(), true), Set.of("default-scheduler")).of(outcome);
+        return new Assessment(Policy.of(List.of(), true), Set.of("default-scheduler")).of(outcome);
     }
 
     private static void assertSafe(Outcome outcome) {
@@ -263,7 +263,7 @@ final class AssessmentTest {
                 "{metadata: {annotations: {karpenter.sh/do-not-disrupt: 'true'}}}"), draining("a1"));
 
         assertSafe(outcome);
-        assertThat(String.join("\n", judge(outcome).warnings())).contains("emptyDir volumes: Deployment shop/web",
+        assertThat(judge(outcome).warnings().toString()).contains("emptyDir volumes: Deployment shop/web",
                 "karpenter.sh/do-not-disrupt of: Deployment shop/web");
     }
 

@@ -6,10 +6,13 @@ public enum Assumption {
     NONE(""),
     /** The containers start at once, are ready, and run until they are stopped. */
     HEALTHY("healthy"),
+    /** Like {@link #HEALTHY}, but the containers wait for the ConfigMaps, Secrets and keys that they refer to. */
+    PROGRAMS_HEALTHY("programs-healthy"),
     /** The containers stay as the pod's status reports them. Once the pod changes, they are {@link #HEALTHY}. */
     UNCHANGED("unchanged");
 
     public static final String ANNOTATION = "myriad.io/assume";
+    private static final Assumption[] ALL = values();
 
     private final String text;
 
@@ -19,7 +22,12 @@ public enum Assumption {
 
     /** Returns the assumption with this annotation value; {@link #NONE} for an unknown one. */
     public static Assumption of(String text) {
-        return text.equals(HEALTHY.text) ? HEALTHY : text.equals(UNCHANGED.text) ? UNCHANGED : NONE;
+        for (Assumption assumption : ALL) {
+            if (assumption.text.equals(text)) {
+                return assumption;
+            }
+        }
+        return NONE;
     }
 
     public String text() {
