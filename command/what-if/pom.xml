@@ -24,6 +24,10 @@
       <artifactId>importer</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>throwaway-cluster</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
     </dependency>

@@ -19,5 +19,10 @@
       <groupId>io.myriad</groupId>
       <artifactId>local-cluster</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
+      <artifactId>fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -67,9 +67,12 @@ final class RegistryConfiguration {
     private final RandomGenerator random;
     private final MeterRegistry metrics;
     private final RequestInterceptor interceptor;
+    private final boolean sandboxed;
 
     RegistryConfiguration(ApiserverOptions options, ResourceCatalog catalog, ObjectLookup lookup, InstantSource clock,
-            RandomGenerator random, MeterRegistry metrics, @Nullable RequestInterceptor interceptor) {
+            RandomGenerator random, MeterRegistry metrics, @Nullable RequestInterceptor interceptor,
+            @Nullable Sandbox sandbox) {
+        this.sandboxed = sandbox != null;
         this.options = options;
         this.catalog = catalog;
         this.lookup = lookup;
@@ -95,7 +98,7 @@ final class RegistryConfiguration {
     AdmissionChain admission(@Nullable RbacAuthorizer rbac, AuthorizerChain authorizer, WebhookClient webhooks,
             ObjectProvider<AdmissionPlugin> embedded) throws IOException {
         ApiserverOptions.Admission given = options.admission();
-        PluginSelection plugins = new PluginSelection(options.features(), given.enabled(), given.disabled(),
+        PluginSelection plugins = new PluginSelection(options.features(), given.enabled(), sandboxed ? Sandbox.DISABLED_PLUGINS : given.disabled(),
                 new PluginSelection.PodSettings(given.privileged(), given.notReadySeconds(),
                         given.unreachableSeconds()),
                 given.settings() == null ? AdmissionSettings.NONE : AdmissionSettings.read(given.settings()));
@@ -145,7 +148,7 @@ final class RegistryConfiguration {
     CustomResources customResources(Storages storages, Registry registry, RegistryWriter writer, CelEngine rules,
             WebhookClient webhooks) {
         return new CustomResources(catalog, storages, writer, rules, new InstanceCleanup(registry, writer), clock,
-                new ConversionWebhook.Dependencies(webhooks, random, metrics));
+                sandboxed ? null : new ConversionWebhook.Dependencies(webhooks, random, metrics));
     }
 
     @Bean
@@ -163,12 +166,12 @@ final class RegistryConfiguration {
         return new ExtensionServers(addresses, new TlsContexts(credential), backends);
     }
 
-    /** Null if {@code --runtime-config} disables APIServices. */
+    /** Null if {@code --runtime-config} disables APIServices, and in a sandbox. */
     @Bean
     @Nullable
     Aggregator aggregator(RegistryWriter writer, ExtensionServers servers) {
         ServedResource apiServices = catalog.state().served(Aggregator.API_SERVICES);
-        return apiServices == null
+        return apiServices == null || sandboxed
                 ? null
                 : new Aggregator(apiServices.storage(), lookup, writer, new ExtensionReader(servers),
                         options.aggregation().simulatedMetrics() ? new SimulatedApis(catalog::state) : null, clock,

@@ -49,7 +49,7 @@ public final class CustomResources implements AutoCloseable {
     private final Storages storages;
     private final ObjectWriter writer;
     private final CelEngine engine;
-    private final ConversionWebhook.Dependencies conversions;
+    private final ConversionWebhook.@Nullable Dependencies conversions;
     private final InstanceCleanup cleanup;
     private final InstantSource clock;
     private final ServedResource source;
@@ -65,10 +65,10 @@ public final class CustomResources implements AutoCloseable {
      * @param engine evaluates CEL validation rules
      * @param cleanup deletes the instances of a terminating CRD
      * @param clock for the transition times of conditions
-     * @param conversions the dependencies of conversion webhooks
+     * @param conversions the dependencies of conversion webhooks; null if they are never called
      */
     public CustomResources(ResourceCatalog catalog, Storages storages, ObjectWriter writer, CelEngine engine,
-            InstanceCleanup cleanup, InstantSource clock, ConversionWebhook.Dependencies conversions) {
+            InstanceCleanup cleanup, InstantSource clock, ConversionWebhook.@Nullable Dependencies conversions) {
         this.conversions = conversions;
         this.catalog = catalog;
         this.storages = storages;

@@ -59,19 +59,19 @@ record ServedDefinition(Definition definition, List<ServedResource> resources,
      * Compiles a CRD whose names have been accepted.
      *
      * @param engine evaluates its CEL rules
-     * @param conversions the dependencies of conversion webhooks
+     * @param conversions the dependencies of conversion webhooks; null if they are never called
      * @param opener opens the storage
      * @return null if it has no storage version
      */
     static @Nullable ServedDefinition compile(Definition definition, CelEngine engine,
-            ConversionWebhook.Dependencies conversions, StorageOpener opener) {
+            ConversionWebhook.@Nullable Dependencies conversions, StorageOpener opener) {
         Definition.Version storage = definition.storageVersion();
         if (storage == null) {
             return null;
         }
         GroupVersionKind storedKind = definition.kindIn(storage.name());
         CustomSchema storedSchema = schema(definition, storage, engine.features());
-        ConversionWebhook webhook = definition.convertsByWebhook()
+        ConversionWebhook webhook = conversions != null && definition.convertsByWebhook()
                 ? new ConversionWebhook(definition.name(), definition.conversion(), conversions)
                 : null;
         List<ServedVersion> versions = new ArrayList<>();

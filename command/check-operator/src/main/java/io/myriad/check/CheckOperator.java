@@ -38,7 +38,9 @@ import io.myriad.terminal.Terminal;
 import io.myriad.terminal.UserError;
 import io.myriad.throwaway.ClusterOptions;
 import io.myriad.throwaway.ControlPlane;
+import io.myriad.throwaway.Helm;
 import io.myriad.throwaway.Manifest;
+import io.myriad.throwaway.ManifestReader;
 
 /** Usage: {@code CheckOperator DIRECTORY}. Answers the request in that directory, with a cluster in this process. */
 public final class CheckOperator {
@@ -90,7 +92,8 @@ public final class CheckOperator {
         Set<Check> selected = replay.equals(Fault.NONE)
                 ? request.checks()
                 : Set.of(replay.kind() == Fault.Kind.CRASH ? Check.SURVIVES_CRASHES : Check.SURVIVES_STALE_CACHE);
-        ManifestFiles files = new ManifestFiles(directory.root());
+        ManifestFiles files = new ManifestFiles(new ManifestReader(
+                Helm.offline(System.getenv(), directory.root().resolve("input")), request.namespace(), request.version()));
         Installation installation = Installation.of(files.read(request.manifests()), request.namespace(),
                 request.serviceAccount());
         List<Manifest> documents = files.read(request.samples());

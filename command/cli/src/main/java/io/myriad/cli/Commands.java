@@ -38,6 +38,7 @@ import io.myriad.cli.nodes.NodeCommands;
 import io.myriad.cli.nodes.ScaleNodesCommand;
 import io.myriad.cli.snapshot.SnapshotCommands;
 import io.myriad.cli.token.TokenCommands;
+import io.myriad.cli.whatif.CheckManifestsCommand;
 import io.myriad.cli.whatif.WhatIfCommand;
 
 import static io.myriad.cli.command.CommandSpecs.group;
@@ -64,6 +65,9 @@ final class Commands {
                     "myriad what-if --upgrade pool=main --surge 1 --max-unavailable 0",
                     "myriad what-if --lose-each zone --fail-on new",
                     "myriad what-if --apply big-job.yaml --scheduling binpack.yaml --output json")),
+            Map.entry("check manifests", List.of("myriad check manifests charts/shop --since origin/main",
+                    "myriad check manifests overlays/prod --since HEAD~1 --cluster prod-dump/",
+                    "myriad check manifests charts/shop --old shop-1.2.0.tgz --values prod.yaml --output sarif")),
             Map.entry("check operator", List.of(
                     "myriad check operator --manifests config/ --sample shop.yaml -- ./bin/manager",
                     "myriad check operator --manifests k8s/ --sample shop.yaml --only permissions --write-rbac rbac.yaml -- java -jar operator.jar",
@@ -136,7 +140,7 @@ final class Commands {
                 group("scale", "Change the number of nodes.").addSubcommand("nodes", ScaleNodesCommand.spec()));
         root.addSubcommand("nodes", NodeCommands.spec());
         root.addSubcommand("what-if", WhatIfCommand.spec());
-        root.addSubcommand("check", CheckOperatorCommand.spec());
+        root.addSubcommand("check", CheckOperatorCommand.spec().addSubcommand("manifests", CheckManifestsCommand.spec()));
         root.addSubcommand("explain", ExplainPendingCommand.spec());
         root.addSubcommand("resume", ResumeCommand.spec());
         root.addSubcommand("snapshot", SnapshotCommands.spec());

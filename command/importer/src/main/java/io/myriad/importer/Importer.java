@@ -8,6 +8,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;
@@ -69,21 +73,43 @@ public final class Importer {
     /** Also shows each object to an observer before it is adapted. The observer must neither modify nor keep it. */
     public static Copy read(ImportSource source, Progress progress, ObjectSink observer)
             throws IOException, InterruptedException {
-        String name = source.arguments().getFirst();
-        boolean mayPrompt = source instanceof ImportSource.Live live
-                && UserKubeconfig.context(live.kubeconfigs(), live.context()).hasPlugin();
+        return read(List.of(source), progress, observer, List::of);
+    }
+
+    /**
+     * Reads several sources into one cluster.
+     *
+     * @param additions returns further objects, after the observer has seen those of the sources
+     */
+    public static Copy read(List<ImportSource> sources, Progress progress, ObjectSink observer,
+            Supplier<List<ObjectNode>> additions) throws IOException, InterruptedException {
+        Notes notes = new Notes();
+        ClusterCopy builder = new ClusterCopy(notes, InstantSource.system(), new SecureRandom());
+        Supplier<Copy> finish = () -> {
+            additions.get().forEach(object -> builder.add(object, ""));
+            return builder.finish();
+        };
+        if (sources.isEmpty()) {
+            return finish.get();
+        }
+        String name = sources.stream().map(source -> source.arguments().getFirst()).collect(Collectors.joining(", "));
+        boolean mayPrompt = false;
+        for (ImportSource source : sources) {
+            mayPrompt |= source instanceof ImportSource.Live live
+                    && UserKubeconfig.context(live.kubeconfigs(), live.context()).hasPlugin();
+        }
         return (mayPrompt ? progress.withoutAnimation() : progress).step("Reading " + name, step -> {
-            Notes notes = new Notes();
-            ClusterCopy builder = new ClusterCopy(notes, InstantSource.system(), new SecureRandom());
             AtomicInteger count = new AtomicInteger();
-            read(source, notes, (object, place) -> {
-                observer.accept(object, place);
-                builder.add(object, place);
-                if (count.incrementAndGet() % PROGRESS_OBJECTS == 0) {
-                    step.detail("(" + count + " objects)");
-                }
-            });
-            Copy copy = builder.finish();
+            for (ImportSource source : sources) {
+                read(source, notes, (object, place) -> {
+                    observer.accept(object, place);
+                    builder.add(object, place);
+                    if (count.incrementAndGet() % PROGRESS_OBJECTS == 0) {
+                        step.detail("(" + count + " objects)");
+                    }
+                });
+            }
+            Copy copy = finish.get();
             if (copy.report().taken().isEmpty()) {
                 throw new UserError(name + " has no objects that can be imported" + copy.report().commonestCauses());
             }

@@ -28,12 +28,15 @@ import io.myriad.scheduler.core.Profile;
 import io.myriad.terminal.Json;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
+import io.myriad.throwaway.Helm;
+import io.myriad.throwaway.Manifest;
+import io.myriad.throwaway.ManifestReader;
 import io.myriad.whatif.change.Outcome;
 import io.myriad.whatif.change.Plan;
 import io.myriad.whatif.change.Rehearsal;
 import io.myriad.whatif.change.Scenario;
 import io.myriad.whatif.change.Upgrade;
-import io.myriad.whatif.copy.Manifests;
+import io.myriad.whatif.copy.Change;
 import io.myriad.whatif.copy.RunningCopy;
 import io.myriad.whatif.launch.WhatIfRequest;
 import io.myriad.whatif.launch.WhatIfResponse;
@@ -58,14 +61,14 @@ final class Question implements AutoCloseable {
     private final Progress progress;
     private KubernetesVersion version = KubernetesVersion.LATEST;
     private final Scenario scenario;
-    private final Manifests manifests;
+    private final List<Manifest> manifests;
     private final Originals originals;
     private final Policy policy;
     private List<String> schedulers = List.of();
     private @Nullable RunningCopy running;
 
     /** Checks all that can be checked before the source is read. */
-    Question(WhatIfRequest request, Cluster cluster, Progress progress) throws IOException {
+    Question(WhatIfRequest request, Cluster cluster, Progress progress) throws IOException, InterruptedException {
         this.request = request;
         this.cluster = cluster;
         this.progress = progress;
@@ -79,8 +82,10 @@ final class Question implements AutoCloseable {
                                 .parse("--pools", request.pools(), NodePool.ofDefault(0, ClusterSize.NODE_NAME_PREFIX))
                                 .others(),
                 request.fitPools());
-        this.manifests = Manifests.read(request.apply().stream().map(Path::of).toList());
-        this.originals = new Originals(manifests.all().stream().map(Manifests.Manifest::object).toList());
+        this.manifests = new ManifestReader(Helm.offline(System.getenv(), cluster.directory().root().resolve("input")),
+                "default", KubernetesVersion.find(request.kubernetesVersion()).orElse(version))
+                .read(request.apply().stream().map(Path::of).toList());
+        this.originals = new Originals(manifests.stream().map(Manifest::object).toList());
         this.policy = Policy.of(request.assume(), request.failOnNew());
     }
 
@@ -124,7 +129,7 @@ final class Question implements AutoCloseable {
     /** Without nodes no pod runs, so a change could break nothing that has worked before. */
     private void requireNodes(Source source) {
         boolean hasPods = !source.snapshot().controllers().isEmpty()
-                || manifests.all().stream().anyMatch(manifest -> PodSpecs.pod(manifest.object()).has("spec"));
+                || manifests.stream().anyMatch(manifest -> PodSpecs.pod(manifest.object()).has("spec"));
         if (hasPods && source.gaps().isModel() && source.snapshot().nodes().isEmpty()
                 && scenario.addNodes().isEmpty()) {
             throw new UserError("the source has no Nodes, so no pod can run; add Nodes to it, or define a pool with"
@@ -135,11 +140,14 @@ final class Question implements AutoCloseable {
     private Outcome rehearse(String title, Plan plan) throws IOException, InterruptedException {
         RunningCopy copy = progress.step("Starting the copy", step -> {
             close();
-            return new RunningCopy(cluster.with(version), plan, manifests, originals,
+            return new RunningCopy(cluster.with(version), plan, !manifests.isEmpty(),
                     budget -> policy.assumes(Unknown.Kind.CONTROLLERS, "budget " + budget), schedulers,
                     Duration.ofMillis(request.waitMillis()));
         });
         running = copy;
+        if (!manifests.isEmpty()) {
+            copy.stage(copy.workspace(plan.source()), Change.applying(manifests, List.of(), originals));
+        }
         return progress.step(title, step -> Rehearsal.run(plan, copy, step::detail));
     }
 

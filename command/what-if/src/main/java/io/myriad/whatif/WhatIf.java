@@ -2,6 +2,7 @@ package io.myriad.whatif;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
@@ -10,6 +11,7 @@ import io.myriad.api.StatusException;
 import io.myriad.control.client.TransportException;
 import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;
+import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.ClusterState;
 import io.myriad.process.CarrierWatchdog;
@@ -18,10 +20,12 @@ import io.myriad.process.ParentProcess;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.Terminal;
 import io.myriad.terminal.UserError;
+import io.myriad.whatif.launch.ManifestCheckRequest;
 import io.myriad.whatif.launch.WhatIfRequest;
+import io.myriad.whatif.launch.WhatIfResponse;
 
 /**
- * Usage: {@code WhatIf CLUSTER_DIRECTORY}. Answers the request in that directory. After a failure, the last line of
+ * Usage: {@code WhatIf CLUSTER_DIRECTORY}. Answers the request of {@code what-if} or {@code check manifests} in that directory. After a failure, the last line of
  * output is its cause.
  */
 public final class WhatIf {
@@ -39,8 +43,7 @@ public final class WhatIf {
         ClusterDirectory directory = new ClusterDirectory(Path.of(arguments[0]));
         String failure = "";
         try {
-            new Question(WhatIfRequest.read(directory), ClusterState.read(directory).cluster(), new Progress(terminal))
-                    .answer().write(directory);
+            answer(directory, new Progress(terminal)).write(directory);
         } catch (UserError | StatusException | TransportException e) {
             failure = String.valueOf(e.getMessage());
         } catch (IOException e) {
@@ -51,5 +54,13 @@ public final class WhatIf {
         }
         terminal.out().print(ControlCharacters.escape(failure));
         Runtime.getRuntime().halt(failure.isEmpty() ? 0 : 1);
+    }
+
+    private static WhatIfResponse answer(ClusterDirectory directory, Progress progress) throws IOException, InterruptedException {
+        Cluster cluster = ClusterState.read(directory).cluster();
+        Optional<ManifestCheckRequest> check = ManifestCheckRequest.read(directory);
+        return check.isPresent()
+                ? new ManifestCheck(check.get(), cluster, System.getenv(), progress).answer()
+                : new Question(WhatIfRequest.read(directory), cluster, progress).answer();
     }
 }

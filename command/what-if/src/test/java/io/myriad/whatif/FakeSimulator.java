@@ -234,7 +234,7 @@ public final class FakeSimulator implements Simulator {
     }
 
     @Override
-    public List<Applied> apply() {
+    public List<Applied> apply(boolean disturbed) {
         for (Applied object : applied) {
             List.copyOf(pods).stream().filter(pod -> Source.key(source.snapshot().workload(pod)).equals(object.key()))
                     .forEach(this::delete);

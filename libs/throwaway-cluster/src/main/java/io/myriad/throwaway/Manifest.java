@@ -1,51 +1,42 @@
 package io.myriad.throwaway;
 
 import java.util.List;
-import java.util.stream.Stream;
 
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
-import io.myriad.api.StatusException;
-import io.myriad.api.codec.JsonReader;
-import io.myriad.api.codec.YamlReader;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.terminal.UserError;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-/** An object to apply, and the file that it came from. */
-public record Manifest(String file, ObjectNode object) {
+/** An object to apply, and the place that it came from. */
+public record Manifest(Place place, ObjectNode object) {
     public static final String DEFINITION = "CustomResourceDefinition";
 
+    public Manifest(String file, ObjectNode object) {
+        this(Place.of(file), object);
+    }
+
+    /** Parses files whose objects must have names. */
     public static List<Manifest> parse(List<SourceFile> files) {
-        return files.stream()
-                .flatMap(file -> documents(file).stream().flatMap(document -> of(file.name(), document))).toList();
+        return files.stream().flatMap(file -> Documents.parse(file.name(), file.text()).stream()).map(Manifest::named)
+                .toList();
     }
 
-    private static List<JsonNode> documents(SourceFile file) {
-        byte[] text = file.text().getBytes(UTF_8);
-        try {
-            return file.name().endsWith(".json")
-                    ? List.of(JsonReader.read(text, null).object())
-                    : YamlReader.readAll(text);
-        } catch (StatusException e) {
-            throw new UserError(e.getMessage() + "; correct " + file.name(), e);
+    /** Returns this manifest, if its object has a name. */
+    public Manifest named() {
+        if (name().isEmpty()) {
+            throw new UserError(place + ": the document has no metadata.name; correct " + file());
         }
+        return this;
     }
 
-    private static Stream<Manifest> of(String file, JsonNode document) {
-        if (document.path("kind").stringValue("").endsWith("List") && document.has("items")) {
-            return document.path("items").valueStream().flatMap(item -> of(file, item));
-        }
-        if (!document.path("apiVersion").isString() || !document.path("kind").isString()
-                || !document.path("metadata").path("name").isString()) {
-            throw new UserError("a document lacks apiVersion, kind or metadata.name; correct " + file);
-        }
-        Manifest manifest = new Manifest(file, document.asObject());
-        manifest.metadata().remove(List.of("resourceVersion", "managedFields", "uid"));
-        return Stream.of(manifest);
+    public String file() {
+        return place.file();
+    }
+
+    /** Returns the place, the kind and the name. */
+    public String description() {
+        return (place + ": " + kind() + " " + name()).strip();
     }
 
     public static ObjectNode newObject(String apiVersion, String kind, String name) {
@@ -75,10 +66,10 @@ public record Manifest(String file, ObjectNode object) {
     }
 
     public Manifest copy() {
-        return new Manifest(file, object.deepCopy());
+        return new Manifest(place, object.deepCopy());
     }
 
     public UserError refused(String cause) {
-        return new UserError("cannot apply " + kind() + " " + name() + ": " + cause + "; correct " + file);
+        return new UserError("cannot apply " + kind() + " " + name() + ": " + cause + "; correct " + file());
     }
 }

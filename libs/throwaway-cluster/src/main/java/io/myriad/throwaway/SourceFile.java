@@ -38,11 +38,6 @@ public record SourceFile(String name, String text) {
         return files;
     }
 
-    /** Whether a file in a directory is read, by its name. */
-    public static boolean isManifest(Path file) {
-        return MANIFEST.matcher(String.valueOf(file.getFileName())).matches();
-    }
-
     private static List<SourceFile> read(String namePrefix, Path path) throws IOException {
         if (!Files.isDirectory(path)) {
             return List.of(new SourceFile(namePrefix + path, TextFile.read(path)));
@@ -50,7 +45,7 @@ public record SourceFile(String name, String text) {
         List<SourceFile> files = new ArrayList<>();
         try (Stream<Path> entries = Files.list(path)) {
             for (Path entry : entries.filter(Files::isRegularFile).sorted().toList()) {
-                if (isManifest(entry)) {
+                if (MANIFEST.matcher(String.valueOf(entry.getFileName())).matches()) {
                     files.addAll(read(namePrefix, entry));
                 }
             }

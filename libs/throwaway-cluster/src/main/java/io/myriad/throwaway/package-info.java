@@ -1,6 +1,6 @@
 /**
- * A cluster in this process, with the means to install manifests and to inject faults. The test library's server and
- * {@code check operator} share it; no service has it on its class path.
+ * A cluster in this process, with the means to read and install manifests and to inject faults. The test library's server,
+ * {@code what-if} and the checks share it; no service has it on its class path.
  */
 @NullMarked
 package io.myriad.throwaway;

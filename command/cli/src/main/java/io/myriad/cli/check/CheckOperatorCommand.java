@@ -68,7 +68,7 @@ public final class CheckOperatorCommand implements Action {
                 "Run an operator in a throwaway cluster, and look for common bugs."
                         + " The exit code is 0 if none is found, 2 if there are problems, and 3 if the result is inconclusive.")
                 .addOption(repeated(MANIFESTS, "PATH",
-                        "the operator's definitions, roles and Deployment: a file, a directory or a Kustomize project"))
+                        "the operator's definitions, roles and Deployment: a file, a directory, a kustomization or a chart"))
                 .addOption(repeated(SAMPLE, "PATH",
                         "objects for the operator; a later document for the same object is a revision"))
                 .addOption(repeated(ONLY, "CHECK", "run only this check: " + String.join(", ", Check.names())))
@@ -95,7 +95,7 @@ public final class CheckOperatorCommand implements Action {
                 .addPositional(PositionalParamSpec.builder().paramLabel("COMMAND").type(List.class)
                         .auxiliaryTypes(String.class)
                         .arity("0..*").description("the operator's command line, after --").build());
-        return group("check", "Look for bugs in a program.").addSubcommand("operator", operator);
+        return group("check", "Look for bugs in an operator, or in a change of manifests.").addSubcommand("operator", operator);
     }
 
     @Override

@@ -34,7 +34,7 @@ public final class Arguments {
     }
 
     public static ImportSource importSource(ParseResult arguments, Session session) throws IOException {
-        return ImportSource.of(arguments.matchedOptionValue(FROM, ""), kubeconfigs(arguments, session));
+        return ImportSource.of(FROM, arguments.matchedOptionValue(FROM, ""), kubeconfigs(arguments, session));
     }
 
     /** Returns the running cluster of {@code --name}; empty if the option names another cluster instead. */

@@ -3,8 +3,6 @@ package io.myriad.cli.whatif;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +19,8 @@ import io.myriad.api.version.KubernetesVersion;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.command.CommandSpecs;
-import io.myriad.cli.command.ProgramFailure;
 import io.myriad.cli.command.ThrowawayCluster;
 import io.myriad.files.TextFile;
-import io.myriad.importer.launch.ImportProcess;
 import io.myriad.importer.launch.ImportSource;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.Pki;
@@ -64,7 +60,6 @@ public final class WhatIfCommand implements Action {
     private static final String POOL_LABEL = "--pool-label";
     private static final String FIT_POOL = "--fit-pool";
     private static final String REPORT = "--report";
-    private static final String DEFAULT_WAIT = "10m";
     private static final String COPY_PREFIX = "what-if-";
     private static final Pattern POOL_AND_COUNT = Pattern.compile("([^=]+)=([1-9]\\d{0,4})");
 
@@ -80,7 +75,7 @@ public final class WhatIfCommand implements Action {
                         "nodes that are drained within the disruption budgets, and switched off"))
                 .addOption(repeated(ADD_NODES, "POOL=N", "nodes that are added first"))
                 .addOption(repeated(APPLY, "FILE",
-                        "manifests that are applied: a file, a directory with its subdirectories, or - for standard input"))
+                        "manifests that are applied: a file, a directory, a kustomization, a chart, or - for standard input"))
                 .addOption(repeated(UPGRADE, "SELECTOR", "nodes that are replaced in waves"))
                 .addOption(text(SURGE, "N", "new nodes that are added before each wave: a number or a percentage (1)"))
                 .addOption(
@@ -102,7 +97,7 @@ public final class WhatIfCommand implements Action {
                 .addOption(repeated(FIT_POOL, "POOL",
                         "a pool to grow when counting the nodes that pending pods need (all)"))
                 .addOption(text(Setting.WAIT.flag(), Setting.WAIT.placeholder(),
-                        "the time limit of each step (" + DEFAULT_WAIT + ")"))
+                        "the time limit of each step (" + Simulation.DEFAULT_WAIT + ")"))
                 .addOption(OptionSpec.builder(REPORT).type(Path.class).paramLabel("FILE")
                         .description("also write an HTML file with the findings, and the node map before and after")
                         .build())
@@ -126,11 +121,7 @@ public final class WhatIfCommand implements Action {
             TextFile.replace(report.get(), response.html(), "rw-r--r--");
             session.progress().line("Wrote the report to " + report.get() + ".");
         }
-        session.progress().line("");
-        session.terminal().out().print(response.output());
-        if (response.exitCode() != 0) {
-            throw new ProgramFailure(response.exitCode());
-        }
+        Simulation.print(response, session);
     }
 
     private static void requireCompatibleFlags(ParseResult arguments) {
@@ -178,10 +169,6 @@ public final class WhatIfCommand implements Action {
                         .filter(pool -> pool.count() == 0).toList()
                 : PoolSettings.read(Path.of(file)).pools().others();
         NodeSizes.warnings(pools, Map.of()).forEach(warning -> session.progress().line("Warning: " + warning));
-        Duration wait = Arguments.waitLimit(arguments, DEFAULT_WAIT);
-        if (!wait.isPositive()) {
-            throw new UserError(Setting.WAIT.flag() + " must be positive");
-        }
         return new WhatIfRequest(source.arguments(), values.apply(LOSE), values.apply(REMOVE), values.apply(DRAIN),
                 addNodes, values.apply(APPLY),
                 new WhatIfRequest.Upgrade(values.apply(UPGRADE), arguments.matchedOptionValue(SURGE, "1"),
@@ -192,7 +179,7 @@ public final class WhatIfCommand implements Action {
                         ? ""
                         : new NodePools(NodePool.ofDefault(0, ClusterSize.NODE_NAME_PREFIX), pools).fileText(),
                 arguments.matchedOptionValue(POOL_LABEL, ""), values.apply(FIT_POOL), values.apply(ASSUME),
-                choice(arguments, FAIL_ON, "any", "new").equals("new"), wait.toMillis(),
+                choice(arguments, FAIL_ON, "any", "new").equals("new"), Simulation.limit(arguments).toMillis(),
                 Arguments.output(arguments) == Arguments.OutputFormat.json,
                 arguments.hasMatchedOption(REPORT) ? "myriad " + String.join(" ", arguments.originalArgs()) : "",
                 Arguments.kubernetesVersion(arguments).map(KubernetesVersion::toString).orElse(""));
@@ -206,11 +193,7 @@ public final class WhatIfCommand implements Action {
                         ServiceCheck.runForNew(session, copy, settings);
                     }
                     request.write(copy.directory());
-                    List<String> command = new ArrayList<>(
-                            session.java().get().ofWhatIf(session.terminal().interactive()));
-                    command.add(copy.directory().root().toString());
-                    ImportProcess.run("the simulation", command, copy.directory());
-                    return WhatIfResponse.read(copy.directory());
+                    return Simulation.run(copy.directory(), session);
                 });
     }
 }

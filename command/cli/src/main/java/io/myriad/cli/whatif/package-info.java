@@ -1,4 +1,4 @@
-/** {@code what-if}: its flags, and the temporary cluster in which its program runs. */
+/** The commands {@code what-if} and {@code check manifests}, which share a program. */
 @NullMarked
 package io.myriad.cli.whatif;
 

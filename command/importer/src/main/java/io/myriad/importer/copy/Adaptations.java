@@ -18,7 +18,7 @@ import io.myriad.model.simulation.SimulatedNodes;
  * @param now the time of the import
  */
 record Adaptations(Notes notes, String now) {
-    static final String PROVISIONER = "simulated.myriad.io";
+    static final String PROVISIONER = SimulatedStorage.PROVISIONER;
     static final String CLAIM_PROVISIONER = "volume.kubernetes.io/storage-provisioner";
     private static final String PROVISIONED_BY = "pv.kubernetes.io/provisioned-by";
     private static final String UNRESOLVABLE = "external-name.invalid";
@@ -128,10 +128,7 @@ record Adaptations(Notes notes, String now) {
     }
 
     private void storageClass(Key key, ObjectNode storageClass) {
-        String provisioner = storageClass.path("provisioner").asString("");
-        if (!provisioner.equals("kubernetes.io/no-provisioner") && !provisioner.equals(PROVISIONER)) {
-            storageClass.put("provisioner", PROVISIONER);
-            annotations(storageClass).put("myriad.io/original-provisioner", provisioner);
+        if (SimulatedStorage.adapt(storageClass)) {
             notes.changed("StorageClasses provision simulated volumes", key);
         }
     }

@@ -24,6 +24,11 @@ public final class Hooks {
                 && Stream.of(events.split(",")).map(String::strip).noneMatch(DEPLOYMENT_EVENTS::contains);
     }
 
+    /** Whether an object is a hook of any kind. */
+    public static boolean isOne(JsonNode object) {
+        return !events(object).isEmpty();
+    }
+
     private static String events(JsonNode object) {
         JsonNode annotations = object.path("metadata").path("annotations");
         return annotations.path("argocd.argoproj.io/hook")

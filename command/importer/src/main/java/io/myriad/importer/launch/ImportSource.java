@@ -17,17 +17,17 @@ public sealed interface ImportSource {
     /** A running cluster, named by a context of these kubeconfig files. */
     record Live(String context, List<Path> kubeconfigs) implements ImportSource {}
 
-    /** Interprets the value of {@code --from}: an existing path, or else a context. */
-    static ImportSource of(String from, List<Path> kubeconfigs) throws IOException {
+    /** Interprets the value of a flag such as {@code --from}: an existing path, or else a context. */
+    static ImportSource of(String flag, String from, List<Path> kubeconfigs) throws IOException {
         if (!from.isEmpty() && Files.exists(Path.of(from))) {
             if (!Files.isDirectory(Path.of(from)) && !Files.isRegularFile(Path.of(from))) {
-                throw new UserError("--from: " + from + " is not a regular file; save its content to one first");
+                throw new UserError(flag + ": " + from + " is not a regular file; save its content to one first");
             }
             return new Stored(Path.of(from));
         }
         List<String> contexts = UserKubeconfig.contexts(kubeconfigs.stream().filter(Files::exists).toList());
         if (!contexts.contains(from)) {
-            throw new UserError("--from: '" + from + "' is not a file, a directory or a kubeconfig context"
+            throw new UserError(flag + ": '" + from + "' is not a file, a directory or a kubeconfig context"
                     + (contexts.isEmpty() ? "" : "; contexts: " + String.join(", ", contexts)));
         }
         return new Live(from, kubeconfigs);

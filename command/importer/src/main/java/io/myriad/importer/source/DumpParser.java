@@ -8,6 +8,7 @@ import tools.jackson.core.JacksonException;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.DocumentVisitor;
 import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.document.JsonDocuments;
 
 /** Parses the text of a file into documents, and passes on the items of lists one at a time. */
 final class DumpParser {

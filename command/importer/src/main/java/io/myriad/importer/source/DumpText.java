@@ -11,6 +11,7 @@ import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.zip.GZIPInputStream;
 
+import io.myriad.api.codec.document.JsonDocuments;
 import io.myriad.files.TextFile;
 
 /**

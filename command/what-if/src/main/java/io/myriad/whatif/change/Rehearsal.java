@@ -59,10 +59,16 @@ public final class Rehearsal {
         } catch (Settling.TimeoutException e) {
             unfinished = String.valueOf(e.getMessage());
         }
-        return new Rehearsal(plan, copy, progress, before, unfinished).run();
+        return new Rehearsal(plan, copy, progress, before, unfinished).run(true);
     }
 
-    private Outcome run() throws InterruptedException {
+    /** Applies manifests to a copy that has settled, without a search for capacity, so that the copy can be used again. */
+    public static Outcome deploy(Plan plan, Simulator copy) throws InterruptedException {
+        copy.takeActivity();
+        return new Rehearsal(plan, copy, _ -> {}, copy.snapshot(), "").run(false);
+    }
+
+    private Outcome run(boolean searchesCapacity) throws InterruptedException {
         availability.observe(before, plan.initialOutage().pods());
         try {
             if (unfinished.isEmpty()) {
@@ -75,7 +81,7 @@ public final class Rehearsal {
         Drain last = upgrade == null ? drain : upgrade.drain();
         // The search for capacity changes the copy, so all else is read first.
         Function<CapacitySearch.Result, Outcome> outcome = observe(after, last);
-        return outcome.apply(unfinished.isEmpty()
+        return outcome.apply(searchesCapacity && unfinished.isEmpty()
                 ? new CapacitySearch(copy, machines, last, CapacitySearch.shapes(plan, machines.added(), before, after))
                         .run(after, progress)
                 : new CapacitySearch.Result(List.of(), PendingGroup.total(PendingGroup.of(after)),
@@ -106,8 +112,9 @@ public final class Rehearsal {
         if (!plan.startsWithLoss()) {
             machines.stop(targets.lost(), targets.removed());
         }
-        applied = copy.apply();
-        review = copy.review(copy.settle());
+        applied = copy.apply(plan.changesNodes());
+        ClusterSnapshot settled = copy.settle();
+        review = copy.review(settled);
         if (!targets.drained().isEmpty()) {
             progress.accept("(draining)");
             drain = new Drain(copy, availability, targets.drained());
@@ -120,6 +127,6 @@ public final class Rehearsal {
             upgrade = new Upgrade(copy, machines, availability, plan.scenario().upgrade(), plan.waves());
             upgrade.run(progress);
         }
-        availability.observe(copy.settle(), List.of());
+        availability.observe(plan.changesNodes() ? copy.settle() : settled, List.of());
     }
 }

@@ -14,6 +14,10 @@ import io.myriad.model.pool.NodePool;
  */
 public record Scenario(List<String> lose, List<String> remove, List<String> drain, Map<String, Integer> addNodes,
         Upgrade.Settings upgrade, List<NodePool> pools, List<String> fitPools) {
+    /** The scenario that leaves all nodes alone. */
+    public static final Scenario NONE = new Scenario(List.of(), List.of(), List.of(), Map.of(), Upgrade.Settings.NONE,
+            List.of(), List.of());
+
     /** Returns the scenario in which these nodes are lost and nothing else happens. */
     public Scenario onlyLosing(List<String> selectors) {
         return new Scenario(selectors, List.of(), List.of(), Map.of(), Upgrade.Settings.NONE, pools, fitPools);

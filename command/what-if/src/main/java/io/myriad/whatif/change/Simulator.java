@@ -32,11 +32,12 @@ public interface Simulator {
      * An object of {@code --apply} that has changed something.
      *
      * @param place its file and line, kind and name
-     * @param stored false for a webhook configuration or an APIService, which the copy does not take
+     * @param unsimulated whether a program that does not run in the copy would act on the change: the controller of a
+     *            custom resource, a webhook or an extension server
      * @param resized whether its number of replicas has changed
      * @param surges whether it begins a rollout in which no old pod stops before a new one is ready
      */
-    record Applied(String place, Key key, GroupVersionResource resource, Map<String, String> labels, boolean stored,
+    record Applied(String place, Key key, GroupVersionResource resource, Map<String, String> labels, boolean unsimulated,
             boolean created, boolean resized, boolean surges) {}
 
     /**
@@ -84,8 +85,12 @@ public interface Simulator {
 
     void inflict(Outage outage) throws InterruptedException;
 
-    /** Applies the manifests of {@code --apply}. */
-    List<Applied> apply() throws InterruptedException;
+    /**
+     * Applies the manifests of the change.
+     *
+     * @param disturbed whether the copy may have changed since it has last settled
+     */
+    List<Applied> apply(boolean disturbed) throws InterruptedException;
 
     /**
      * Returns what {@link #apply} has done.

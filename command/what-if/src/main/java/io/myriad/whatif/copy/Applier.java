@@ -1,6 +1,5 @@
 package io.myriad.whatif.copy;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -9,35 +8,28 @@ import java.util.Set;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.analysis.Workload;
-import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.schema.Schema;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.Discovery;
-import io.myriad.control.client.Resources;
 import io.myriad.importer.copy.Hooks;
 import io.myriad.importer.copy.Key;
 import io.myriad.importer.copy.RemoteServers;
-import io.myriad.scheduler.model.PodReader;
 import io.myriad.terminal.UserError;
+import io.myriad.throwaway.Manifest;
 import io.myriad.whatif.change.Settling;
-import io.myriad.whatif.change.Simulator;
-import io.myriad.whatif.manifest.Cautions;
+import io.myriad.whatif.manifest.Definitions;
 import io.myriad.whatif.manifest.ObjectChange;
 import io.myriad.whatif.manifest.Originals;
-import io.myriad.whatif.manifest.References;
 import io.myriad.whatif.manifest.Refusals;
 import io.myriad.whatif.manifest.Revision;
-import io.myriad.whatif.manifest.Trials;
 import io.myriad.whatif.source.Source;
 
 /** Applies manifests as {@code kubectl apply} does, and continues after those that the API server refuses. */
@@ -54,59 +46,72 @@ final class Applier {
 
     private final ApiClient client;
     private final Source source;
+    private final LiveObjects objects;
+    private final Settling settling;
     private final Originals originals;
-    private final References references;
-    private final WatchedCluster cluster;
-    private final List<Simulator.Applied> applied = new ArrayList<>();
-    private final List<ObjectChange> changes = new ArrayList<>();
-    private final Map<String, List<Workload>> cautions = new TreeMap<>();
+    private final Ledger ledger;
+    private final boolean strict;
 
-    Applier(ApiClient client, Source source, Originals originals, References references, WatchedCluster cluster) {
-        this.client = client;
-        this.source = source;
+    /** @param strict whether an unknown field is refused, as with kubectl and unlike with Helm */
+    Applier(Workspace copy, Originals originals, Ledger ledger, boolean strict) {
+        this.client = copy.client();
+        this.source = copy.source();
+        this.objects = copy.objects();
+        this.settling = copy.settling();
         this.originals = originals;
-        this.references = references;
-        this.cluster = cluster;
+        this.ledger = ledger;
+        this.strict = strict;
     }
 
-    /** Returns the objects that have changed. */
-    List<Simulator.Applied> apply(Manifests manifests, Settling settling) throws InterruptedException {
-        for (boolean first : new boolean[]{true, false}) {
-            Discovery discovery = new Discovery(client, System::nanoTime);
-            manifests.all().stream().filter(one -> FIRST.contains(one.kind().kind()) == first)
-                    .sorted(Comparator.comparingInt(one -> FIRST.indexOf(one.kind().kind())))
-                    .forEach(manifest -> changes.add(new Write(manifest, discovery.find(manifest.kind())).run()));
-            if (first && !applied.isEmpty()) {
-                settling.settle();
+    void apply(List<Manifest> manifests) throws InterruptedException {
+        int written = ledger.applied().size();
+        manifests.stream().filter(one -> FIRST.contains(one.kind()))
+                .sorted(Comparator.comparingInt(one -> FIRST.indexOf(one.kind()))).forEachOrdered(this::write);
+        if (ledger.applied().size() > written) {
+            objects.awaitEstablished(manifests.stream().filter(Definitions::isOne).toList());
+            settling.settle();
+            objects.refresh();
+        }
+        manifests.stream().filter(one -> !FIRST.contains(one.kind())).forEachOrdered(this::write);
+    }
+
+    private void write(Manifest manifest) {
+        ledger.add(new Write(manifest, objects.resource(manifest.type())).run());
+    }
+
+    /** Deletes the objects of manifests that have a namespace exactly if their kind has. */
+    void delete(List<Manifest> manifests) {
+        for (Manifest manifest : manifests) {
+            try {
+                objects.path(manifest).filter(path -> client.find(path) != null).ifPresent(path -> {
+                    client.delete(path, DeleteOptions.DEFAULT.withPropagation("Background"));
+                    ledger.deleted(manifest);
+                });
+            } catch (StatusException e) {
+                if (!Refusals.isRefusal(e.status())) {
+                    throw new UserError(manifest.description() + ": " + e.getMessage(), e);
+                }
+                if (e.status().reason() == StatusReason.NOT_FOUND) {
+                    ledger.deleted(manifest); // It has gone with its owner or its definition.
+                } else {
+                    ledger.add(manifest, ObjectChange.Result.REFUSED, "it cannot be deleted: " + e.status().message());
+                }
             }
         }
-        if (!applied.isEmpty()) {
-            applied.addAll(new AutoscalerBounds(client, cluster).enforce(applied));
-        }
-        return List.copyOf(applied);
-    }
-
-    List<ObjectChange> changes() {
-        return changes.stream().sorted(Comparator.comparing(ObjectChange::result)).toList();
-    }
-
-    /** Returns the applied objects by the warning that concerns them. */
-    Map<String, List<Workload>> cautions() {
-        return cautions;
     }
 
     /** The application of one manifest. */
     private final class Write {
-        private final Manifests.Manifest manifest;
+        private final Manifest manifest;
         private final Discovery.@Nullable ApiResource resource;
         private final Key key;
         private List<String> differences = List.of();
         private List<String> possiblyRemoved = List.of();
 
-        Write(Manifests.Manifest manifest, Discovery.@Nullable ApiResource resource) {
+        Write(Manifest manifest, Discovery.@Nullable ApiResource resource) {
             this.manifest = manifest;
             this.resource = resource;
-            this.key = new Key(Key.kindName(manifest.kind()),
+            this.key = new Key(Key.kindName(manifest.type()),
                     resource == null || resource.namespaced() ? Originals.namespace(manifest.object()) : "",
                     manifest.name());
         }
@@ -125,7 +130,7 @@ final class Applier {
                         : to(ApiPath.of(resource.name()).in(key.namespace()), revision);
             } catch (StatusException e) {
                 if (!Refusals.isRefusal(e.status())) {
-                    throw new UserError(manifest + ": " + e.getMessage(), e);
+                    throw new UserError(manifest.description() + ": " + e.getMessage(), e);
                 }
                 boolean namespaceUnknown = e.status().message().startsWith("namespaces \"")
                         && !source.hasAll("Namespace");
@@ -135,7 +140,7 @@ final class Applier {
         }
 
         private ObjectChange result(ObjectChange.Result result, String cause) {
-            return new ObjectChange(workload(), manifest.place(), result, cause, possiblyRemoved);
+            return new ObjectChange(workload(), manifest.place().toString(), result, cause, possiblyRemoved);
         }
 
         private Workload workload() {
@@ -143,20 +148,15 @@ final class Applier {
         }
 
         private ObjectChange withoutResource() {
-            String group = manifest.kind().group();
-            boolean certain = !group.contains(".")
-                    || Schema.builtin().groups().stream().anyMatch(one -> one.name().equals(group))
-                    || (source.hasAll(Key.DEFINITION)
-                            && source.apiServices().keySet().stream().noneMatch(name -> name.endsWith("." + group)));
-            return certain
+            return source.knowsKindsOf(manifest.type().group())
                     ? result(ObjectChange.Result.REFUSED,
-                            "the cluster has no such kind in " + manifest.kind().apiVersion())
+                            "the cluster has no such kind in " + manifest.type().apiVersion())
                     : result(ObjectChange.Result.NOT_APPLIED,
-                            "no definition of " + manifest.kind().apiVersion() + " was read");
+                            "no definition of " + manifest.type().apiVersion() + " was read");
         }
 
         private ObjectChange to(ApiPath collection, Revision revision) {
-            if (RemoteServers.isRegistration(manifest.object())) {
+            if (RemoteServers.isRegistration(manifest.object()) && find(collection) == null) {
                 return register(collection, revision);
             }
             if (source.isAssumed(key) && (key.kind().equals(Key.CLAIM) || key.kind().equals(Key.VOLUME))) {
@@ -171,8 +171,8 @@ final class Applier {
             for (int conflicts = 0;; conflicts++) {
                 ObjectNode live = find(collection);
                 try {
-                    return record(collection, live,
-                            live == null ? create(collection, revision) : update(collection, revision, live));
+                    ObjectNode stored = live == null ? create(collection, revision) : update(collection, revision, live);
+                    return result(ledger.written(manifest, collection.resource(), live, stored), "");
                 } catch (StatusException e) {
                     if (e.status().reason() != StatusReason.CONFLICT || conflicts == CONFLICTS_MAX) {
                         throw e;
@@ -185,20 +185,16 @@ final class Applier {
             return key.name().isEmpty() ? null : client.find(collection.named(key.name()));
         }
 
-        /** The copy would call a stored webhook or extension server, so it only validates the object. */
+        /** The import leaves out webhook configurations and extension servers, so they are compared with their originals. */
         private ObjectChange register(ApiPath collection, Revision revision) {
-            if (find(collection) == null && revision.isUnchanged(send("POST", collection, revision.created(), true))) {
-                return result(ObjectChange.Result.UNCHANGED, "");
-            }
-            boolean created = originals.of(manifest.object()).isEmpty();
-            applied.add(new Simulator.Applied(manifest.toString(), key, collection.resource(), Map.of(), false, created,
-                    false, false));
-            return result(created ? ObjectChange.Result.CREATED : ObjectChange.Result.CHANGED, "");
+            ObjectNode stored = create(collection, revision);
+            return result(revision.isUnchanged(stored)
+                    ? ObjectChange.Result.UNCHANGED
+                    : ledger.written(manifest, collection.resource(), originals.of(manifest.object()).orElse(null), stored), "");
         }
 
         private ObjectNode create(ApiPath collection, Revision revision) {
-            ObjectNode object = revision.created();
-            return send("POST", collection, Hooks.isProgram(object) ? Trials.completingAtOnce(object) : object, false);
+            return send("POST", collection, revision.created(), false);
         }
 
         private ObjectNode update(ApiPath collection, Revision revision, ObjectNode live) {
@@ -230,38 +226,11 @@ final class Applier {
                 return Optional.empty();
             }
         }
-
-        private ObjectChange record(ApiPath collection, @Nullable ObjectNode live, ObjectNode stored) {
-            cluster.expect(collection.resource(), stored);
-            references.applied(stored);
-            if (live != null && Revision.lost(live, stored).isEmpty() && Revision.lost(stored, live).isEmpty()) {
-                return result(ObjectChange.Result.UNCHANGED, "");
-            }
-            add(collection.resource(), live, stored);
-            Cautions.of(manifest.object(), live, stored)
-                    .ifPresent(text -> cautions.computeIfAbsent(text, first -> new ArrayList<>()).add(workload()));
-            if (key.kind().equals(Key.CRON_JOB) && !manifest.object().path("spec").path("suspend").asBoolean(false)) {
-                ObjectNode job = send("POST", ApiPath.of(Resources.JOBS).in(key.namespace()), Trials.jobOf(stored),
-                        false);
-                cluster.expect(Resources.JOBS, job);
-                add(Resources.JOBS, null, job);
-            }
-            return result(live == null ? ObjectChange.Result.CREATED : ObjectChange.Result.CHANGED, "");
-        }
-
-        private void add(GroupVersionResource written, @Nullable ObjectNode live, ObjectNode stored) {
-            JsonNode spec = stored.path("spec");
-            applied.add(new Simulator.Applied(manifest.toString(), Key.of(stored), written,
-                    PodReader.strings(stored.path("metadata").path("labels")), true, live == null,
-                    live != null && !live.path("spec").path("replicas").equals(spec.path("replicas")),
-                    live != null && Trials.needsSurge(spec)
-                            && !live.path("spec").path("template").equals(spec.path("template"))));
-        }
     }
 
     private ObjectNode send(String method, ApiPath path, ObjectNode object, boolean dryRun) {
         Map<String, String> query = new TreeMap<>(
-                Map.of("fieldManager", "kubectl-client-side-apply", "fieldValidation", "Strict"));
+                Map.of("fieldManager", "kubectl-client-side-apply", "fieldValidation", strict ? "Strict" : "Ignore"));
         if (dryRun) {
             query.put("dryRun", "All");
         }

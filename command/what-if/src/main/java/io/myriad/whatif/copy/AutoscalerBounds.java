@@ -40,7 +40,7 @@ record AutoscalerBounds(ApiClient client, WatchedCluster cluster) {
                     && (changed.contains(target) || changed.contains(Key.of(autoscaler))) ? discovery.find(kind) : null;
             if (resource != null && scale(ApiPath.of(resource.name()).in(target.namespace()).named(target.name()), spec)
                     && !changed.contains(target)) {
-                further.add(new Simulator.Applied(target.toString(), target, resource.name(), Map.of(), true, false,
+                further.add(new Simulator.Applied(target.toString(), target, resource.name(), Map.of(), false, false,
                         true, false));
             }
         }

@@ -8,6 +8,7 @@ import java.util.Map;
 
 import io.myriad.allinone.EmbeddedControlPlane;
 import io.myriad.analysis.FailureEvent;
+import io.myriad.apiserver.Sandbox;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.certificates.KeyPairs;
 import io.myriad.control.component.ReplicatedComponent;
@@ -29,7 +30,7 @@ import io.myriad.scheduler.SchedulingQueueEndpoint;
 import io.myriad.scheduler.queue.QueueSnapshot;
 import io.myriad.terminal.UserError;
 
-/** The services of a copy, in this process: without delays or timed evictions, and with few heartbeats. */
+/** The services of a copy, in this process: without delays or timed evictions, and with few heartbeats and no calls to other servers. */
 final class CopyServices implements AutoCloseable {
     /** What the programs of a new pod would do is unknown, so only its placement and its references are checked. */
     private static final String BEHAVIOR = """
@@ -59,7 +60,7 @@ final class CopyServices implements AutoCloseable {
             }
         }
         this.cluster = configured;
-        this.controlPlane = new EmbeddedControlPlane(List.of(admission));
+        this.controlPlane = new EmbeddedControlPlane(List.of(admission, new Shortcuts(), new Sandbox()));
     }
 
     /** Starts the services on a store with these objects and nothing else. */

@@ -1,5 +1,6 @@
 package io.myriad.whatif.copy;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,8 +30,10 @@ import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Lists;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
+import io.myriad.files.FileErrors;
 import io.myriad.scheduler.model.PodReader;
-import io.myriad.whatif.change.Settling;
+import io.myriad.terminal.UserError;
+import io.myriad.throwaway.Manifest;
 import io.myriad.whatif.change.Simulator;
 import io.myriad.whatif.manifest.Breakage;
 import io.myriad.whatif.manifest.DataReference;
@@ -41,72 +44,89 @@ import io.myriad.whatif.manifest.Routes;
 import io.myriad.whatif.manifest.Trials;
 import io.myriad.whatif.source.Endpoints;
 import io.myriad.whatif.source.PodSpecs;
-import io.myriad.whatif.source.Source;
 import io.myriad.whatif.source.StandIn;
 
 /** Applies the manifests of a change to a copy, and compares what works before and after. */
 final class ManifestChange {
     /** The kinds that decide whether the pods of their namespace are admitted and start. */
     private static final Set<String> POD_CONDITIONS = Set.of("ResourceQuota", "LimitRange", "ConfigMap", "Secret");
+    /** The further kinds whose deletion keeps pods from being created. */
+    private static final Set<String> POD_NEEDS = Set.of("ServiceAccount", "PriorityClass", "RuntimeClass");
     private static final List<GroupVersionResource> TEMPLATES = List.of(Resources.DEPLOYMENTS, Resources.STATEFUL_SETS,
             Resources.DAEMON_SETS, Resources.JOBS, Resources.CRON_JOBS, Resources.REPLICATION_CONTROLLERS);
 
     private final ApiClient client;
-    private final Manifests manifests;
-    private final Originals originals;
+    private final Workspace copy;
+    private final Change change;
     private final References references;
     private final DryRuns dryRuns;
-    private final Applier applier;
+    private final Ledger ledger;
     private final Set<String> namespaces = new TreeSet<>();
     /** The namespaces in which other pods than before may be admitted; an empty name stands for all. */
     private final Set<String> restricted = new HashSet<>();
     private List<Breakage> before = List.of();
 
-    ManifestChange(ApiClient client, Manifests manifests, Originals originals, DryRuns dryRuns, Source source) {
-        this.client = client;
-        this.manifests = manifests;
-        this.originals = originals;
-        this.references = dryRuns.references();
+    ManifestChange(Workspace copy, Change change, DryRuns dryRuns) {
+        this.client = copy.client();
+        this.copy = copy;
+        this.change = change;
+        this.references = copy.references();
         this.dryRuns = dryRuns;
-        this.applier = new Applier(client, source, originals, references, dryRuns.cluster());
-        for (Manifests.Manifest manifest : manifests.all()) {
-            String kind = manifest.kind().kind();
-            namespaces.add(Originals.namespace(manifest.object()));
-            if (POD_CONDITIONS.contains(kind)) {
-                restricted.add(Originals.namespace(manifest.object()));
-            } else if (kind.equals("Namespace") || kind.contains("AdmissionPolicy")) {
-                restricted.add(kind.equals("Namespace") ? manifest.name() : "");
-            }
+        this.ledger = new Ledger(client, dryRuns.cluster(), references);
+        change.manifests().forEach(manifest -> concern(manifest, false));
+        change.removed().forEach(manifest -> concern(manifest, true));
+    }
+
+    private void concern(Manifest manifest, boolean removed) {
+        String kind = manifest.kind();
+        namespaces.add(Originals.namespace(manifest.object()));
+        if (kind.equals("Namespace")) {
+            restricted.add(manifest.name());
+        } else if (POD_CONDITIONS.contains(kind) || kind.contains("AdmissionPolicy") || (removed && POD_NEEDS.contains(kind))) {
+            restricted.add(kind.contains("AdmissionPolicy") || kind.endsWith("Class") ? "" : Originals.namespace(manifest.object()));
         }
     }
 
-    /** Returns the objects that have changed. */
-    List<Simulator.Applied> apply(Settling settling) throws InterruptedException {
-        if (manifests.all().isEmpty()) {
+    /**
+     * Returns the objects that have changed.
+     *
+     * @param disturbed whether the copy may have changed since it has last settled
+     */
+    List<Simulator.Applied> apply(boolean disturbed) throws InterruptedException {
+        if (change.equals(Change.NONE)) {
             return List.of();
         }
-        before = breakages(settling.settle());
-        references.begin(manifests.all().stream().flatMap(manifest -> originals.of(manifest.object()).stream())
+        before = breakages(disturbed ? copy.settling().settle() : copy.snapshots().get());
+        references.begin(change.manifests().stream().flatMap(manifest -> change.originals().of(manifest.object()).stream())
                 .flatMap(original -> DataReference.allOf(Originals.namespace(original), original).stream()).toList());
-        return applier.apply(manifests, settling);
+        try {
+            change.deployer().deploy(copy, ledger);
+        } catch (IOException e) {
+            throw new UserError(FileErrors.describe(e), e);
+        }
+        List<Simulator.Applied> applied = ledger.applied();
+        return applied.isEmpty()
+                ? applied
+                : Stream.concat(applied.stream(), new AutoscalerBounds(client, dryRuns.cluster()).enforce(applied).stream()).toList();
     }
 
     /** @param settled the state after the manifests have taken effect; null if the copy has not settled */
     Review review(@Nullable ClusterSnapshot settled) throws InterruptedException {
-        if (manifests.all().isEmpty()) {
+        if (change.equals(Change.NONE)) {
             return Review.NONE;
         }
-        return new Review(applier.changes(), settled == null ? List.of() : caused(settled), references.unchecked(false),
-                references.unchecked(true), applier.cautions(),
-                manifests.all().stream().anyMatch(manifest -> Schema.builtin().kind(manifest.kind()) == null));
+        List<Breakage> after = settled == null ? List.of() : ofRunningWorkloads(settled);
+        List<Breakage> caused = Breakage.added(before, after);
+        return new Review(ledger.changes(), caused, Breakage.added(caused, after), references.unchecked(false),
+                references.unchecked(true), ledger.cautions(),
+                change.manifests().stream().anyMatch(manifest -> Schema.builtin().kind(manifest.type()) == null));
     }
 
     /** Leaves out the workloads whose pods fail already, since those are reported with their cause. */
-    private List<Breakage> caused(ClusterSnapshot settled) throws InterruptedException {
+    private List<Breakage> ofRunningWorkloads(ClusterSnapshot settled) throws InterruptedException {
         Set<Workload> failing = PendingGroup.of(settled).stream().map(group -> Trials.origin(group.workload()))
                 .collect(Collectors.toSet());
-        return Breakage.added(before, breakages(settled)).stream().filter(one -> !failing.contains(one.object()))
-                .toList();
+        return breakages(settled).stream().filter(one -> !failing.contains(one.object())).toList();
     }
 
     private List<Breakage> breakages(ClusterSnapshot state) throws InterruptedException {

@@ -37,7 +37,6 @@ import io.myriad.whatif.change.Outage;
 import io.myriad.whatif.change.Plan;
 import io.myriad.whatif.change.Settling;
 import io.myriad.whatif.change.Simulator;
-import io.myriad.whatif.manifest.Originals;
 import io.myriad.whatif.manifest.References;
 import io.myriad.whatif.manifest.Review;
 import io.myriad.whatif.node.NodeModel;
@@ -52,7 +51,7 @@ public final class RunningCopy implements Simulator, AutoCloseable {
     private final Source source;
     private final Predicate<ObjectKey> liftable;
     private final Set<ObjectKey> lifted = new HashSet<>();
-    private final ManifestChange manifests;
+    private final LiveObjects objects;
     private final DryRuns dryRuns;
     private final CopyServices services;
     private final PodAdmission admission;
@@ -61,17 +60,19 @@ public final class RunningCopy implements Simulator, AutoCloseable {
     private final StandIns standIns;
     private final Disruptions disruptions;
     private final Settling settling;
+    private ManifestChange manifests;
     /** The nodes of the last {@link #add}, until they are uncordoned. */
     private Set<String> starting = Set.of();
 
     /**
      * Starts a copy in the state in which a plan begins.
      *
+     * @param deploys whether manifests will be deployed to it
      * @param liftable the budgets that the user expects their operators to lift
      * @param schedulers the scheduler names that the copy serves
      * @param limit how long it may take to settle after each step
      */
-    public RunningCopy(Cluster cluster, Plan plan, Manifests manifests, Originals originals,
+    public RunningCopy(Cluster cluster, Plan plan, boolean deploys,
             Predicate<ObjectKey> liftable, List<String> schedulers, Duration limit)
             throws IOException, InterruptedException {
         this.source = plan.source();
@@ -79,15 +80,30 @@ public final class RunningCopy implements Simulator, AutoCloseable {
         References references = new References(source);
         InstantSource clock = InstantSource.system();
         this.admission = new PodAdmission(source, references, plan.initialOutage(), schedulers);
-        this.services = new CopyServices(cluster, admission, NeededControllers.of(plan, !manifests.all().isEmpty()));
+        this.services = new CopyServices(cluster, admission, NeededControllers.of(plan, deploys));
         services.start(InitialObjects.of(source, plan.initialOutage(), clock.instant()));
         this.client = AdminClients.of(cluster);
         this.watched = new WatchedCluster(client, source.poolLabels());
         this.standIns = new StandIns(source, client, watched);
         this.disruptions = new Disruptions(client, watched, clock);
         this.dryRuns = new DryRuns(client, watched, references);
-        this.manifests = new ManifestChange(client, manifests, originals, dryRuns, source);
+        this.objects = new LiveObjects(client);
         this.settling = new Settling(new Probe(), Set.copyOf(schedulers), limit);
+        this.manifests = new ManifestChange(workspace(source), Change.NONE, dryRuns);
+    }
+
+    /**
+     * Returns the parts that a deployment needs.
+     *
+     * @param state the source, with what earlier deployments have added
+     */
+    public Workspace workspace(Source state) {
+        return new Workspace(client, state, objects, dryRuns.references(), settling, this::snapshot);
+    }
+
+    /** Sets the change that {@link #apply} deploys. */
+    public void stage(Workspace workspace, Change change) {
+        manifests = new ManifestChange(workspace, change, dryRuns);
     }
 
     @Override
@@ -169,8 +185,8 @@ public final class RunningCopy implements Simulator, AutoCloseable {
     }
 
     @Override
-    public List<Applied> apply() throws InterruptedException {
-        return manifests.apply(settling);
+    public List<Applied> apply(boolean disturbed) throws InterruptedException {
+        return manifests.apply(disturbed);
     }
 
     @Override

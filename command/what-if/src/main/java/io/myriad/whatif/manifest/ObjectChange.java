@@ -22,7 +22,8 @@ public record ObjectChange(Workload object, String place, Result result, String 
         NOT_APPLIED,
         CREATED,
         CHANGED,
-        /** It is a hook that a deployment does not run. */
+        DELETED,
+        /** It is a hook that this deployment does not run, or a definition that Helm does not upgrade. */
         SKIPPED,
         UNCHANGED;
 

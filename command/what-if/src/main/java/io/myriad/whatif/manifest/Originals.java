@@ -11,6 +11,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
+import io.myriad.api.patch.ClientSideApply;
 import io.myriad.importer.copy.Key;
 
 /** Keeps the objects that manifests replace, as the source has them before the import adapts them. */
@@ -20,6 +21,22 @@ public final class Originals {
 
     public Originals(List<ObjectNode> manifests) {
         manifests.forEach(manifest -> byName.put(withoutNamespace(manifest), new ArrayList<>(1)));
+    }
+
+    /** Returns the originals after these manifests have been applied. */
+    public synchronized Originals after(List<ObjectNode> applied) {
+        Originals next = new Originals(List.of());
+        byName.forEach((key, candidates) -> next.byName.put(key, new ArrayList<>(candidates)));
+        for (ObjectNode manifest : applied) {
+            List<ObjectNode> candidates = next.byName.computeIfAbsent(withoutNamespace(manifest), _ -> new ArrayList<>(1));
+            candidates.removeIf(candidate -> replaces(manifest, candidate));
+            ObjectNode original = manifest.deepCopy();
+            if (original.path("metadata").path("annotations") instanceof ObjectNode annotations) {
+                annotations.remove(ClientSideApply.ANNOTATION);
+            }
+            candidates.add(original);
+        }
+        return next;
     }
 
     private static Key withoutNamespace(JsonNode object) {
@@ -46,10 +63,14 @@ public final class Originals {
     /** Returns the object that a manifest replaces; of duplicates, the one that the import takes. */
     public synchronized Optional<ObjectNode> of(ObjectNode manifest) {
         return byName.getOrDefault(withoutNamespace(manifest), List.of()).stream()
-                .filter(candidate -> group(candidate).equals(group(manifest))
-                        && (namespace(candidate).equals(namespace(manifest)) || isStoredWithoutNamespace(candidate)))
+                .filter(candidate -> replaces(manifest, candidate))
                 .max(Comparator
                         .comparingLong(candidate -> candidate.path("metadata").path("resourceVersion").asLong(0)));
+    }
+
+    private static boolean replaces(JsonNode manifest, JsonNode candidate) {
+        return group(candidate).equals(group(manifest))
+                && (namespace(candidate).equals(namespace(manifest)) || isStoredWithoutNamespace(candidate));
     }
 
     private static String group(JsonNode object) {

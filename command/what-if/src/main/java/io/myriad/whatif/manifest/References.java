@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,7 +19,8 @@ import io.myriad.whatif.source.Source;
  * the real cluster without the copy knowing their keys. Thread-safe.
  */
 public final class References {
-    private static final String ROOT_CA = "kube-root-ca.crt";
+    /** The ConfigMap that a controller publishes in every namespace. */
+    public static final String ROOT_CA = "kube-root-ca.crt";
 
     private final Source source;
     /** Whether the source has all ConfigMaps of a real cluster. */
@@ -33,7 +35,12 @@ public final class References {
         this.allConfigMaps = source.hasAll(DataReference.CONFIG_MAP);
     }
 
-    /** Records an object that the copy has stored. */
+    /** Records that a change deletes an object. */
+    public void deleted(Key key) {
+        applied.put(key, true);
+    }
+
+    /** Records an object that the copy has stored, or that is about to be deployed. */
     public void applied(ObjectNode object) {
         Key key = Key.of(object);
         if (key.kind().equals(DataReference.CONFIG_MAP) || key.kind().equals(DataReference.SECRET)) {
@@ -43,7 +50,7 @@ public final class References {
 
     /** An object without any key is usually filled by a controller. */
     private static boolean hasContent(ObjectView object) {
-        return !object.at("data").isEmpty() || !object.at("binaryData").isEmpty();
+        return Stream.of("data", "binaryData", "stringData").anyMatch(field -> !object.at(field).isEmpty());
     }
 
     /** Whether the copy has the object with its real keys, or it is certain that the object does not exist. */

@@ -8,6 +8,9 @@ import io.myriad.api.Status;
 
 /** Explains why the API server has refused a manifest. */
 public final class Refusals {
+    /** The advice that follows the name of an immutable field. */
+    public static final String KEEP_OR_RECREATE = "keep the old value, or delete the object and create it again";
+
     /** The status codes that concern the object, rather than the state of the server. */
     private static final Set<Integer> CODES = Set.of(400, 403, 404, 409, 413, 422);
     /** A longer message of a field quotes a whole structure. */
@@ -49,7 +52,6 @@ public final class Refusals {
                 .filter(path -> !message.contains("'" + path.replaceFirst("^spec\\.(\\w+).*", "$1") + "'"))
                 .limit(FIELDS_MAX).toList();
         return (changed.isEmpty() ? cause.field() : String.join(", ", changed))
-                + " cannot be changed; keep the old value,"
-                + " or delete the object and create it again";
+                + " cannot be changed; " + KEEP_OR_RECREATE;
     }
 }

@@ -14,12 +14,13 @@ import io.myriad.api.schema.Schema;
 import io.myriad.api.value.JsonValues;
 import io.myriad.importer.copy.Key;
 import io.myriad.importer.copy.RemoteServers;
-import io.myriad.whatif.source.Source;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** A manifest, and the object that it replaces as the source has it. */
 public final class Revision {
+    private static final List<String> VERSION_LABELS = List.of("helm.sh/chart", "chart", "app.kubernetes.io/version");
+
     private final ObjectNode manifest;
     /** Empty if the source has no such object. */
     private final ObjectNode original;
@@ -95,7 +96,14 @@ public final class Revision {
                 removing ? lastApplied.manifest().toString() : "{}");
         ObjectNode aligned = manifest.deepCopy();
         align(aligned, original, live);
+        if (hasConversionWebhook(original) && !hasConversionWebhook(live)) {
+            RemoteServers.removeConversionWebhook(aligned);
+        }
         return merge(annotated, aligned);
+    }
+
+    private static boolean hasConversionWebhook(JsonNode definition) {
+        return definition.path("spec").path("conversion").has("webhook");
     }
 
     /** Replaces the values that are unchanged by those of the copy. */
@@ -114,11 +122,6 @@ public final class Revision {
     }
 
     private static ObjectNode merge(@Nullable ObjectNode live, ObjectNode wanted) {
-        RemoteServers.removeConversionWebhook(wanted);
-        if (Source.isController(Key.of(wanted).kind()) && wanted.path("spec") instanceof ObjectNode spec
-                && spec.path("minReadySeconds").asInt(0) > 0) {
-            spec.remove("minReadySeconds"); // Rollouts would wait between their steps.
-        }
         ObjectNode merged = ClientSideApply.apply(live, wanted, Schema.builtin().kind(Key.kindOf(wanted)));
         // Only kubectl needs the annotation, and a large object would exceed the limit on annotations with it.
         merged.withObjectProperty("metadata").withObjectProperty("annotations").remove(ClientSideApply.ANNOTATION);
@@ -130,6 +133,19 @@ public final class Revision {
         return Stream.concat(Fields.missing(manifest, original.isEmpty() ? live : original).stream(),
                 lastApplied.known() ? Fields.missing(lastApplied.manifest(), manifest).stream() : Stream.empty())
                 .distinct().toList();
+    }
+
+    /** Whether two states of an object differ in more than the labels that name the version of its chart. */
+    public static boolean differ(ObjectNode before, ObjectNode after) {
+        ObjectNode one = withoutVersion(before);
+        ObjectNode other = withoutVersion(after);
+        return !lost(one, other).isEmpty() || !lost(other, one).isEmpty();
+    }
+
+    private static ObjectNode withoutVersion(ObjectNode object) {
+        ObjectNode copy = object.deepCopy();
+        copy.withObjectProperty("metadata").withObjectProperty("labels").remove(VERSION_LABELS);
+        return copy;
     }
 
     /** Returns the paths of the fields that one state of an object has, and another lacks or has with other values. */

@@ -28,7 +28,7 @@ import io.myriad.whatif.source.ServiceInfo;
 public record Routes(List<ObjectNode> services, List<ObjectNode> ingresses, Endpoints endpoints,
         Supplier<List<Map<String, String>>> candidates, Function<PodInfo, JsonNode> specs) {
     /** The port name with which the AWS Load Balancer Controller takes a backend from an annotation. */
-    private static final String PSEUDO_PORT = "use-annotation";
+    public static final String PSEUDO_PORT = "use-annotation";
 
     public List<Breakage> breakages() {
         Map<String, ObjectNode> byName = services.stream()

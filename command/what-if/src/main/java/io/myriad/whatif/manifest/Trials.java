@@ -28,8 +28,13 @@ public final class Trials {
         ObjectNode job = cronJob.path("spec").path("jobTemplate").deepCopy().asObject().put("apiVersion", "batch/v1")
                 .put("kind", "Job");
         job.withObjectProperty("metadata").retain("labels", "annotations").put("name",
-                Key.of(cronJob).name() + JOB_SUFFIX);
+                jobName(Key.of(cronJob).name()));
         return completingAtOnce(job);
+    }
+
+    /** Returns the name of the Job that is tried for a CronJob. */
+    public static String jobName(String cronJob) {
+        return cronJob + JOB_SUFFIX;
     }
 
     /** Returns the CronJob of which {@link #jobOf} would make this Job; any other workload as it is. */

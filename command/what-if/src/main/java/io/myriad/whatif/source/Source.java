@@ -2,6 +2,8 @@ package io.myriad.whatif.source;
 
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.analysis.ClusterSnapshot;
@@ -22,12 +25,14 @@ import io.myriad.analysis.Views;
 import io.myriad.analysis.Workload;
 import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.codec.ObjectView;
+import io.myriad.api.schema.Schema;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.importer.copy.CopiedObjects;
 import io.myriad.importer.copy.Copy;
 import io.myriad.importer.copy.Gaps;
 import io.myriad.importer.copy.Key;
+import io.myriad.importer.copy.RemoteServers;
 import io.myriad.importer.launch.ImportReport;
 import io.myriad.model.simulation.Imported;
 import io.myriad.model.simulation.NodeOutage;
@@ -39,6 +44,10 @@ public final class Source {
             .thenComparingLong(pod -> pod.requests().amount("memory"));
     private static final List<String> CONTROLLERS = List.of(Key.DEPLOYMENT, Key.REPLICA_SET, Key.STATEFUL_SET,
             Key.DAEMON_SET, Key.JOB, "ReplicationController");
+
+    /** The kinds that a verdict looks up in the source. The state of workloads comes from the running copy. */
+    private static final Set<String> INCLUDED = Set.of("Namespace", "Service", "ConfigMap", "Secret", "ServiceAccount",
+            "PersistentVolumeClaim", "PriorityClass", "RuntimeClass");
 
     private final Copy copy;
     private final List<String> poolLabels;
@@ -76,6 +85,27 @@ public final class Source {
         this.webhooks = copy.registrations().stream().flatMap(Webhook::allOf).toList();
         this.services = objects("Service").map(ServiceInfo::of)
                 .collect(Collectors.toUnmodifiableMap(ServiceInfo::key, service -> service));
+    }
+
+    /** Whether {@link #including} takes an object. */
+    public static boolean isIncluded(JsonNode object) {
+        return RemoteServers.isRegistration(object)
+                || (INCLUDED.contains(Key.of(object).shortKind()) && Schema.builtin().kind(Key.kindOf(object)) != null);
+    }
+
+    /** Returns this cluster with further objects, as the API server has stored them. */
+    public Source including(List<ObjectNode> stored) {
+        CopiedObjects objects = fork();
+        Map<Key, ObjectNode> registrations = new LinkedHashMap<>();
+        Stream.concat(copy.registrations().stream(), stored.stream().filter(RemoteServers::isRegistration))
+                .forEach(object -> registrations.put(Key.of(object), object));
+        Set<Key> assumed = new HashSet<>(copy.assumed());
+        stored.stream().filter(object -> !RemoteServers.isRegistration(object)).forEach(object -> {
+            objects.put(object.deepCopy());
+            assumed.remove(Key.of(object));
+        });
+        return new Source(new Copy(objects, copy.report(), copy.gaps(), List.copyOf(registrations.values()), assumed),
+                poolLabels);
     }
 
     /** A scheduled pod without a complete status becomes ready in the copy. */
@@ -200,6 +230,17 @@ public final class Source {
         Gaps gaps = gaps();
         return !gaps.isModel() && gaps.wasRead(kind) && gaps.limitedTo().isEmpty()
                 && gaps.all().stream().noneMatch(gap -> gap.kind().equals(kind));
+    }
+
+    /** Whether the real cluster certainly lacks the kinds of an API group that the copy lacks. */
+    public boolean knowsKindsOf(String group) {
+        return !group.contains(".") || Schema.builtin().groups().stream().anyMatch(one -> one.name().equals(group))
+                || (hasAll(Key.DEFINITION) && apiServices().keySet().stream().noneMatch(name -> name.endsWith("." + group)));
+    }
+
+    /** Whether the source itself has an object, rather than a placeholder. */
+    public boolean has(Key key) {
+        return copy.objects().has(key) && !isAssumed(key);
     }
 
     /** Returns the workloads that are only manifests: they want pods, have none, and have never had a status. */

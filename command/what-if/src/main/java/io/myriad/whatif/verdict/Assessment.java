@@ -16,6 +16,7 @@ import io.myriad.whatif.change.Outcome;
 import io.myriad.whatif.change.Targets;
 import io.myriad.whatif.change.Upgrade;
 import io.myriad.whatif.manifest.Breakage;
+import io.myriad.whatif.manifest.ObjectChange;
 import io.myriad.whatif.manifest.Trials;
 import io.myriad.whatif.source.Source;
 
@@ -47,7 +48,10 @@ public record Assessment(Policy policy, Set<String> schedulers) {
             List<Findings.Rank> ranking) {
         Source source = outcome.plan().source();
         Impact impact = new Impact(outcome.before(), outcome.after());
-        List<Impact.Loss> losses = impact.losses();
+        Set<Workload> deleted = outcome.review().with(ObjectChange.Result.DELETED).map(ObjectChange::object)
+                .collect(Collectors.toSet());
+        List<Impact.Loss> losses = impact.losses().stream()
+                .filter(loss -> !deleted.contains(Trials.origin(loss.workload())) && !deleted.contains(loss.workload())).toList();
         List<Impact.Pods> unready = impact.unready(change.rolledOut());
         List<PendingGroup> pending = PendingGroup.of(outcome.after());
         List<Backends.Unserved> unserved = Backends.unserved(outcome);
@@ -78,7 +82,7 @@ public record Assessment(Policy policy, Set<String> schedulers) {
         List<Unknown> unknowns = policy.unknowns(doubts);
 
         Set<Workload> degraded = losses.stream().map(Impact.Loss::workload).collect(Collectors.toSet());
-        List<Workload> interrupted = own.interrupted().stream().filter(one -> !degraded.contains(one)).sorted()
+        List<Workload> interrupted = own.interrupted().stream().filter(one -> !degraded.contains(one) && !deleted.contains(one)).sorted()
                 .toList();
         Targets targets = outcome.plan().targets();
         return new Findings(Policy.verdict(decisive, unknowns), decisive,

@@ -63,7 +63,7 @@ public final class Backends {
     }
 
     /** Returns the Services whose workloads the change has scaled to zero. */
-    static Stream<ObjectKey> scaledToZero(Outcome outcome) {
+    public static Stream<ObjectKey> scaledToZero(Outcome outcome) {
         if (outcome.applied().stream().noneMatch(Simulator.Applied::resized)) {
             return Stream.empty();
         }

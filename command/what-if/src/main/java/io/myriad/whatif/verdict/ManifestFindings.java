@@ -21,12 +21,7 @@ record ManifestFindings(Source source, Review review) {
         return Stream.concat(
                 review.with(ObjectChange.Result.REFUSED)
                         .map(change -> new Problem(Problem.State.REFUSED, change.object(), false)),
-                review.breakages().stream().map(breakage -> new Problem(switch (breakage.kind()) {
-                    case SELECTS_NOTHING -> Problem.State.NO_ENDPOINTS;
-                    case NO_PORT -> Problem.State.NO_PORT;
-                    case NO_SERVICE, NO_SERVICE_PORT -> Problem.State.NO_ROUTE;
-                    case NOT_REPLACEABLE -> Problem.State.NOT_REPLACEABLE;
-                }, breakage.object(), false))).toList();
+                review.breakages().stream().map(breakage -> new Problem(Problem.State.of(breakage.kind()), breakage.object(), false))).toList();
     }
 
     /** Returns the file and line of each object that has a manifest. */

@@ -5,6 +5,7 @@ import java.util.Locale;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 import io.myriad.analysis.Workload;
+import io.myriad.whatif.manifest.Breakage;
 
 /**
  * An object that is in a bad state after the change.
@@ -37,6 +38,16 @@ public record Problem(State state, Workload object, boolean preexisting, String 
         NOT_REPLACEABLE,
         /** A budget keeps a drain from finishing. */
         BLOCKED;
+
+        /** Returns the state of an object with a breakage. */
+        public static State of(Breakage.Kind breakage) {
+            return switch (breakage) {
+                case SELECTS_NOTHING -> NO_ENDPOINTS;
+                case NO_PORT -> NO_PORT;
+                case NO_SERVICE, NO_SERVICE_PORT -> NO_ROUTE;
+                case NOT_REPLACEABLE -> NOT_REPLACEABLE;
+            };
+        }
 
         @JsonValue
         public String text() {

@@ -62,12 +62,13 @@ final class UnsimulatedBehavior {
     }
 
     private void ofAppliedObjects() {
-        add(Unknown.Kind.WEBHOOKS, "the copy calls no other servers, so these objects were not applied",
-                change.applied().stream().filter(object -> !object.stored()).map(Simulator.Applied::place));
+        Map<Boolean, List<String>> byBuiltin = change.applied().stream().filter(Simulator.Applied::unsimulated)
+                .collect(Collectors.partitioningBy(object -> Schema.builtin().resource(object.resource()) != null,
+                        Collectors.mapping(Simulator.Applied::place, Collectors.toList())));
+        add(Unknown.Kind.WEBHOOKS, "the copy never calls the servers that these objects register",
+                byBuiltin.getOrDefault(true, List.of()).stream());
         add(Unknown.Kind.CONTROLLERS, "the controllers of these applied objects do not run in the copy",
-                change.applied().stream()
-                        .filter(object -> object.stored() && Schema.builtin().resource(object.resource()) == null)
-                        .map(Simulator.Applied::place));
+                byBuiltin.getOrDefault(false, List.of()).stream());
     }
 
     private void ofWebhooks() {

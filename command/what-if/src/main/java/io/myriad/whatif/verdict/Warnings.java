@@ -88,7 +88,7 @@ final class Warnings {
     }
 
     private void ofManifests() {
-        outcome.review().cautions().forEach((text, objects) -> add(text, objects.stream()));
+        outcome.review().cautions().forEach((caution, objects) -> add(caution.text(), objects.stream()));
         add("these Services have no endpoints, since their workloads are scaled to zero",
                 Backends.scaledToZero(outcome));
         add("these were not read, and are assumed to exist because they were needed before the change",

@@ -1,16 +1,15 @@
-package io.myriad.whatif.copy;
+package io.myriad.throwaway;
 
-import java.util.ArrayList;
 import java.util.List;
 
 import io.myriad.terminal.UserError;
 import io.myriad.testing.FuzzTarget;
 
-final class ManifestsFuzzTest extends FuzzTarget {
+final class DocumentsFuzzTest extends FuzzTarget {
     @Override
     protected void accept(byte[] input) {
         try {
-            Manifests.read("a.yaml", text(input), new ArrayList<>());
+            Documents.parse("a.yaml", text(input));
         } catch (UserError e) {
             // the documented error
         }

@@ -1,26 +1,28 @@
-package io.myriad.whatif.copy;
+package io.myriad.throwaway;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.terminal.UserError;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-final class ManifestsTest {
+final class ManifestReaderTest {
     private static final String MAP = "{apiVersion: v1, kind: ConfigMap, metadata: {name: %s}}";
 
     private static List<String> read(String file, String text) {
-        List<Manifests.Manifest> all = new ArrayList<>();
-        Manifests.read(file, text, all);
-        return all.stream().map(Manifests.Manifest::toString).toList();
+        return Documents.parse(file, text).stream().map(Manifest::description).toList();
+    }
+
+    private static List<Manifest> read(Path path, Path scratch) throws Exception {
+        return new ManifestReader(Helm.offline(Map.of(), scratch), "default", KubernetesVersion.LATEST).read(List.of(path));
     }
 
     @Test
@@ -45,14 +47,20 @@ final class ManifestsTest {
     }
 
     @Test
-    void readsSubdirectoriesUnlessTheyNeedRendering(@TempDir Path directory) throws IOException {
+    void readsSubdirectoriesButNoHiddenOnes(@TempDir Path directory, @TempDir Path scratch) throws Exception {
         Files.writeString(Files.createDirectory(directory.resolve("web")).resolve("map.yaml"), MAP.formatted("one"));
         Files.writeString(Files.createDirectory(directory.resolve(".github")).resolve("ci.yaml"), "on: push");
-        assertThat(Manifests.read(List.of(directory)).all()).extracting(Manifests.Manifest::name)
-                .containsExactly("one");
+        Files.writeString(directory.resolve(".myriad-accept.yaml"), "findings: []");
 
-        Files.writeString(directory.resolve("web/kustomization.yaml"), "resources: [map.yaml]");
-        assertThatThrownBy(() -> Manifests.read(List.of(directory))).hasMessageContaining("kubectl kustomize");
+        assertThat(read(directory, scratch)).extracting(Manifest::name).containsExactly("one");
+        assertThatThrownBy(() -> read(scratch, scratch)).hasMessageContaining("has no objects");
+    }
+
+    @Test
+    void aLinkThatLeadsBackIsAnError(@TempDir Path directory, @TempDir Path scratch) throws Exception {
+        Files.createSymbolicLink(directory.resolve("loop"), directory);
+
+        assertThatThrownBy(() -> read(directory, scratch)).hasMessageContaining("remove the link");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.myriad.importer.source;
+package io.myriad.api.codec.document;
 
 import java.io.Reader;
 import java.util.regex.Pattern;

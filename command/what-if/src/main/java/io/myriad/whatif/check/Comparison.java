@@ -1,0 +1,54 @@
+package io.myriad.whatif.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import io.myriad.whatif.manifest.HelmResult;
+
+/**
+ * Weighs the findings of the new revision against those of the old one's installation.
+ *
+ * @param old the findings of that installation; empty if there is no old revision
+ * @param oldInstalled whether it has succeeded
+ * @param defaultNodes whether the user has not described the nodes
+ */
+public record Comparison(List<Finding> old, boolean oldInstalled, boolean defaultNodes) {
+    /** Returns the findings of an upgrade, or of an installation of the new revision. */
+    public List<Finding> of(Deployment deployment, boolean upgrade) {
+        Set<List<Object>> known = old.stream().map(Finding::identity).collect(Collectors.toSet());
+        Set<String> changed = deployment.changed();
+        List<Finding> findings = new ArrayList<>();
+        for (Finding finding : DeploymentFindings.of(deployment, defaultNodes)) {
+            boolean had = known.contains(finding.identity());
+            if (had && finding.severity() == Finding.Severity.PROBLEM) {
+                findings.add(asOld(finding));
+            } else if (!had || !oldInstalled || (upgrade && bearsOn(finding, changed))) {
+                findings.add(finding);
+            } else if (finding.code() == Code.TARGET) {
+                findings.add(asOld(finding));
+            }
+        }
+        HelmResult helm = deployment.helm();
+        if (helm.incomplete() || (!helm.succeeded()
+                && findings.stream().noneMatch(finding -> finding.severity() == Finding.Severity.PROBLEM))) {
+            findings.add(new Finding(Finding.Severity.UNKNOWN, Code.INCOMPLETE, "", deployment.input(),
+                    helm.failure().isEmpty() ? "Helm waits for a hook that does not start" : "Helm fails"));
+        }
+        return findings;
+    }
+
+    /**
+     * Whether an upgrade raises a finding that the old revision had too. The assessment reports only what bears on the
+     * change, except for the pods that still wait.
+     */
+    private static boolean bearsOn(Finding finding, Set<String> changed) {
+        return finding.code() != Code.TARGET || changed.contains(finding.object());
+    }
+
+    /** Returns a finding as a warning, since the old revision had it too. */
+    static Finding asOld(Finding finding) {
+        return finding.as(Finding.Severity.WARNING).explained(finding.cause() + " (as in the old revision)", finding.resolution());
+    }
+}

@@ -1,0 +1,57 @@
+package io.myriad.whatif.check;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+
+import io.myriad.terminal.Verdict;
+import io.myriad.whatif.manifest.ObjectChange;
+
+/**
+ * The result of {@code check manifests}. Its components are the fields of the JSON output.
+ *
+ * @param findings the heaviest first
+ * @param assumed the objects that are taken to exist elsewhere
+ */
+public record Report(Verdict verdict, List<Finding> findings, List<Run> runs, List<String> assumed, String notChecked) {
+    private static final String NOT_CHECKED = "images, the programs in them, and webhooks, none of which run";
+
+    /**
+     * One deployment of the new revision.
+     *
+     * @param name what was done, and with which file of values
+     * @param upgrade false for an installation
+     */
+    public record Run(String name, boolean upgrade, List<ObjectChange> changes, @JsonIgnore List<Finding> findings) {}
+
+    /** Merges the findings of all runs, and applies the acceptances. */
+    public static Report of(List<Run> runs, Collection<String> assumed, List<Acceptance> acceptances) {
+        Map<List<Object>, Finding> merged = new LinkedHashMap<>();
+        runs.forEach(run -> run.findings.forEach(finding -> merged.merge(finding.identity(), finding.in(List.of(run.name)),
+                (first, next) -> (next.severity().compareTo(first.severity()) < 0 ? next : first)
+                        .in(Stream.concat(first.runs().stream(), next.runs().stream()).distinct().toList()))));
+        List<Finding> findings = new ArrayList<>();
+        merged.values().forEach(finding -> findings.add(acceptances.stream().filter(one -> one.covers(finding)).findFirst()
+                .map(one -> finding.as(Finding.Severity.ACCEPTED).explained(finding.cause(), one.reason())).orElse(finding)));
+        boolean problems = has(findings, Finding.Severity.PROBLEM);
+        findings.removeIf(finding -> problems && finding.code() == Code.INCOMPLETE);
+        findings.sort(Comparator.comparing(Finding::severity).thenComparing(Finding::code).thenComparing(Finding::object));
+        return new Report(problems ? Verdict.PROBLEMS : has(findings, Finding.Severity.UNKNOWN) ? Verdict.INCONCLUSIVE : Verdict.SAFE,
+                findings, runs, assumed.stream().distinct().sorted().toList(), NOT_CHECKED);
+    }
+
+    private static boolean has(List<Finding> findings, Finding.Severity severity) {
+        return findings.stream().anyMatch(finding -> finding.severity() == severity);
+    }
+
+    /** Returns the number of findings of a severity. */
+    public long count(Finding.Severity severity) {
+        return findings.stream().filter(finding -> finding.severity() == severity).count();
+    }
+}

@@ -1,0 +1,20 @@
+package io.myriad.whatif.check.format;
+
+import io.myriad.terminal.Json;
+import io.myriad.whatif.check.Report;
+import io.myriad.whatif.launch.ManifestCheckRequest;
+
+/** Formats a report. */
+public final class Formats {
+    private Formats() {}
+
+    public static String of(Report report, ManifestCheckRequest.Format format) {
+        return switch (format) {
+            case TEXT -> PlainText.of(report);
+            case JSON -> Json.of(report) + "\n";
+            case JUNIT -> JunitXml.of(report);
+            case SARIF -> Sarif.of(report);
+            case MARKDOWN -> Markdown.of(report);
+        };
+    }
+}

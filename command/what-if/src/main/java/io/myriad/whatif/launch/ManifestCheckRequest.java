@@ -1,0 +1,43 @@
+package io.myriad.whatif.launch;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+import tools.jackson.databind.json.JsonMapper;
+
+import io.myriad.files.TextFile;
+import io.myriad.local.cluster.ClusterDirectory;
+
+/**
+ * The flags of {@code check manifests}, as a file in the directory of the throwaway cluster. A flag that was not given
+ * is empty.
+ *
+ * @param targets the arguments of an {@code ImportSource} for each {@code --cluster}
+ * @param accept the file of accepted findings
+ */
+public record ManifestCheckRequest(List<String> paths, String since, List<String> old, String release, String namespace,
+        List<String> values, List<String> set, List<List<String>> targets, String kubernetesVersion, String accept,
+        long waitMillis, Format format) {
+    /** The formats of the report. */
+    public enum Format {
+        TEXT, JSON, JUNIT, SARIF, MARKDOWN
+    }
+
+    /** Returns the request in a directory; empty if that has one of {@code what-if}. */
+    public static Optional<ManifestCheckRequest> read(ClusterDirectory cluster) throws IOException {
+        return Files.exists(file(cluster))
+                ? Optional.of(JsonMapper.shared().readValue(Files.readAllBytes(file(cluster)), ManifestCheckRequest.class))
+                : Optional.empty();
+    }
+
+    public void write(ClusterDirectory cluster) throws IOException {
+        TextFile.replace(file(cluster), JsonMapper.shared().writeValueAsString(this));
+    }
+
+    private static Path file(ClusterDirectory cluster) {
+        return cluster.root().resolve("manifest-check.json");
+    }
+}

@@ -1,0 +1,69 @@
+package io.myriad.throwaway;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import tools.jackson.databind.JsonNode;
+
+import io.myriad.api.codec.YamlReader;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * A chart with all its dependencies.
+ *
+ * @param path the directory or archive as the user has named it
+ * @param built the chart to give to Helm; a temporary copy if dependencies had to be built
+ */
+public record Chart(Path path, Path built, String name) {
+    static final String DESCRIPTION = "Chart.yaml";
+
+    /** Whether a path is the directory or the archive of a chart. */
+    public static boolean isOne(Path path) {
+        return Files.isDirectory(path)
+                ? Files.isRegularFile(path.resolve(DESCRIPTION))
+                : Files.isRegularFile(path) && path.toString().endsWith(".tgz");
+    }
+
+    /** Opens a chart. Its own directory is only read. */
+    public static Chart open(Path path, Helm helm) throws IOException, InterruptedException {
+        // Helm takes a relative path such as charts/shop for the chart of a repository if it does not exist.
+        Path real = path.toRealPath();
+        String description = helm.run(path + " is not a valid chart", List.of("show", "chart", real.toString()));
+        JsonNode fields = YamlReader.read(description.getBytes(UTF_8));
+        boolean depends = Files.isDirectory(real) && !fields.path("dependencies").isEmpty();
+        return new Chart(path, depends ? new ChartDependencies(helm).provide(real) : real, fields.path("name").asString(""));
+    }
+
+    /**
+     * Returns the objects of an installation without a cluster, and without its tests.
+     *
+     * @param flags further flags of {@code helm template}
+     */
+    public List<Manifest> render(Helm helm, String release, List<String> flags)
+            throws IOException, InterruptedException {
+        return parse(helm.run("Helm cannot render " + path, Stream.of(List.of("template", "--include-crds", "--skip-tests"), flags,
+                List.of("--", release, built.toString())).flatMap(List::stream).toList()));
+    }
+
+    /** Returns the objects that Helm has rendered from this chart, each with its template as its place. */
+    public List<Manifest> parse(String rendered) {
+        List<Manifest> manifests = new ArrayList<>();
+        Place place = Place.of(path.toString());
+        for (Manifest manifest : Documents.parse("the rendered chart " + path, rendered)) {
+            // Helm names a file of the directory crds only before its first document.
+            String template = manifest.place().template();
+            if (!template.isEmpty()) {
+                place = Files.isDirectory(path)
+                        ? Place.of(path.resolve(template.substring(template.indexOf('/') + 1)).normalize().toString())
+                        : new Place(path.toString(), 0, template);
+            }
+            manifests.add(new Manifest(place, manifest.object()));
+        }
+        return manifests;
+    }
+}

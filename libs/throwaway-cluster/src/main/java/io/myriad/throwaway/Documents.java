@@ -1,0 +1,106 @@
+package io.myriad.throwaway;
+
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import io.myriad.api.StatusException;
+import io.myriad.api.codec.DocumentVisitor;
+import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.document.JsonDocuments;
+import io.myriad.terminal.UserError;
+
+/** Parses the YAML or JSON documents of one text. */
+final class Documents implements DocumentVisitor {
+    private static final String HELM_SOURCE = "# Source: ";
+    private static final Pattern LINE = Pattern.compile("line (\\d+): ");
+
+    private final String file;
+    /** The template that Helm names before a rendered document, by the line from which on it applies. */
+    private final NavigableMap<Integer, String> templates = new TreeMap<>(Map.of(0, ""));
+    private final List<Map.Entry<Integer, JsonNode>> items = new ArrayList<>();
+    private final List<Manifest> manifests = new ArrayList<>();
+
+    private Documents(String file, String text) {
+        this.file = file;
+        int number = 0;
+        for (String line : text.lines().toList()) {
+            number++;
+            if (line.startsWith(HELM_SOURCE)) {
+                templates.put(number, line.substring(HELM_SOURCE.length()).strip());
+            } else if (line.startsWith("---")) {
+                templates.put(number, "");
+            }
+        }
+    }
+
+    /**
+     * Returns the objects of a text, and those of its lists.
+     *
+     * @throws UserError with the file and the line, if it has anything else
+     */
+    static List<Manifest> parse(String file, String joined) {
+        // Files that were joined keep their byte order marks.
+        String text = joined.replace("\n\uFEFF", "\n");
+        Documents documents = new Documents(file, text);
+        try {
+            if (JsonDocuments.isJson(text) && !text.contains("\n---")) {
+                JsonDocuments.read(new StringReader(text), documents);
+            } else {
+                YamlReader.stream(new StringReader(text), documents);
+            }
+        } catch (JacksonException e) {
+            throw new UserError(file + ":" + (e.getLocation() == null ? 1 : e.getLocation().getLineNr())
+                    + ": truncated or invalid JSON; correct " + file, e);
+        } catch (StatusException e) {
+            String message = e.status().message();
+            Matcher line = LINE.matcher(message);
+            throw new UserError(file + (line.find() ? ":" + line.group(1) + ": " + message.substring(line.end()) : ": " + message)
+                    + "; correct " + file, e);
+        }
+        return documents.manifests;
+    }
+
+    @Override
+    public void item(JsonNode item, int line) {
+        items.add(Map.entry(line, item));
+    }
+
+    @Override
+    public void document(JsonNode document, int line) {
+        items.forEach(item -> document.withArrayProperty("items").add(item.getValue()));
+        if (isList(document) && !items.isEmpty()) {
+            items.forEach(item -> add(item.getValue(), item.getKey()));
+        } else {
+            add(document, line);
+        }
+        items.clear();
+    }
+
+    private static boolean isList(JsonNode document) {
+        return document.has("items") && document.path("kind").stringValue("").endsWith("List");
+    }
+
+    private void add(JsonNode document, int line) {
+        Place place = new Place(file, line, Objects.requireNonNull(templates.floorEntry(line)).getValue());
+        if (isList(document)) {
+            document.path("items").forEach(item -> add(item, line));
+        } else if (document.path("apiVersion").isString() && document.path("kind").isString()
+                && document.path("metadata") instanceof ObjectNode metadata) {
+            metadata.remove(List.of("resourceVersion", "managedFields", "uid"));
+            manifests.add(new Manifest(place, document.asObject()));
+        } else {
+            throw new UserError(place + ": the document has no apiVersion, kind or metadata; correct " + file);
+        }
+    }
+}

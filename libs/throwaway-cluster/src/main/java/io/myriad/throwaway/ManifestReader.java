@@ -1,0 +1,114 @@
+package io.myriad.throwaway;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.myriad.api.version.KubernetesVersion;
+import io.myriad.files.TextFile;
+import io.myriad.terminal.UserError;
+
+/** Reads the manifests that a user names: files, directories, the standard input, kustomizations and charts. */
+public final class ManifestReader {
+    /** The path of the standard input. */
+    public static final String STANDARD_INPUT = "-";
+
+    private static final Pattern MANIFEST = Pattern.compile(".*\\.(ya?ml|jsonl?)");
+    /** Ends the walk through a cycle of links. */
+    private static final int DEPTH_MAX = 32;
+
+    private final Helm helm;
+    private final List<String> chartFlags;
+    /** The project that has defined each object. */
+    private final Map<List<String>, Path> projects = new HashMap<>();
+
+    /**
+     * Creates a reader whose charts get their default values, and a release that is named like the chart.
+     *
+     * @param namespace the namespace of releases
+     * @param version the version of Kubernetes for which charts are rendered
+     */
+    public ManifestReader(Helm helm, String namespace, KubernetesVersion version) {
+        this.helm = helm;
+        this.chartFlags = List.of("--namespace=" + namespace, "--kube-version=" + version.gitVersion());
+    }
+
+    /**
+     * Returns the objects in the order of their files.
+     *
+     * @throws UserError if a path has none, or is invalid
+     */
+    public List<Manifest> read(List<Path> paths) throws IOException, InterruptedException {
+        List<Manifest> all = new ArrayList<>();
+        for (Path path : paths) {
+            projects.clear();
+            List<Manifest> found = path.toString().equals(STANDARD_INPUT)
+                    ? Documents.parse("standard input", TextFile.read(Path.of("/dev/stdin")))
+                    : read(entryPoint(path), 0);
+            if (found.isEmpty()) {
+                throw new UserError(path + " has no objects; name YAML or JSON files, a kustomization or a chart");
+            }
+            all.addAll(found);
+        }
+        return all;
+    }
+
+    /** Returns the directory of a project that is named by its main file, or that Kubebuilder has generated. */
+    public static Path entryPoint(Path path) {
+        if (Files.isRegularFile(path) && (Kustomization.isFile(path) || path.endsWith(Chart.DESCRIPTION))) {
+            return Objects.requireNonNullElse(path.getParent(), Path.of("."));
+        }
+        return Kustomization.file(path).isEmpty() && Kustomization.file(path.resolve("default")).isPresent()
+                ? path.resolve("default")
+                : path;
+    }
+
+    private List<Manifest> read(Path path, int depth) throws IOException, InterruptedException {
+        if (Chart.isOne(path)) {
+            Chart chart = Chart.open(path, helm);
+            return ofProject(path, chart.render(helm, chart.name(), chartFlags));
+        }
+        if (!Files.isDirectory(path)) {
+            return Documents.parse(path.normalize().toString(), TextFile.read(path));
+        }
+        if (Kustomization.file(path).isPresent()) {
+            return ofProject(path, new Kustomization(path, helm.scratch()).build());
+        }
+        if (depth == DEPTH_MAX) {
+            throw new UserError(path + " is more than " + DEPTH_MAX + " directories deep; remove the link that leads back");
+        }
+        List<Manifest> all = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(path)) {
+            for (Path entry : entries.filter(ManifestReader::isInput).sorted().toList()) {
+                all.addAll(read(entry, depth + 1));
+            }
+        }
+        return all;
+    }
+
+    /** Hidden files and directories belong to tools, as workflows do. */
+    private static boolean isInput(Path entry) {
+        String name = String.valueOf(entry.getFileName());
+        return !name.startsWith(".") && (Files.isDirectory(entry) || MANIFEST.matcher(name).matches());
+    }
+
+    /** A base and its overlays are alternatives, so their objects must not be mixed. */
+    private List<Manifest> ofProject(Path project, List<Manifest> manifests) {
+        for (Manifest manifest : manifests) {
+            Path first = projects.putIfAbsent(
+                    List.of(manifest.type().group(), manifest.kind(), manifest.namespace(), manifest.name()), project);
+            if (first != null && !first.equals(project)) {
+                throw new UserError(first + " and " + project + " both define " + manifest.kind() + " " + manifest.name()
+                        + "; name one of them");
+            }
+        }
+        return manifests;
+    }
+}
