@@ -99,6 +99,8 @@ def path_of(resource: str, item: dict) -> str:
 
 
 class ControlPlane:
+    environment = ENVIRONMENT
+
     def __init__(self, directory: Path) -> None:
         self.directory = directory
         self.port = free_ports()
@@ -111,12 +113,15 @@ class ControlPlane:
     def start(self) -> None:
         (self.directory / "scheduler.json").write_text(json.dumps(SCHEDULER))
         self.run([ROOT / "tests/upstream/start.sh", self.directory, "kube-controller-manager", "kube-scheduler"],
-                 env=os.environ | ENVIRONMENT | {"PORT": str(self.port)})
-        self.spawn("kubelets", kubelet_command())
+                 env=os.environ | self.environment | {"PORT": str(self.port)})
+        self.start_kubelets()
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.load_verify_locations(self.directory / "ca.crt")
         context.load_cert_chain(self.directory / "admin.crt", self.directory / "admin.key")
         self.connection = http.client.HTTPSConnection("127.0.0.1", self.port, context=context, timeout=LIMIT_SECONDS)
+
+    def start_kubelets(self) -> None:
+        self.spawn("kubelets", kubelet_command())
 
     def stop(self) -> None:
         for child in self.children:

@@ -1,0 +1,2 @@
+# Given as values, this keeps a chart's ci/*-values.yaml from being tried.
+{}
