@@ -34,6 +34,9 @@ SCHEDULER = {
     "PRODUCTION INTERLEAVED 30,000": "30,000 such pods, whose applications take turns",
     "PRODUCTION DISTINCT 10,000": "10,000 pods, of which no two are equal",
 }
+LINTERS = ("kubeconform", "kubectl-validate")
+PAIRS = {"safe": "`safe`", "confirmed problems": "`problems`, and true", "false problems": "`problems`, but false",
+         "inconclusive": "`inconclusive`", "error": "none, because of an error"}
 NO_RUN = "There is no recorded run."
 
 
@@ -166,6 +169,31 @@ def store(attempts: list[Attempt]) -> list[str]:
         return lines
 
     return table(attempts, ("load", "quantity", "etcd", "Myriad", "ratio"), rows, "each member in its own process")
+
+
+def manifest_failures(attempts: list[Attempt]) -> list[str]:
+    """Shows the last attempt."""
+    def rows(_: Figures) -> list[str]:
+        failures = attempts[-1].outcome.figures
+        caught = {report: [one["outcome"] == "caught", *(linter in str(one["linters"]).split() for linter in LINTERS)]
+                  for report, one in failures.items()}
+        return [*(row(report, f"`{failures[report]['verdict']}`" if by[0] else "**missed**", *("caught" if one else "missed" for one in by[1:]))
+                  for report, by in caught.items()),
+                row(f"caught, of {len(caught)}", *(str(sum(by[column] for by in caught.values())) for column in range(1 + len(LINTERS))))]
+
+    return table(attempts, ("failure", "Myriad", *LINTERS), rows, "`tests/upstream/manifests failures`")
+
+
+def manifest_releases(attempts: list[Attempt]) -> list[str]:
+    def rows(_: Figures) -> list[str]:
+        return [row(title, number([attempt.outcome.figures.get(outcome, {"value": 0}) for attempt in attempts], "value"))
+                for outcome, title in PAIRS.items()]
+
+    return table(attempts, ("verdict", "pairs of releases"), rows, "`tests/upstream/manifests releases`")
+
+
+def manifest_times(attempts: list[Attempt]) -> list[str]:
+    return table(attempts, ("upgrade of", "median time"), load_rows(("manifests",), "value"), "`tests/benchmarks/manifests`")
 
 
 HEADLINES = {

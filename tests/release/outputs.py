@@ -1,4 +1,5 @@
 """Reads the outcome of each test suite from what it prints or writes."""
+import collections
 import dataclasses
 import json
 import re
@@ -99,3 +100,19 @@ def clusterloader(report: str) -> Outcome:
     result = json.loads(report) if report else {"figures": [], "failures": []}
     return Outcome(sum(figure["met"] for figure in result["figures"]), result["failures"],
                    {figure["name"]: rounded(figure, ("value", "unit", "limit")) for figure in result["figures"] if figure["value"] is not None})
+
+
+def manifest_failures(results: str) -> Outcome:
+    """Each goal counts as a test. Each failure is a figure, named after its public report."""
+    summary = json.loads(results) if results else {"goals": {}, "results": {}}
+    return dataclasses.replace(tally(summary["goals"].items()), figures={
+        result["report"] + (" (reconstructed)" if result["reconstructed"] else ""):
+            {"outcome": result["outcome"], "verdict": result["verdict"], "linters": " ".join(result["linters"])}
+        for result in summary["results"].values()})
+
+
+def manifest_releases(results: str) -> Outcome:
+    """Each goal counts as a test. The figures are the numbers of pairs by outcome."""
+    summary = json.loads(results) if results else {"goals": {}, "results": {}}
+    counts = collections.Counter(result["outcome"] for result in summary["results"].values())
+    return dataclasses.replace(tally(summary["goals"].items()), figures={outcome: {"value": count} for outcome, count in counts.items()})

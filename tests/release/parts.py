@@ -50,6 +50,7 @@ EXPORTED = Inputs(("all-in-one", "libs/local-cluster"), (*LAUNCHER, "command/cli
 STORE = Inputs(("store-service", "libs/local-cluster"), (*EXPORTED.paths, "all-in-one"))
 CONFORMANCE = COMMAND.plus(*upstream("conformance", "real_nodes.py"))
 COMPARER = EXPORTED.plus(*upstream("compare", "oracle", "accepted-differences.txt", "start.sh"))
+MANIFESTS = COMMAND.plus(*upstream("manifests", "manifest-cases", "manifests_cases.py", "manifests_linters.py", "what_if_control_plane.py"))
 HOST = upstream("host.sh", "start.sh", "registry.py", "csi-driver.go")
 # What Myriad's own tests use outside their modules, and what runs them.
 JUNIT = (*LAUNCHER, *HOST, "helm", "docker", "docker-compose.yml", ".dockerignore", "observability", "tests/benchmarks", ".ci/with-docker",
@@ -225,6 +226,18 @@ def store_benchmark(work: Workspace) -> Outcome:
     return read(work.run("tests/benchmarks/store", "--only", ",".join(STORE_LOADS), "--output", "json"), outputs.store_benchmark)
 
 
+def manifests(action: str, reader: Callable[[str], Outcome]) -> Callable[[Workspace], Outcome]:
+    def run(work: Workspace) -> Outcome:
+        finished = work.run("tests/upstream/manifests", action, "--jobs", "2", "--out", work.directory)
+        return outputs.confirmed(reader(work.text("results.json")), finished.exit_code)
+
+    return run
+
+
+def manifests_benchmark(work: Workspace) -> Outcome:
+    return read(work.run("tests/benchmarks/manifests", "--output", "json"), outputs.bench)
+
+
 SUITES = {
     "conformance-simulated": simulated_conformance("Kubernetes' conformance tests on simulated nodes"),
     **{f"conformance-{release.rpartition('.')[0]}": simulated_conformance(f"conformance tests of Kubernetes {release} on simulated nodes", release)
@@ -275,6 +288,13 @@ BENCHMARKS = {
     "bench-scheduler": Part("the scheduling algorithm alone", (),
                             Inputs(("scheduler-service",), ("scheduler-service/src/test/java/io/myriad/scheduler/core",)), scheduler_benchmark),
     "bench-store": Part("the store beside etcd", ("etcd", "benchmark"), STORE.plus("tests/benchmarks", "tests/fixtures"), store_benchmark),
+    "manifests-failures": Part("goals of `check manifests` for public failures, beside two linters",
+                               ("kubectl", "helm", "helm@4", "kubeconform", "kubectl-validate"), MANIFESTS,
+                               manifests("failures", outputs.manifest_failures)),
+    "manifests-releases": Part("goals of `check manifests` for consecutive public releases", ("kubectl", "helm"), MANIFESTS,
+                               manifests("releases", outputs.manifest_releases)),
+    "bench-manifests": Part("`check manifests` with 20 and 1,000 objects", ("kubectl", "helm"), COMMAND.plus("tests/benchmarks/manifests"),
+                            manifests_benchmark),
     "clusterloader": Part(f"ClusterLoader2's load test with {CLUSTERLOADER_NODES:,} nodes", ("kubectl",), COMMAND.plus(*upstream("clusterloader")),
                           clusterloader),
 }

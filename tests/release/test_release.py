@@ -1,5 +1,6 @@
 """Tests the record, the pages and dist/publish in scratch repositories, and the results in this checkout's manual."""
 import dataclasses
+import json
 import os
 import shutil
 import subprocess
@@ -7,6 +8,7 @@ import unittest
 import unittest.mock
 
 import figures
+import outputs
 import pages
 import poms
 import record
@@ -72,6 +74,24 @@ class ManualTest(unittest.TestCase):
         lines = figures.clusterloader(attempts(at("70", 2.5, "writes: objective missed"), at("35", 0.72)))
         self.assertEqual(lines[:3:2], ["| quantity | 70 pods per second | 35 pods per second | objective |", "| writes | 2.5 s | 0.72 s | 1 s |"])
         self.assertIn("**Attempt 1 failed:** writes: objective missed.", lines)
+
+    def test_missed_failures_and_false_alarms_are_shown_although_the_goals_are_met(self):
+        def summary(*results):
+            return json.dumps({"goals": {"at most 1 missed": True, "at most 0 error": True}, "results": dict(enumerate(results))})
+
+        failures = outputs.manifest_failures(summary(
+            {"report": "a/b#1", "reconstructed": False, "outcome": "caught", "verdict": "inconclusive", "linters": ["kubectl-validate"]},
+            {"report": "a/b#2", "reconstructed": True, "outcome": "missed", "verdict": "problems", "linters": []}))
+        self.assertEqual((failures.passed, failures.failed), (2, []))
+        self.assertEqual(figures.manifest_failures(attempts(failures))[2:5],
+                         ["| a/b#1 | `inconclusive` | missed | caught |", "| a/b#2 (reconstructed) | **missed** | missed | missed |",
+                          "| caught, of 2 | 1 | 0 | 1 |"])
+        runs = attempts(*(outputs.manifest_releases(summary({"outcome": "safe"}, {"outcome": one})) for one in ("false problems", "safe")))
+        self.assertEqual(figures.manifest_releases(runs)[2:5],
+                         ["| `safe` | 1 to 2 |", "| `problems`, and true | 0 |", "| `problems`, but false | 0 to 1 |"])
+
+    def test_a_missed_goal_of_the_manifests_fails(self):
+        self.assertEqual(outputs.manifest_releases('{"goals": {"at most 20 inconclusive": false}, "results": {}}').failed, ["at most 20 inconclusive"])
 
     def test_tests_that_passed_only_when_repeated_are_named(self):
         runs = attempts(Outcome(92, ["run_a", "run_b"]), Outcome(93, ["run_b"], repeated=["run_c"]))
