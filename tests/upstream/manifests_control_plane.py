@@ -112,8 +112,10 @@ class KwokControlPlane(ControlPlane):
                                 capture_output=True, text=True, timeout=LIMIT_SECONDS, check=False)
         unready = self.unready()
         events = self.get("/api/v1/events?fieldSelector=type=Warning") if unready else []
+        latest = {f"{event['involvedObject']['kind']} {event['involvedObject']['name']}": event["message"]
+                  for event in sorted(events, key=lambda event: int(event["metadata"]["resourceVersion"]))}
         return [*([f"refused: {result.stderr.strip()}"] if result.returncode else []), *unready, *self.services_without_pods(),
-                *sorted({f"event of {event['involvedObject']['kind']} {event['involvedObject']['name']}: {event['message']}" for event in events})]
+                *(f"last warning of {subject}: {message}" for subject, message in latest.items())]
 
 
 def compare(change: Change) -> bool:
