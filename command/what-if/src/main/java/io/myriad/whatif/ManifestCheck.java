@@ -78,11 +78,11 @@ final class ManifestCheck {
             progress.line(imported.text());
             progress.line(imported.sourceVersion().describeCopy(version));
         }
-        Site.Settings settings = new Site.Settings(cluster.with(version), target.source(), originals,
+        Site.Settings settings = new Site.Settings(cluster.with(version), target, originals,
                 new Site.Rendering(helm, rendering.release(), request.namespace(), version),
                 Place.of(request.paths().getFirst()), Duration.ofMillis(request.waitMillis()));
         for (Variant variant : variants) {
-            new Pair(variant, settings, target.defaultNodes(), revisions).check();
+            new Pair(variant, settings, revisions).check();
         }
         Report report = Report.of(runs, assumed, acceptances);
         return new WhatIfResponse(report.verdict().exitCode(), Formats.of(report, request.format()), "");
@@ -109,10 +109,10 @@ final class ManifestCheck {
         private final Revisions revisions;
         private final String suffix;
 
-        Pair(Variant variant, Site.Settings settings, boolean defaultNodes, Revisions revisions) {
+        Pair(Variant variant, Site.Settings settings, Revisions revisions) {
             this.variant = variant;
             this.settings = settings;
-            this.defaultNodes = defaultNodes;
+            this.defaultNodes = settings.target().defaultNodes();
             this.revisions = revisions;
             this.suffix = variant.values().isEmpty() ? "" : " with " + variant.values();
         }
@@ -120,6 +120,7 @@ final class ManifestCheck {
         void check() throws IOException, InterruptedException {
             Site site = progress.step("Starting a cluster", _ -> new Site(settings));
             try {
+                site.settle();
                 Content oldContent = variant.old();
                 Site.Rendered current = site.render(variant.current());
                 Site.Rendered old = oldContent == null ? null : site.render(oldContent);
@@ -127,14 +128,13 @@ final class ManifestCheck {
                 Set<Key> kept = Dependencies.keys(current.manifests());
                 List<Manifest> removed = previous.stream().filter(manifest -> !kept.contains(Key.of(manifest.object()))
                         && current.failure().isEmpty() && !manifest.name().isEmpty() && Charts.isDeletedWhenRemoved(manifest)).toList();
-                Dependencies dependencies = Dependencies.of(current.manifests(), previous, removed, request.namespace(), settings.target());
+                Dependencies dependencies = Dependencies.of(current.manifests(), previous, removed, request.namespace(), settings.target().source());
                 assumed.addAll(dependencies.assumptions());
                 Comparison comparison = new Comparison(List.of(), false, defaultNodes);
                 String obstacle = variant.obstacle();
-                site.settle();
                 if (old != null) {
                     Deployment installed = deploy("Installing " + revisions.oldName(), site, old,
-                            Dependencies.of(previous, previous, List.of(), request.namespace(), settings.target()), List.of(), current.manifests());
+                            Dependencies.of(previous, previous, List.of(), request.namespace(), settings.target().source()), List.of(), current.manifests());
                     List<Finding> findings = DeploymentFindings.of(installed, defaultNodes);
                     comparison = new Comparison(findings, installed.helm().succeeded(), defaultNodes);
                     if (installed.helm().succeeded()) {

@@ -36,6 +36,7 @@ import io.myriad.whatif.copy.Provisions;
 import io.myriad.whatif.copy.RunningCopy;
 import io.myriad.whatif.copy.Workspace;
 import io.myriad.whatif.input.Content;
+import io.myriad.whatif.input.Target;
 import io.myriad.whatif.manifest.Definitions;
 import io.myriad.whatif.manifest.HelmResult;
 import io.myriad.whatif.manifest.ObjectChange;
@@ -55,7 +56,7 @@ final class Site implements AutoCloseable {
      * @param input the place of findings that concern no single manifest
      * @param limit the time limit of each step
      */
-    record Settings(Cluster cluster, Source target, Originals originals, Rendering rendering,
+    record Settings(Cluster cluster, Target target, Originals originals, Rendering rendering,
             Place input, Duration limit) {}
 
     /** How charts are rendered. */
@@ -99,7 +100,7 @@ final class Site implements AutoCloseable {
     /** Starts the cluster. */
     Site(Settings settings) throws IOException, InterruptedException {
         this.settings = settings;
-        this.state = settings.target;
+        this.state = settings.target.source();
         this.originals = settings.originals;
         this.copy = new RunningCopy(settings.cluster, new Plan(state, Scenario.NONE), true, _ -> false, List.of(SCHEDULER),
                 settings.limit);
@@ -107,10 +108,15 @@ final class Site implements AutoCloseable {
                 settings.rendering.release, settings.rendering.namespace, settings.limit);
     }
 
-    /** Waits until the target's own objects have settled. */
+    /** Waits until the target's own objects have settled. Nodes alone can start while a revision is deployed. */
     void settle() throws InterruptedException {
+        if (!settings.target.hasObjects()) {
+            return;
+        }
         try {
             copy.settle();
+            copy.workspace(state).objects().awaitEstablished(
+                    state.objects(Key.DEFINITION).map(definition -> new Manifest("--cluster", definition.copy())).toList());
         } catch (Settling.TimeoutException e) {
             throw new UserError("before any deployment, " + e.getMessage() + "; raise --wait", e);
         }

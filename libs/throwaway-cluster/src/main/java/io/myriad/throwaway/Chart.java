@@ -54,7 +54,7 @@ public record Chart(Path path, Path built, String name) {
     public List<Manifest> parse(String rendered) {
         List<Manifest> manifests = new ArrayList<>();
         Place place = Place.of(path.toString());
-        for (Manifest manifest : Documents.parse("the rendered chart " + path, rendered)) {
+        for (Manifest manifest : Documents.parseRendered("the rendered chart " + path, rendered)) {
             // Helm names a file of the directory crds only before its first document.
             String template = manifest.place().template();
             if (!template.isEmpty()) {

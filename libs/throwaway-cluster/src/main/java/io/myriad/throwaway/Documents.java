@@ -26,12 +26,14 @@ final class Documents implements DocumentVisitor {
     private static final Pattern LINE = Pattern.compile("line (\\d+): ");
 
     private final String file;
+    private final boolean rendered;
     /** The template that Helm names before a rendered document, by the line from which on it applies. */
     private final NavigableMap<Integer, String> templates = new TreeMap<>(Map.of(0, ""));
     private final List<Map.Entry<Integer, JsonNode>> items = new ArrayList<>();
     private final List<Manifest> manifests = new ArrayList<>();
 
-    private Documents(String file, String text) {
+    private Documents(String file, String text, boolean rendered) {
+        this.rendered = rendered;
         this.file = file;
         int number = 0;
         for (String line : text.lines().toList()) {
@@ -49,10 +51,19 @@ final class Documents implements DocumentVisitor {
      *
      * @throws UserError with the file and the line, if it has anything else
      */
-    static List<Manifest> parse(String file, String joined) {
+    static List<Manifest> parse(String file, String text) {
+        return parse(file, text, false);
+    }
+
+    /** Like {@link #parse(String, String)}, for the output of Helm, which accepts duplicate keys. */
+    static List<Manifest> parseRendered(String name, String text) {
+        return parse(name, text, true);
+    }
+
+    private static List<Manifest> parse(String file, String joined, boolean rendered) {
         // Files that were joined keep their byte order marks.
         String text = joined.replace("\n\uFEFF", "\n");
-        Documents documents = new Documents(file, text);
+        Documents documents = new Documents(file, text, rendered);
         try {
             if (JsonDocuments.isJson(text) && !text.contains("\n---")) {
                 JsonDocuments.read(new StringReader(text), documents);
@@ -69,6 +80,11 @@ final class Documents implements DocumentVisitor {
                     + "; correct " + file, e);
         }
         return documents.manifests;
+    }
+
+    @Override
+    public boolean refusesDuplicateKeys() {
+        return !rendered;
     }
 
     @Override
@@ -99,7 +115,7 @@ final class Documents implements DocumentVisitor {
                 && document.path("metadata") instanceof ObjectNode metadata) {
             metadata.remove(List.of("resourceVersion", "managedFields", "uid"));
             manifests.add(new Manifest(place, document.asObject()));
-        } else {
+        } else if (!rendered) { // Helm itself judges such a document when it deploys the chart.
             throw new UserError(place + ": the document has no apiVersion, kind or metadata; correct " + file);
         }
     }

@@ -46,6 +46,7 @@ public final class CheckManifestsCommand implements Action {
     private static final String ACCEPT = "--accept";
     private static final String STANDARD_INPUT = "-";
     private static final String ACCEPT_FILE = ".myriad-accept.yaml";
+    private static final int SMALL_TARGET_BYTES = 1 << 20;
     private static final List<String> FORMATS = Stream.of(ManifestCheckRequest.Format.values())
             .map(format -> format.name().toLowerCase(Locale.ROOT)).toList();
 
@@ -79,8 +80,13 @@ public final class CheckManifestsCommand implements Action {
         ManifestCheckRequest request = request(arguments, session);
         Simulation.print(ThrowawayCluster.use("check-", Map.of(Setting.NODES, "0"), session, (cluster, _) -> {
             request.write(cluster.directory());
-            return Simulation.run(cluster.directory(), session);
+            return Simulation.run(cluster.directory(), request.targets().stream().allMatch(CheckManifestsCommand::isSmall), session);
         }), session);
+    }
+
+    private static boolean isSmall(List<String> target) {
+        return ImportSource.ofArguments(target) instanceof ImportSource.Stored(Path path) && Files.isRegularFile(path)
+                && path.toFile().length() < SMALL_TARGET_BYTES;
     }
 
     private static ManifestCheckRequest request(ParseResult arguments, Session session) throws IOException {

@@ -31,9 +31,13 @@ final class Simulation {
         return wait;
     }
 
-    /** Returns the answer to the request in a directory. */
-    static WhatIfResponse run(ClusterDirectory directory, Session session) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(session.java().get().ofWhatIf(session.terminal().interactive()));
+    /**
+     * Returns the answer to the request in a directory.
+     *
+     * @param small whether the cluster is known to be small
+     */
+    static WhatIfResponse run(ClusterDirectory directory, boolean small, Session session) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(session.java().get().ofWhatIf(session.terminal().interactive(), small));
         command.add(directory.root().toString());
         ImportProcess.run("the simulation", command, directory);
         return WhatIfResponse.read(directory);

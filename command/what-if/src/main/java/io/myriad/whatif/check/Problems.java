@@ -21,6 +21,8 @@ final class Problems {
     /** The reasons of the scheduler for which a node, a volume or a device of another kind would help. */
     private static final Pattern LACKING = Pattern.compile("node affinity|Insufficient |missing required label|unbound"
             + "|available persistent volumes|device|resourceclaim|cannot allocate", Pattern.CASE_INSENSITIVE);
+    /** What the Event of a controller has before the API server's message. */
+    private static final Pattern EVENT_PREFIX = Pattern.compile("(\\(combined from similar events\\): )?Error creating: ");
     private static final String IMMUTABLE = "; " + Refusals.KEEP_OR_RECREATE;
 
     private final Deployment deployment;
@@ -106,11 +108,11 @@ final class Problems {
 
     private String waiting(Workload workload) {
         return groups(workload).map(group -> (group.pods() == 1 ? "1 pod" : group.pods() + " pods") + ": "
-                + (group.lacksNode() ? "no node fits: " : "") + group.cause()).collect(Collectors.joining("; "));
+                + (group.lacksNode() ? "no node fits: " : "") + EVENT_PREFIX.matcher(group.cause()).replaceFirst("")).collect(Collectors.joining("; "));
     }
 
     private String reasons(Workload workload) {
-        return groups(workload).flatMap(group -> group.reasons().stream())
+        return groups(workload).flatMap(group -> group.reasons().stream()).map(reason -> EVENT_PREFIX.matcher(reason).replaceFirst(""))
                 .filter(reason -> !reason.contains("the StatefulSet waits for pod")).distinct().sorted().collect(Collectors.joining("; "));
     }
 

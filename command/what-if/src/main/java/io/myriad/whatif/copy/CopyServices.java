@@ -94,13 +94,17 @@ final class CopyServices implements AutoCloseable {
         });
         QueueSnapshot pods = new SchedulingQueueEndpoint(controlPlane.beans(SchedulerService.class)).queue();
         NodesEndpoint.Nodes nodes = new NodesEndpoint(controlPlane.beans(HollowNodeService.class)).nodes();
+        return pods != null && pods.active() + pods.backoff() == 0 && nodes != null && nodes.ready() == simulatedNodes
+                && nodes.podRequestsInFlight() + nodes.podRequestsWaiting() == 0
+                && controlPlane.beans(ReplicatedComponent.class).stream()
+                        .allMatch(one -> one.isSynced() && one.isLeading())
+                && areControllersIdle();
+    }
+
+    private boolean areControllersIdle() {
         List<WorkQueuesEndpoint.WorkQueue> queues = new WorkQueuesEndpoint(
                 controlPlane.beans(WorkQueuesEndpoint.Source.class)).workQueues();
-        return pods != null && pods.active() + pods.backoff() == 0 && nodes != null && nodes.ready() == simulatedNodes
-                && nodes.podRequestsInFlight() + nodes.podRequestsWaiting() == 0 && queues != null
-                && queues.stream().allMatch(queue -> queue.depth() == 0 && queue.longestRunningSeconds() == 0)
-                && controlPlane.beans(ReplicatedComponent.class).stream()
-                        .allMatch(one -> one.isSynced() && one.isLeading());
+        return queues != null && queues.stream().allMatch(queue -> queue.depth() == 0 && queue.longestRunningSeconds() == 0);
     }
 
     @Override

@@ -118,6 +118,8 @@ public final class HelmRelease {
             result = HelmResult.NONE;
             List<String> arguments = new ArrayList<>(List.of(upgrade ? "upgrade" : "install", "--namespace=" + namespace,
                     "--timeout=" + (limit.toSeconds() + 1) + "s", "--output=json"));
+            // Helm would download the schemas only to learn that the server validates fields itself.
+            arguments.add("--disable-openapi-validation");
             // Server-side apply would meet conflicts with the owners that the import has left, or has not.
             if (adopt() && helm.appliesOnServer()) {
                 arguments.add("--server-side=false");

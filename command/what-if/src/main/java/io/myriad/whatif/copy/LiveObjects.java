@@ -86,7 +86,7 @@ public final class LiveObjects {
     }
 
     /** Waits until the copy serves the kinds of these definitions, or has rejected their names. */
-    void awaitEstablished(List<Manifest> definitions) {
+    public void awaitEstablished(List<Manifest> definitions) {
         definitions.forEach(definition -> Await.until(definition.description() + " is not established",
                 () -> find(definition).map(this::isDecided).orElse(true)));
     }

@@ -37,8 +37,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  * The cluster into which the revisions are deployed.
  *
  * @param defaultNodes whether the user has not described the nodes
+ * @param hasObjects whether the user has given more than node pools
  */
-public record Target(Source source, boolean defaultNodes) {
+public record Target(Source source, boolean defaultNodes, boolean hasObjects) {
     private static final String DEFAULT_POOLS = """
             apiVersion: config.myriad.io/v1alpha1
             kind: NodePools
@@ -97,7 +98,12 @@ public record Target(Source source, boolean defaultNodes) {
         // The import has replaced the content of Helm's records, so Helm could not read them.
         copy.objects().ofKind("Secret").keySet().stream().filter(key -> key.name().startsWith("sh.helm.release.v1."))
                 .forEach(copy.objects()::remove);
-        return new Target(new Source(copy, NodeInfo.POOL_LABELS), !hasPools && !kinds.contains(Key.NODE));
+        if (copy.gaps().isModel()) {
+            // The kubelet of a Node that looks simulated first waits for another simulator to claim it.
+            copy.objects().ofKind(Key.NODE).keySet().forEach(key -> copy.objects().edit(key,
+                    node -> node.withObjectProperty("status").withObjectProperty("nodeInfo").remove("containerRuntimeVersion")));
+        }
+        return new Target(new Source(copy, NodeInfo.POOL_LABELS), !hasPools && !kinds.contains(Key.NODE), !sources.isEmpty());
     }
 
     private static List<ObjectNode> nodes(NodePools pools) {

@@ -4,6 +4,11 @@ import tools.jackson.databind.JsonNode;
 
 /** Receives a stream of documents in which lists may be too large for memory. Lines are counted from 1. */
 public interface DocumentVisitor {
+    /** Whether a duplicate key in YAML is an error. Otherwise its last value counts. */
+    default boolean refusesDuplicateKeys() {
+        return true;
+    }
+
     /** Receives an element of the top-level field "items" of the current document. */
     void item(JsonNode item, int line);
 

@@ -137,7 +137,9 @@ public final class YamlReader {
 
     /** In a stream, the limits on aliases apply to each object. */
     private void endStreamedValue() {
-        refuseProblems();
+        if (visitor == null || visitor.refusesDuplicateKeys()) {
+            refuseProblems();
+        }
         aliasedValues = 0;
         mergedEntries = 0;
         aliasedCharacters = 0;

@@ -218,16 +218,17 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
      * @param interactive whether its stderr is a terminal with cursor control
      */
     public List<String> ofImporter(boolean interactive) {
-        return ofImport("importer.jar", "io.myriad.importer.Importer", interactive);
+        return ofImport("importer.jar", "io.myriad.importer.Importer", interactive, SECOND_COMPILER);
     }
 
     /**
-     * Returns the command line of the program behind {@code what-if}, without arguments.
+     * Returns the command line of the program behind {@code what-if} and {@code check manifests}, without arguments.
      *
      * @param interactive whether its stderr is a terminal with cursor control
+     * @param small whether its clusters are known to be small
      */
-    public List<String> ofWhatIf(boolean interactive) {
-        return ofImport("what-if.jar", "io.myriad.whatif.WhatIf", interactive);
+    public List<String> ofWhatIf(boolean interactive, boolean small) {
+        return ofImport("what-if.jar", "io.myriad.whatif.WhatIf", interactive, small ? FIRST_COMPILER : SECOND_COMPILER);
     }
 
     /**
@@ -236,14 +237,14 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
      * @param interactive whether its stderr is a terminal with cursor control
      */
     public List<String> ofOperatorCheck(boolean interactive) {
-        return ofImport("check-operator.jar", "io.myriad.check.CheckOperator", interactive);
+        return ofImport("check-operator.jar", "io.myriad.check.CheckOperator", interactive, SECOND_COMPILER);
     }
 
-    private List<String> ofImport(String jar, String mainClass, boolean interactive) {
+    private List<String> ofImport(String jar, String mainClass, boolean interactive, List<String> compiler) {
         String classPath = build.resolve("services.jar") + File.pathSeparator + build.resolve(jar);
         List<String> flags = new ArrayList<>(List.of("-XX:+UseParallelGC", "-XX:+UseCompressedOops", "-Xms768m",
                 "-Xmn384m", "-XX:MaxRAMPercentage=50", "-cp", classPath, "-Dmyriad.terminal=" + interactive));
-        flags.addAll(SECOND_COMPILER);
+        flags.addAll(compiler);
         List<String> command = new ArrayList<>(start(flags));
         command.add(mainClass);
         return command;
