@@ -263,7 +263,7 @@ SUITES = {
                       ("kubectl", "helm"),
                       Selection("(clients | imports | operators | browser | packages | containers | examples) & !(peers | long | faults | replicated)"),
                       "-Pbrowser,dist", "-DskipTests=false", pages=EXAMPLE_PAGES),
-    "peers": junit("Myriad's tests with upstream's programs", (*REAL_NODES, *OLDER_API_SERVERS, "etcdctl", "etcdutl", "helm", "kwok", "kwokctl"),
+    "peers": junit("Myriad's tests with upstream's programs", (*REAL_NODES, *OLDER_API_SERVERS, "etcdctl", "etcdutl", "helm", "helm@4", "pre-commit", "kwok", "kwokctl"),
                    Selection("peers", (*SUREFIRE_CLASSES, "!ChartLifeTest")), before=(build_node_programs, build_images)),
     "long": junit("Myriad's long fault tests", (), Selection("long & !peers")),
     "chart-life": junit("upgrade, rollback and restore of Myriad's chart on a real node", (*REAL_NODES, "helm"),

@@ -1,5 +1,6 @@
 package io.myriad.whatif;
 
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -30,6 +31,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Answers questions on full copies, whose services run in this process. */
 abstract class FullCopies {
+    private static final PrintStream NOWHERE = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
+    static final Progress SILENT = new Progress(new Terminal(NOWHERE, NOWHERE, false, false));
+
     @TempDir
     Path home;
 
@@ -51,15 +55,17 @@ abstract class FullCopies {
                 one.apply("lose-each", ""), one.apply("pools", ""), "", List.of(), all.apply("assume"), false, 120_000,
                 true, "",
                 "");
-        Cluster copy = Clusters.of(Map.of("MYRIAD_HOME", directory.toString()))
+        try (Question question = new Question(request, cluster(directory), SILENT)) {
+            return JsonMapper.shared().readTree(question.answer().output());
+        }
+    }
+
+    /** Creates the directory of a cluster without nodes. */
+    static Cluster cluster(Path directory) throws IOException {
+        return Clusters.of(Map.of("MYRIAD_HOME", directory.toString()))
                 .create(ClusterSettings.resolve(Map.of(Setting.NODES, "0"), Map.of(), Optional.empty()),
                         directory.resolve("kubeconfig"), new Random())
                 .cluster();
-        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
-        try (Question question = new Question(request, copy,
-                new Progress(new Terminal(nowhere, nowhere, false, false)))) {
-            return JsonMapper.shared().readTree(question.answer().output());
-        }
     }
 
     static void assertSafe(JsonNode findings) {

@@ -1,0 +1,81 @@
+package io.myriad.whatif.check.format;
+
+import java.io.ByteArrayInputStream;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+
+import org.junit.jupiter.api.Test;
+import org.w3c.dom.Element;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import io.myriad.analysis.Workload;
+import io.myriad.throwaway.Place;
+import io.myriad.whatif.check.Acceptance;
+import io.myriad.whatif.check.Code;
+import io.myriad.whatif.check.Finding;
+import io.myriad.whatif.check.Report;
+import io.myriad.whatif.launch.ManifestCheckRequest;
+import io.myriad.whatif.manifest.ObjectChange;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+final class FormatsTest {
+    private static final String HOSTILE = "<b>&]]> `x` [a](b) @all {0}\n# title \u001b[2J \uffff";
+    private static final Place PLACE = new Place("my dir/#1.yaml", 7, "");
+    private static final Report REPORT = Report.of(List.of(new Report.Run("upgrade from " + HOSTILE, true,
+            List.of(new ObjectChange(new Workload("Service", "shop", HOSTILE), HOSTILE, ObjectChange.Result.DELETED, "", List.of())),
+            List.of(new Finding(Finding.Severity.PROBLEM, Code.REFUSED, "Service shop/" + HOSTILE, PLACE, HOSTILE),
+                    new Finding(Finding.Severity.UNKNOWN, Code.TARGET, "Deployment shop/arm", PLACE, "no node"),
+                    new Finding(Finding.Severity.PROBLEM, Code.PENDING, "Deployment shop/web", PLACE, "no room")))),
+            List.of(HOSTILE), List.of(new Acceptance(Code.PENDING, "Deployment web", HOSTILE)));
+
+    private static String as(ManifestCheckRequest.Format format) {
+        return Formats.of(REPORT, format);
+    }
+
+    @Test
+    void textHasNoControlCharactersAndEndsWithTheVerdict() {
+        assertThat(as(ManifestCheckRequest.Format.TEXT)).doesNotContain("\u001b", "\n# title")
+                .contains("Place:  my dir/#1.yaml:7", "Not checked: images")
+                .endsWith("Verdict: problems. 1 problem, 1 unknown, 1 accepted.\n");
+    }
+
+    @Test
+    void jsonHasTheTextAsItIs() {
+        JsonNode finding = JsonMapper.shared().readTree(as(ManifestCheckRequest.Format.JSON)).at("/findings/0");
+
+        assertThat(finding.propertyNames()).containsExactlyInAnyOrder("severity", "code", "object", "place", "cause", "resolution", "runs");
+        assertThat(finding.path("cause").asString()).isEqualTo(HOSTILE);
+    }
+
+    @Test
+    void junitIsWellFormed() throws Exception {
+        Element suite = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder()
+                .parse(new ByteArrayInputStream(as(ManifestCheckRequest.Format.JUNIT).getBytes(UTF_8))).getDocumentElement();
+
+        assertThat(Stream.of("testcase", "failure", "error", "skipped", "b").map(tag -> suite.getElementsByTagName(tag).getLength()))
+                .containsExactly(4, 1, 1, 1, 0);
+        assertThat(Stream.of("tests", "failures", "errors", "skipped").map(suite::getAttribute)).containsExactly("4", "1", "1", "1");
+    }
+
+    @Test
+    void sarifHasLocationsAndNoLinksOrArguments() {
+        JsonNode results = JsonMapper.shared().readTree(as(ManifestCheckRequest.Format.SARIF)).at("/runs/0/results");
+
+        assertThat(results.findValuesAsString("level")).containsExactly("error", "warning", "note");
+        assertThat(results.at("/0/locations/0/physicalLocation"))
+                .hasToString("{\"artifactLocation\":{\"uri\":\"my%20dir/%231.yaml\"},\"region\":{\"startLine\":7}}");
+        assertThat(results.at("/0/message/text").asString()).contains("\\[a\\](b)", "{{0}}");
+        assertThat(results.at("/2/suppressions/0/kind").asString()).isEqualTo("external");
+    }
+
+    @Test
+    void markdownHasTheUsersTextOnlyInCodeSpans() {
+        String outside = as(ManifestCheckRequest.Format.MARKDOWN).replaceAll("(?<!`)(`+)(?!`).*?(?<!`)\\1(?!`)", "");
+
+        assertThat(outside).contains("**Problem**", "deleted").doesNotContain("<b>", "@all", "[a]", "# title", "`");
+    }
+}
