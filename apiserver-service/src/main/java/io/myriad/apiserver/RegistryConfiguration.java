@@ -98,7 +98,8 @@ final class RegistryConfiguration {
     AdmissionChain admission(@Nullable RbacAuthorizer rbac, AuthorizerChain authorizer, WebhookClient webhooks,
             ObjectProvider<AdmissionPlugin> embedded) throws IOException {
         ApiserverOptions.Admission given = options.admission();
-        PluginSelection plugins = new PluginSelection(options.features(), given.enabled(), sandboxed ? Sandbox.DISABLED_PLUGINS : given.disabled(),
+        PluginSelection plugins = new PluginSelection(options.features(), given.enabled(),
+                sandboxed ? Sandbox.DISABLED_PLUGINS : given.disabled(),
                 new PluginSelection.PodSettings(given.privileged(), given.notReadySeconds(),
                         given.unreachableSeconds()),
                 given.settings() == null ? AdmissionSettings.NONE : AdmissionSettings.read(given.settings()));

@@ -93,7 +93,8 @@ public final class CheckOperator {
                 ? request.checks()
                 : Set.of(replay.kind() == Fault.Kind.CRASH ? Check.SURVIVES_CRASHES : Check.SURVIVES_STALE_CACHE);
         ManifestFiles files = new ManifestFiles(new ManifestReader(
-                Helm.offline(System.getenv(), directory.root().resolve("input")), request.namespace(), request.version()));
+                Helm.offline(System.getenv(), directory.root().resolve("input")), request.namespace(),
+                request.version()));
         Installation installation = Installation.of(files.read(request.manifests()), request.namespace(),
                 request.serviceAccount());
         List<Manifest> documents = files.read(request.samples());

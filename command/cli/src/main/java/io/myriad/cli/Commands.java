@@ -140,7 +140,8 @@ final class Commands {
                 group("scale", "Change the number of nodes.").addSubcommand("nodes", ScaleNodesCommand.spec()));
         root.addSubcommand("nodes", NodeCommands.spec());
         root.addSubcommand("what-if", WhatIfCommand.spec());
-        root.addSubcommand("check", CheckOperatorCommand.spec().addSubcommand("manifests", CheckManifestsCommand.spec()));
+        root.addSubcommand("check",
+                CheckOperatorCommand.spec().addSubcommand("manifests", CheckManifestsCommand.spec()));
         root.addSubcommand("explain", ExplainPendingCommand.spec());
         root.addSubcommand("resume", ResumeCommand.spec());
         root.addSubcommand("snapshot", SnapshotCommands.spec());

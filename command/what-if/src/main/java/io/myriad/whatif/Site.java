@@ -56,7 +56,7 @@ final class Site implements AutoCloseable {
      * @param input the place of findings that concern no single manifest
      * @param limit the time limit of each step
      */
-    record Settings(Cluster cluster, Target target, Originals originals, Rendering rendering,
+    record Settings(Target target, Originals originals, Rendering rendering,
             Place input, Duration limit) {}
 
     /** How charts are rendered. */
@@ -75,7 +75,8 @@ final class Site implements AutoCloseable {
                                     apiVersions.stream().map(one -> "--api-versions=" + one), values.stream())
                                     .flatMap(flags -> flags).toList());
                 };
-                return new Rendered(content, all.stream().filter(manifest -> !Hooks.isSkipped(manifest.object())).toList(), "");
+                return new Rendered(content,
+                        all.stream().filter(manifest -> !Hooks.isSkipped(manifest.object())).toList(), "");
             } catch (UserError e) {
                 // The chart may need the cluster for a lookup, so Helm's real run decides.
                 return new Rendered(content, List.of(), String.valueOf(e.getMessage()));
@@ -94,17 +95,20 @@ final class Site implements AutoCloseable {
     private final RunningCopy copy;
     private final HelmRelease release;
     private final Set<String> undefined = new HashSet<>();
+    private boolean closed;
     private Source state;
     private Originals originals;
 
     /** Starts the cluster. */
-    Site(Settings settings) throws IOException, InterruptedException {
+    Site(Cluster cluster, Settings settings) throws IOException, InterruptedException {
         this.settings = settings;
         this.state = settings.target.source();
         this.originals = settings.originals;
-        this.copy = new RunningCopy(settings.cluster, new Plan(state, Scenario.NONE), true, _ -> false, List.of(SCHEDULER),
+        this.copy = new RunningCopy(cluster.with(settings.rendering.version), new Plan(state, Scenario.NONE), true,
+                _ -> false, List.of(SCHEDULER),
                 settings.limit);
-        this.release = new HelmRelease(settings.rendering.helm.on(settings.cluster.directory().pki().kubeconfig(Pki.Identity.ADMIN)),
+        this.release = new HelmRelease(
+                settings.rendering.helm.on(cluster.directory().pki().kubeconfig(Pki.Identity.ADMIN)),
                 settings.rendering.release, settings.rendering.namespace, settings.limit);
     }
 
@@ -116,7 +120,8 @@ final class Site implements AutoCloseable {
         try {
             copy.settle();
             copy.workspace(state).objects().awaitEstablished(
-                    state.objects(Key.DEFINITION).map(definition -> new Manifest("--cluster", definition.copy())).toList());
+                    state.objects(Key.DEFINITION).map(definition -> new Manifest("--cluster", definition.copy()))
+                            .toList());
         } catch (Settling.TimeoutException e) {
             throw new UserError("before any deployment, " + e.getMessage() + "; raise --wait", e);
         }
@@ -126,7 +131,8 @@ final class Site implements AutoCloseable {
     Rendered render(Content content) throws IOException, InterruptedException {
         LiveObjects objects = copy.workspace(state).objects();
         Rendered rendered = settings.rendering.of(content, objects.apiVersions());
-        return new Rendered(content, objects.scoped(rendered.manifests, settings.rendering.namespace), rendered.failure);
+        return new Rendered(content, objects.scoped(rendered.manifests, settings.rendering.namespace),
+                rendered.failure);
     }
 
     /**
@@ -160,14 +166,16 @@ final class Site implements AutoCloseable {
 
     /** Returns a definition for each kind that has none: that of the next revision, or else a stand-in. */
     private List<Manifest> definitions(Provisions provisions, List<Manifest> manifests, List<Manifest> next) {
-        Set<String> defined = manifests.stream().filter(Definitions::isOne).map(Definitions::kind).collect(Collectors.toSet());
+        Set<String> defined = manifests.stream().filter(Definitions::isOne).map(Definitions::kind)
+                .collect(Collectors.toSet());
         Map<String, List<GroupVersionKind>> missing = manifests.stream().map(Manifest::type).distinct()
                 .filter(kind -> !defined.contains(Key.kindName(kind)) && provisions.lacks(kind))
                 .collect(Collectors.groupingBy(Key::kindName));
         next.stream().map(Manifest::type).forEach(kind -> missing.computeIfPresent(Key.kindName(kind),
                 (_, versions) -> Stream.concat(versions.stream(), Stream.of(kind)).distinct().toList()));
         List<Manifest> definitions = new ArrayList<>();
-        missing.forEach((kind, versions) -> next.stream().filter(one -> Definitions.isOne(one) && Definitions.kind(one).equals(kind))
+        missing.forEach((kind, versions) -> next.stream()
+                .filter(one -> Definitions.isOne(one) && Definitions.kind(one).equals(kind))
                 .findFirst().map(Manifest::copy).ifPresentOrElse(definition -> {
                     release.own(definition.object());
                     definitions.add(definition);
@@ -186,11 +194,16 @@ final class Site implements AutoCloseable {
         List<Manifest> stored = deployment.manifests().stream()
                 .filter(one -> !failed.contains(new Workload(one.kind(), one.namespace(), one.name()))).toList();
         originals = originals.after(stored.stream().map(Manifest::object).toList());
-        state = state.including(stored.stream().filter(one -> Source.isIncluded(one.object())).flatMap(one -> objects.find(one).stream()).toList());
+        state = state.including(stored.stream().filter(one -> Source.isIncluded(one.object()))
+                .flatMap(one -> objects.find(one).stream()).toList());
     }
 
+    /** Stops the cluster, unless it has been stopped. */
     @Override
     public void close() {
-        copy.close();
+        if (!closed) {
+            closed = true;
+            copy.close();
+        }
     }
 }

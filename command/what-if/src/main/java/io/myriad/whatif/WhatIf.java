@@ -2,7 +2,7 @@ package io.myriad.whatif;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.List;
 
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
@@ -25,7 +25,8 @@ import io.myriad.whatif.launch.WhatIfRequest;
 import io.myriad.whatif.launch.WhatIfResponse;
 
 /**
- * Usage: {@code WhatIf CLUSTER_DIRECTORY}. Answers the request of {@code what-if} or {@code check manifests} in that directory. After a failure, the last line of
+ * Usage: {@code WhatIf CLUSTER_DIRECTORY [SECOND_DIRECTORY]}. Answers the request in the first directory: that of {@code what-if}, or with two
+ * directories that of {@code check manifests}. After a failure, the last line of
  * output is its cause.
  */
 public final class WhatIf {
@@ -43,7 +44,7 @@ public final class WhatIf {
         ClusterDirectory directory = new ClusterDirectory(Path.of(arguments[0]));
         String failure = "";
         try {
-            answer(directory, new Progress(terminal)).write(directory);
+            answer(directory, List.of(arguments), new Progress(terminal)).write(directory);
         } catch (UserError | StatusException | TransportException e) {
             failure = String.valueOf(e.getMessage());
         } catch (IOException e) {
@@ -56,11 +57,14 @@ public final class WhatIf {
         Runtime.getRuntime().halt(failure.isEmpty() ? 0 : 1);
     }
 
-    private static WhatIfResponse answer(ClusterDirectory directory, Progress progress) throws IOException, InterruptedException {
+    private static WhatIfResponse answer(ClusterDirectory directory, List<String> arguments, Progress progress)
+            throws IOException, InterruptedException {
         Cluster cluster = ClusterState.read(directory).cluster();
-        Optional<ManifestCheckRequest> check = ManifestCheckRequest.read(directory);
-        return check.isPresent()
-                ? new ManifestCheck(check.get(), cluster, System.getenv(), progress).answer()
-                : new Question(WhatIfRequest.read(directory), cluster, progress).answer();
+        if (arguments.size() == 1) {
+            return new Question(WhatIfRequest.read(directory), cluster, progress).answer();
+        }
+        Cluster second = ClusterState.read(new ClusterDirectory(Path.of(arguments.get(1)))).cluster();
+        return new ManifestCheck(ManifestCheckRequest.read(directory), cluster, second, System.getenv(), progress)
+                .answer();
     }
 }

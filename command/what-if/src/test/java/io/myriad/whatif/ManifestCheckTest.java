@@ -44,7 +44,8 @@ final class ManifestCheckTest {
     }
 
     private static String reading(String name, String field, String object, String key) {
-        return deployment(name, "env: [{name: A, valueFrom: {%s: {name: %s, key: %s}}}]".formatted(field, object, key), "");
+        return deployment(name, "env: [{name: A, valueFrom: {%s: {name: %s, key: %s}}}]".formatted(field, object, key),
+                "");
     }
 
     private static String upgraded(String deployment) {
@@ -67,10 +68,14 @@ final class ManifestCheckTest {
         for (String text : target) {
             targets.add(file("target-" + targets.size() + ".yaml", List.of(text)));
         }
-        ManifestCheckRequest request = new ManifestCheckRequest(file("new.yaml", current), "", file("old.yaml", old), "", "shop",
-                List.of(), List.of(), targets, "", Files.exists(accept) ? accept.toString() : "", 120_000, ManifestCheckRequest.Format.JSON);
-        return JsonMapper.shared().readTree(new ManifestCheck(request, FullCopies.cluster(Files.createTempDirectory(home, "run")),
-                Map.of(), FullCopies.SILENT).answer().output());
+        ManifestCheckRequest request = new ManifestCheckRequest(file("new.yaml", current), "", file("old.yaml", old),
+                "", "shop",
+                List.of(), List.of(), targets, "", Files.exists(accept) ? accept.toString() : "", 120_000,
+                ManifestCheckRequest.Format.JSON);
+        return JsonMapper.shared()
+                .readTree(new ManifestCheck(request, FullCopies.cluster(Files.createTempDirectory(home, "run")),
+                        FullCopies.cluster(Files.createTempDirectory(home, "second")),
+                        Map.of(), FullCopies.SILENT).answer().output());
     }
 
     private static void assertFindings(JsonNode report, String verdict, String... findings) {
@@ -81,7 +86,8 @@ final class ManifestCheckTest {
     }
 
     private static Stream<String> changes(JsonNode report) {
-        return report.at("/runs/0/changes").valueStream().filter(change -> !change.path("result").asString().equals("unchanged"))
+        return report.at("/runs/0/changes").valueStream()
+                .filter(change -> !change.path("result").asString().equals("unchanged"))
                 .map(change -> change.path("result").asString() + " " + change.at("/object/name").asString());
     }
 
@@ -98,13 +104,17 @@ final class ManifestCheckTest {
         JsonNode report = check(
                 List.of(needy, monitor.formatted("one"), certificate, cronJob, deployment("retired", "", ""),
                         core("Service", "retired", "spec: {selector: {app: retired}, ports: [{port: 80}]}")),
-                List.of(upgraded(needy), monitor.formatted("two"), certificate, upgraded(cronJob), reading("web", "secretKeyRef", "tls", "tls.key")));
+                List.of(upgraded(needy), monitor.formatted("two"), certificate, upgraded(cronJob),
+                        reading("web", "secretKeyRef", "tls", "tls.key")));
 
         assertFindings(report, "safe");
-        assertThat(changes(report)).containsExactlyInAnyOrder("changed needy", "changed web", "changed report", "created web", "deleted retired",
+        assertThat(changes(report)).containsExactlyInAnyOrder("changed needy", "changed web", "changed report",
+                "created web", "deleted retired",
                 "deleted retired");
-        assertThat(report.path("assumed").valueStream().map(JsonNode::asString)).containsExactlyInAnyOrder("Namespace shop",
-                "Secret shop/login", "Secret shop/tls", "ServiceAccount shop/robot", "PriorityClass high", "RuntimeClass sandbox",
+        assertThat(report.path("assumed").valueStream().map(JsonNode::asString)).containsExactlyInAnyOrder(
+                "Namespace shop",
+                "Secret shop/login", "Secret shop/tls", "ServiceAccount shop/robot", "PriorityClass high",
+                "RuntimeClass sandbox",
                 "PersistentVolumeClaim shop/shared");
     }
 
@@ -113,58 +123,83 @@ final class ManifestCheckTest {
     void referencesAreProblemsIfTheyCertainlyFailAndOtherwiseUnknown() throws Exception {
         String settings = core("ConfigMap", "settings", "data: {url: a}");
         String robot = deployment("robot", "", "serviceAccountName: robot");
-        String ingress = OBJECT.formatted("networking.k8s.io/v1", "Ingress", "front", "spec: {defaultBackend: {service: {name: front, port: {number: 80}}}}");
+        String ingress = OBJECT.formatted("networking.k8s.io/v1", "Ingress", "front",
+                "spec: {defaultBackend: {service: {name: front, port: {number: 80}}}}");
         String monitor = OBJECT.formatted("monitoring.example.com/v1", "Monitor", "web", "spec: {port: %s}");
         String untouched = reading("untouched", "configMapKeyRef", "renamed", "a");
         JsonNode report = check(
-                List.of(settings, core("ConfigMap", "renamed", "data: {a: b}"), untouched, core("ServiceAccount", "robot", ""), robot,
+                List.of(settings, core("ConfigMap", "renamed", "data: {a: b}"), untouched,
+                        core("ServiceAccount", "robot", ""), robot,
                         core("Service", "front", "spec: {ports: [{port: 80}]}"), ingress, monitor.formatted("http")),
-                List.of(settings, core("ConfigMap", "renamed-2", "data: {a: b}"), untouched, upgraded(robot), ingress, monitor.formatted("web"),
-                        reading("key", "configMapKeyRef", "settings", "dbUrl"), reading("typo", "configMapKeyRef", "setings", "url"),
-                        deployment("gpu", "resources: {limits: {nvidia.com/gpu: 1}}", ""), deployment("arm", "", "nodeSelector: {arch: arm}"),
+                List.of(settings, core("ConfigMap", "renamed-2", "data: {a: b}"), untouched, upgraded(robot), ingress,
+                        monitor.formatted("web"),
+                        reading("key", "configMapKeyRef", "settings", "dbUrl"),
+                        reading("typo", "configMapKeyRef", "setings", "url"),
+                        deployment("gpu", "resources: {limits: {nvidia.com/gpu: 1}}", ""),
+                        deployment("arm", "", "nodeSelector: {arch: arm}"),
                         core("Service", "arm", "spec: {selector: {app: arm}, ports: [{port: 80}]}")));
 
-        assertFindings(report, "problems", "problem deleted-reference Deployment shop/untouched", "problem deleted-reference Deployment shop/robot",
+        assertFindings(report, "problems", "problem deleted-reference Deployment shop/untouched",
+                "problem deleted-reference Deployment shop/robot",
                 "problem deleted-reference Ingress shop/front", "problem pending Deployment shop/key",
-                "unknown unresolved-reference Deployment shop/typo", "unknown no-definition Monitor shop/web", "unknown target Deployment shop/gpu",
+                "unknown unresolved-reference Deployment shop/typo", "unknown no-definition Monitor shop/web",
+                "unknown target Deployment shop/gpu",
                 "unknown target Deployment shop/arm");
-        assertThat(report.path("findings").findValuesAsString("place")).allMatch(place -> place.matches(".*new.yaml:\\d+"));
-        assertThat(String.join("\n", report.path("findings").findValuesAsString("cause"))).contains("ConfigMap shop/setings", "dbUrl");
+        assertThat(report.path("findings").findValuesAsString("place"))
+                .allMatch(place -> place.matches(".*new.yaml:\\d+"));
+        assertThat(String.join("\n", report.path("findings").findValuesAsString("cause")))
+                .contains("ConfigMap shop/setings", "dbUrl");
     }
 
     @Test
     void oldProblemsAreWarningsAndAcceptedFindingsDoNotCount() throws Exception {
         String stuck = reading("stuck", "configMapKeyRef", "settings", "missing");
-        List<String> broken = List.of(core("ConfigMap", "settings", "data: {url: a}"), core("Service", "invalid", "spec: {ports: [{port: 0}]}"),
-                core("Service", "idle", "spec: {selector: {app: nothing}, ports: [{port: 80}]}"), deployment("arm", "", "nodeSelector: {arch: arm}"));
-        Files.writeString(home.resolve("accept.yaml"), """
-                {apiVersion: config.myriad.io/v1alpha1, kind: AcceptedFindings, findings: [{code: refused, object: Deployment web, reason: recreated}]}""");
+        List<String> broken = List.of(core("ConfigMap", "settings", "data: {url: a}"),
+                core("Service", "invalid", "spec: {ports: [{port: 0}]}"),
+                core("Service", "idle", "spec: {selector: {app: nothing}, ports: [{port: 80}]}"),
+                deployment("arm", "", "nodeSelector: {arch: arm}"));
+        Files.writeString(home.resolve("accept.yaml"),
+                """
+                        {apiVersion: config.myriad.io/v1alpha1, kind: AcceptedFindings, findings: [{code: refused, object: Deployment web, reason: recreated}]}""");
         JsonNode report = check(Stream.concat(broken.stream(), Stream.of(stuck, deployment("web", "", ""))).toList(),
-                Stream.concat(broken.stream(), Stream.of(upgraded(stuck), deployment("web", "", "").replace("app: web", "app: front"))).toList());
+                Stream.concat(broken.stream(),
+                        Stream.of(upgraded(stuck), deployment("web", "", "").replace("app: web", "app: front")))
+                        .toList());
 
         assertFindings(report, "safe", "warning pending Deployment shop/stuck", "warning refused Service shop/invalid",
-                "warning no-endpoints Service shop/idle", "warning target Deployment shop/arm", "accepted refused Deployment shop/web");
+                "warning no-endpoints Service shop/idle", "warning target Deployment shop/arm",
+                "accepted refused Deployment shop/web");
     }
 
     @Test
     void aDescribedTargetDecides() throws Exception {
         String web = deployment("web", "", "nodeSelector: {myriad.io/pool: small}");
-        JsonNode report = check(List.of(web), List.of(upgraded(web), deployment("arm", "", "nodeSelector: {arch: arm}").replaceFirst("name: arm", "name: arm, namespace: default"),
-                reading("key", "secretKeyRef", "login", "user").replaceFirst("name: key", "name: key, namespace: default")),
+        JsonNode report = check(List.of(web),
+                List.of(upgraded(web),
+                        deployment("arm", "", "nodeSelector: {arch: arm}").replaceFirst("name: arm",
+                                "name: arm, namespace: default"),
+                        reading("key", "secretKeyRef", "login", "user").replaceFirst("name: key",
+                                "name: key, namespace: default")),
                 "{apiVersion: config.myriad.io/v1alpha1, kind: NodePools, pools: [{name: small, count: 1}]}",
                 "{apiVersion: v1, kind: ResourceQuota, metadata: {name: pods, namespace: shop}, spec: {hard: {pods: 1}}}",
                 core("Secret", "login", "stringData: {password: a}"));
 
-        assertFindings(report, "problems", "problem pending Deployment shop/web", "problem pending Deployment default/arm",
+        assertFindings(report, "problems", "problem pending Deployment shop/web",
+                "problem pending Deployment default/arm",
                 "problem pending Deployment default/key");
     }
 
     @Test
     void deletedNamespacesAndDefinitionsTakeTheirObjectsAlong() throws Exception {
-        List<String> kept = List.of(core("ConfigMap", "settings", ""), OBJECT.formatted("example.com/v1", "Cart", "mine", ""));
-        JsonNode report = check(Stream.concat(kept.stream(), Stream.of(core("Namespace", "shop", ""), DEFINITION.formatted("conversion: {strategy: None}"))).toList(), kept);
+        List<String> kept = List.of(core("ConfigMap", "settings", ""),
+                OBJECT.formatted("example.com/v1", "Cart", "mine", ""));
+        JsonNode report = check(Stream
+                .concat(kept.stream(),
+                        Stream.of(core("Namespace", "shop", ""), DEFINITION.formatted("conversion: {strategy: None}")))
+                .toList(), kept);
 
-        assertFindings(report, "problems", "problem deleted-reference ConfigMap shop/settings", "problem deleted-reference Cart shop/mine");
+        assertFindings(report, "problems", "problem deleted-reference ConfigMap shop/settings",
+                "problem deleted-reference Cart shop/mine");
     }
 
     @Test
@@ -172,17 +207,25 @@ final class ManifestCheckTest {
     void theServersThatObjectsNameAreNeverCalled() throws Exception {
         try (ServerSocket decoy = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             String client = "clientConfig: {url: 'https://127.0.0.1:" + decoy.getLocalPort() + "'}";
-            String webhooks = "webhooks: [{name: all.example.com, admissionReviewVersions: [v1], sideEffects: None, " + client
+            String webhooks = "webhooks: [{name: all.example.com, admissionReviewVersions: [v1], sideEffects: None, "
+                    + client
                     + ", rules: [{apiGroups: [example.com], apiVersions: ['*'], operations: ['*'], resources: ['*']}]}]";
             List<String> servers = List.of(
-                    OBJECT.formatted("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration", "all", webhooks),
-                    OBJECT.formatted("admissionregistration.k8s.io/v1", "MutatingWebhookConfiguration", "all", webhooks),
-                    DEFINITION.formatted("conversion: {strategy: Webhook, webhook: {conversionReviewVersions: [v1], " + client + "}}"),
+                    OBJECT.formatted("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration", "all",
+                            webhooks),
+                    OBJECT.formatted("admissionregistration.k8s.io/v1", "MutatingWebhookConfiguration", "all",
+                            webhooks),
+                    DEFINITION.formatted("conversion: {strategy: Webhook, webhook: {conversionReviewVersions: [v1], "
+                            + client + "}}"),
                     core("Service", "extension", "spec: {type: ExternalName, externalName: localhost}"),
-                    OBJECT.formatted("apiregistration.k8s.io/v1", "APIService", "v1.extension.example.com", """
-                            spec: {group: extension.example.com, version: v1, groupPriorityMinimum: 1, versionPriority: 1, insecureSkipTLSVerify: true,
-                              service: {namespace: shop, name: extension, port: %d}}""".formatted(decoy.getLocalPort())));
-            JsonNode report = check(servers, Stream.concat(servers.stream(), Stream.of(OBJECT.formatted("example.com/v2", "Cart", "mine", ""))).toList());
+                    OBJECT.formatted("apiregistration.k8s.io/v1", "APIService", "v1.extension.example.com",
+                            """
+                                    spec: {group: extension.example.com, version: v1, groupPriorityMinimum: 1, versionPriority: 1, insecureSkipTLSVerify: true,
+                                      service: {namespace: shop, name: extension, port: %d}}"""
+                                    .formatted(decoy.getLocalPort())));
+            JsonNode report = check(servers,
+                    Stream.concat(servers.stream(), Stream.of(OBJECT.formatted("example.com/v2", "Cart", "mine", "")))
+                            .toList());
 
             assertThat(changes(report)).containsExactly("created mine");
             assertThat(report.path("findings").findValuesAsString("code")).containsOnly("controllers", "webhooks");

@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.StatusException;
 import io.myriad.api.codec.YamlReader;
+import io.myriad.files.TextFile;
+import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -21,6 +24,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  */
 public record Chart(Path path, Path built, String name) {
     static final String DESCRIPTION = "Chart.yaml";
+    /** The file with the dependencies of a chart of apiVersion v1. */
+    static final String REQUIREMENTS = "requirements.yaml";
 
     /** Whether a path is the directory or the archive of a chart. */
     public static boolean isOne(Path path) {
@@ -33,10 +38,22 @@ public record Chart(Path path, Path built, String name) {
     public static Chart open(Path path, Helm helm) throws IOException, InterruptedException {
         // Helm takes a relative path such as charts/shop for the chart of a repository if it does not exist.
         Path real = path.toRealPath();
-        String description = helm.run(path + " is not a valid chart", List.of("show", "chart", real.toString()));
-        JsonNode fields = YamlReader.read(description.getBytes(UTF_8));
-        boolean depends = Files.isDirectory(real) && !fields.path("dependencies").isEmpty();
-        return new Chart(path, depends ? new ChartDependencies(helm).provide(real) : real, fields.path("name").asString(""));
+        JsonNode fields = description(real, Files.isDirectory(real)
+                ? TextFile.read(real.resolve(DESCRIPTION))
+                : helm.run(path + " is not a valid chart", List.of("show", "chart", real.toString())));
+        boolean depends = Files.isDirectory(real)
+                && (!fields.path("dependencies").isEmpty() || Files.exists(real.resolve(REQUIREMENTS)));
+        return new Chart(path, depends ? new ChartDependencies(helm).provide(real) : real,
+                fields.path("name").asString(""));
+    }
+
+    /** Parses a description of a chart or of its dependencies. */
+    static JsonNode description(Path chart, String text) {
+        try {
+            return YamlReader.read(text.getBytes(UTF_8), null).object();
+        } catch (StatusException e) {
+            throw new UserError(chart + " is not a valid chart: " + e.status().message(), e);
+        }
     }
 
     /**
@@ -46,8 +63,9 @@ public record Chart(Path path, Path built, String name) {
      */
     public List<Manifest> render(Helm helm, String release, List<String> flags)
             throws IOException, InterruptedException {
-        return parse(helm.run("Helm cannot render " + path, Stream.of(List.of("template", "--include-crds", "--skip-tests"), flags,
-                List.of("--", release, built.toString())).flatMap(List::stream).toList()));
+        return parse(helm.run("Helm cannot render " + path,
+                Stream.of(List.of("template", "--include-crds", "--skip-tests"), flags,
+                        List.of("--", release, built.toString())).flatMap(List::stream).toList()));
     }
 
     /** Returns the objects that Helm has rendered from this chart, each with its template as its place. */

@@ -69,9 +69,10 @@ final class ChartDependencies {
     }
 
     private static List<String> repositories(Path chart) throws IOException {
-        Path requirements = chart.resolve("requirements.yaml");
-        return YamlReader
-                .read(TextFile.readUtf8(Files.exists(requirements) ? requirements : chart.resolve(Chart.DESCRIPTION)))
+        Path requirements = chart.resolve(Chart.REQUIREMENTS);
+        return Chart
+                .description(chart,
+                        TextFile.read(Files.exists(requirements) ? requirements : chart.resolve(Chart.DESCRIPTION)))
                 .path("dependencies").findValuesAsString("repository");
     }
 

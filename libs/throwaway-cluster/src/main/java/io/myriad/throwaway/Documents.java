@@ -76,8 +76,10 @@ final class Documents implements DocumentVisitor {
         } catch (StatusException e) {
             String message = e.status().message();
             Matcher line = LINE.matcher(message);
-            throw new UserError(file + (line.find() ? ":" + line.group(1) + ": " + message.substring(line.end()) : ": " + message)
-                    + "; correct " + file, e);
+            throw new UserError(
+                    file + (line.find() ? ":" + line.group(1) + ": " + message.substring(line.end()) : ": " + message)
+                            + "; correct " + file,
+                    e);
         }
         return documents.manifests;
     }

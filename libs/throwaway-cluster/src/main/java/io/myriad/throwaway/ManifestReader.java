@@ -82,7 +82,8 @@ public final class ManifestReader {
             return ofProject(path, new Kustomization(path, helm.scratch()).build());
         }
         if (depth == DEPTH_MAX) {
-            throw new UserError(path + " is more than " + DEPTH_MAX + " directories deep; remove the link that leads back");
+            throw new UserError(
+                    path + " is more than " + DEPTH_MAX + " directories deep; remove the link that leads back");
         }
         List<Manifest> all = new ArrayList<>();
         try (Stream<Path> entries = Files.list(path)) {
@@ -105,8 +106,9 @@ public final class ManifestReader {
             Path first = projects.putIfAbsent(
                     List.of(manifest.type().group(), manifest.kind(), manifest.namespace(), manifest.name()), project);
             if (first != null && !first.equals(project)) {
-                throw new UserError(first + " and " + project + " both define " + manifest.kind() + " " + manifest.name()
-                        + "; name one of them");
+                throw new UserError(
+                        first + " and " + project + " both define " + manifest.kind() + " " + manifest.name()
+                                + "; name one of them");
             }
         }
         return manifests;

@@ -22,7 +22,8 @@ final class ManifestReaderTest {
     }
 
     private static List<Manifest> read(Path path, Path scratch) throws Exception {
-        return new ManifestReader(Helm.offline(Map.of(), scratch), "default", KubernetesVersion.LATEST).read(List.of(path));
+        return new ManifestReader(Helm.offline(Map.of(), scratch), "default", KubernetesVersion.LATEST)
+                .read(List.of(path));
     }
 
     @Test

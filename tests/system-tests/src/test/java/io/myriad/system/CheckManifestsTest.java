@@ -102,13 +102,16 @@ class CheckManifestsTest {
             Files.createSymbolicLink(bin.resolve(peer.replaceFirst("@.*", "")), Peers.program(peer));
         }
         return new Program(Path.of("sh"), home, MyriadCommand.TRAINING,
-                Stream.concat(Stream.of("-c", "cd \"$0\" && exec \"$@\"", repository.toString(), program.toString()), Stream.of(arguments)).toArray(String[]::new))
+                Stream.concat(Stream.of("-c", "cd \"$0\" && exec \"$@\"", repository.toString(), program.toString()),
+                        Stream.of(arguments)).toArray(String[]::new))
                 .within(TestCluster.PATIENCE).with("MYRIAD_HOME", home.resolve("myriad").toString())
-                .with("KUBECONFIG", home.resolve("kubeconfig").toString()).with("PATH", bin + ":" + System.getenv("PATH"));
+                .with("KUBECONFIG", home.resolve("kubeconfig").toString())
+                .with("PATH", bin + ":" + System.getenv("PATH"));
     }
 
     private Program check(String... peers) throws IOException {
-        return inRepository(MyriadCommand.checkout().resolve("myriad"), List.of(peers), "check", "manifests", "--output=json");
+        return inRepository(MyriadCommand.checkout().resolve("myriad"), List.of(peers), "check", "manifests",
+                "--output=json");
     }
 
     private static JsonNode report(int exitCode, Program.Output output) {
@@ -118,7 +121,8 @@ class CheckManifestsTest {
 
     private static Stream<String> findings(JsonNode report) {
         return report.path("findings").valueStream()
-                .map(one -> Stream.of("code", "object", "place").map(field -> one.path(field).asString()).collect(Collectors.joining(" ")));
+                .map(one -> Stream.of("code", "object", "place").map(field -> one.path(field).asString())
+                        .collect(Collectors.joining(" ")));
     }
 
     @Test
@@ -135,16 +139,19 @@ class CheckManifestsTest {
 
     private void upgradesAndReachesNothingElse(String helm) throws Exception {
         chart("library", "");
-        write("library/templates/settings.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {a: b, a: c}}");
+        write("library/templates/settings.yaml",
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {a: b, a: c}}");
         chart("shop", "dependencies: [{name: library, version: 1.0.0, repository: 'file://../library'}]");
         write("shop/templates/web.yaml", DEPLOYMENT);
         write("shop/templates/password.yaml", PASSWORD);
         write("shop/templates/migrate.yaml", HOOK.formatted("default"));
-        write("shop/templates/monitor.yaml", "{apiVersion: monitoring.example.com/v1, kind: Monitor, metadata: {name: web}}");
+        write("shop/templates/monitor.yaml",
+                "{apiVersion: monitoring.example.com/v1, kind: Monitor, metadata: {name: web}}");
         write("shop/templates/retired.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: retired}}");
-        write("shop/templates/metrics.yaml", """
-                {apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.metrics.example.com}, spec: {group: metrics.example.com,
-                  version: v1, groupPriorityMinimum: 1, versionPriority: 1, service: {namespace: shop, name: absent}}}""");
+        write("shop/templates/metrics.yaml",
+                """
+                        {apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.metrics.example.com}, spec: {group: metrics.example.com,
+                          version: v1, groupPriorityMinimum: 1, versionPriority: 1, service: {namespace: shop, name: absent}}}""");
         commit();
         write("shop/templates/web.yaml", DEPLOYMENT.replace("httpGet", "tcpSocket"));
         Files.delete(repository.resolve("shop/templates/retired.yaml"));
@@ -155,16 +162,20 @@ class CheckManifestsTest {
             String server = "https://127.0.0.1:" + decoy.getLocalPort();
             String kubeconfig = """
                     {apiVersion: v1, kind: Config, current-context: real, clusters: [{name: real, cluster: {server: '%s'}}],
-                     contexts: [{name: real, context: {cluster: real}}]}""".formatted(server);
+                     contexts: [{name: real, context: {cluster: real}}]}"""
+                    .formatted(server);
             Files.writeString(home.resolve("kubeconfig"), kubeconfig);
             JsonNode report = report(0, check(helm).with("HELM_KUBEAPISERVER", server).with("HELM_KUBECONTEXT", "real")
-                    .with("HELM_DRIVER", "sql").with("HELM_DRIVER_SQL_CONNECTION_STRING", "postgresql://127.0.0.1:" + decoy.getLocalPort())
+                    .with("HELM_DRIVER", "sql")
+                    .with("HELM_DRIVER_SQL_CONNECTION_STRING", "postgresql://127.0.0.1:" + decoy.getLocalPort())
                     .with("HELM_CONFIG_HOME", settings.toString()).with("HELM_CACHE_HOME", settings.toString())
                     .with("KUBECACHEDIR", settings.toString()).call("shop", "--since", "HEAD", "--namespace", "shop"));
 
             assertThat(findings(report)).isEmpty();
-            assertThat(report.path("runs").findValuesAsString("name")).contains("upgrade from HEAD", "fresh installation");
-            assertThat(report.at("/runs/0/changes").valueStream().filter(change -> !change.path("result").asString().equals("unchanged"))
+            assertThat(report.path("runs").findValuesAsString("name")).contains("upgrade from HEAD",
+                    "fresh installation");
+            assertThat(report.at("/runs/0/changes").valueStream()
+                    .filter(change -> !change.path("result").asString().equals("unchanged"))
                     .map(change -> change.path("result").asString() + " " + change.path("place").asString()))
                     .containsExactly("changed shop/templates/web.yaml", "deleted HEAD:shop/templates/retired.yaml");
             decoy.setSoTimeout(1);
@@ -194,7 +205,8 @@ class CheckManifestsTest {
         assertThat(findings(report)).containsExactly("refused Deployment default/web shop/templates/web.yaml",
                 "pending Job default/migrate shop/templates/migrate.yaml");
         assertThat(report.path("findings").findValues("runs")).map(JsonNode::toString)
-                .containsExactly("[\"upgrade from HEAD with ci/label-values.yaml\"]", "[\"fresh installation with ci/hook-values.yaml\"]");
+                .containsExactly("[\"upgrade from HEAD with ci/label-values.yaml\"]",
+                        "[\"fresh installation with ci/hook-values.yaml\"]");
     }
 
     @ParameterizedTest
@@ -205,17 +217,19 @@ class CheckManifestsTest {
         write("shop/templates/web.yaml", DEPLOYMENT.replace("httpGet", "{{ .Values.probe }} "));
         write("shop/templates/password.yaml", PASSWORD);
         write("prod.yaml", "probe: httpGet");
-        write("cluster.yaml", DEPLOYMENT + """
-                ---
-                {apiVersion: v1, kind: Secret, metadata: {name: password}, immutable: true, stringData: {password: a}}
-                ---
-                {apiVersion: v1, kind: Secret, type: helm.sh/release.v1, stringData: {release: a},
-                 metadata: {name: sh.helm.release.v1.shop.v1, labels: {owner: helm, name: shop, status: deployed, version: "1"}}}
-                """);
+        write("cluster.yaml", DEPLOYMENT
+                + """
+                        ---
+                        {apiVersion: v1, kind: Secret, metadata: {name: password}, immutable: true, stringData: {password: a}}
+                        ---
+                        {apiVersion: v1, kind: Secret, type: helm.sh/release.v1, stringData: {release: a},
+                         metadata: {name: sh.helm.release.v1.shop.v1, labels: {owner: helm, name: shop, status: deployed, version: "1"}}}
+                        """);
         commit();
         write("prod.yaml", "probe: tcpSocket");
 
-        JsonNode report = report(0, check(helm).call("shop", "--since", "HEAD", "--values", "prod.yaml", "--cluster", "cluster.yaml"));
+        JsonNode report = report(0,
+                check(helm).call("shop", "--since", "HEAD", "--values", "prod.yaml", "--cluster", "cluster.yaml"));
 
         assertThat(findings(report)).isEmpty();
         assertThat(report.at("/runs/0/changes").findValuesAsString("result")).containsExactly("changed", "unchanged");
@@ -225,10 +239,12 @@ class CheckManifestsTest {
     @Tag("ci")
     void findingsOfAKustomizationNameTheSourceFile() throws Exception {
         write("base/kustomization.yaml", "resources: [all.yaml]");
-        write("base/all.yaml", DEPLOYMENT + "---\n{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}");
+        write("base/all.yaml", DEPLOYMENT
+                + "---\n{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}");
         write("prod/kustomization.yaml", "{resources: [../base], namePrefix: prod-, namespace: prod}");
         commit();
-        write("base/all.yaml", Files.readString(repository.resolve("base/all.yaml")).replace("selector: {app: web}", "selector: {app: wbe}"));
+        write("base/all.yaml", Files.readString(repository.resolve("base/all.yaml")).replace("selector: {app: web}",
+                "selector: {app: wbe}"));
 
         assertThat(findings(report(2, check("kubectl").call("prod", "--since", "HEAD"))))
                 .containsExactly("no-endpoints Service prod/prod-web base/all.yaml:13");
@@ -238,10 +254,12 @@ class CheckManifestsTest {
 
     @Test
     void theStandardInputIsInstalledAndAFileOfTheRepositoryAcceptsFindings() throws Exception {
-        write(".myriad-accept.yaml", """
-                {apiVersion: config.myriad.io/v1alpha1, kind: AcceptedFindings, findings: [{code: unresolved-reference, object: Job migrate}]}""");
+        write(".myriad-accept.yaml",
+                """
+                        {apiVersion: config.myriad.io/v1alpha1, kind: AcceptedFindings, findings: [{code: unresolved-reference, object: Job migrate}]}""");
 
-        assertThat(report(0, check().callWith(HOOK.formatted("elsewhere"), "-")).at("/findings/0/severity").asString()).isEqualTo("accepted");
+        assertThat(report(0, check().callWith(HOOK.formatted("elsewhere"), "-")).at("/findings/0/severity").asString())
+                .isEqualTo("accepted");
     }
 
     @Test
@@ -251,17 +269,20 @@ class CheckManifestsTest {
         write("web.yaml", DEPLOYMENT);
         commit();
 
-        assertThat(findings(report(0, check().call("web.yaml", "--since", "HEAD~1")))).containsExactly("first-installation  web.yaml");
+        assertThat(findings(report(0, check().call("web.yaml", "--since", "HEAD~1"))))
+                .containsExactly("first-installation  web.yaml");
         assertThat(check().call("web.yaml", "--since", "nowhere").err()).contains("has no revision 'nowhere'");
         git.run("clone", "--quiet", "--depth=1", repository.toUri().toString(), "shallow");
-        assertThat(check().call("shallow/web.yaml", "--since", "HEAD~1").err()).contains("shallow clone", "git fetch --unshallow");
+        assertThat(check().call("shallow/web.yaml", "--since", "HEAD~1").err()).contains("shallow clone",
+                "git fetch --unshallow");
     }
 
     @Test
     @Tag("peers")
     void thePreCommitHookChecksTheStagedChange() throws Exception {
         // The hook's repository gets a script in place of the sources, so that nothing is built again.
-        Files.copy(MyriadCommand.checkout().resolve(".pre-commit-hooks.yaml"), repository.resolve(".pre-commit-hooks.yaml"));
+        Files.copy(MyriadCommand.checkout().resolve(".pre-commit-hooks.yaml"),
+                repository.resolve(".pre-commit-hooks.yaml"));
         write("myriad", "#!/bin/sh\nexec '" + MyriadCommand.checkout().resolve("myriad") + "' \"$@\"\n");
         assertThat(repository.resolve("myriad").toFile().setExecutable(true)).isTrue();
         write("web.yaml", DEPLOYMENT);
@@ -270,7 +291,8 @@ class CheckManifestsTest {
         write("web.yaml", DEPLOYMENT.replace("app: web", "app: front"));
         git.run("add", "--all");
 
-        Program.Output output = inRepository(Peers.program("pre-commit"), List.of()).with("PRE_COMMIT_HOME", home.resolve("cache").toString())
+        Program.Output output = inRepository(Peers.program("pre-commit"), List.of())
+                .with("PRE_COMMIT_HOME", home.resolve("cache").toString())
                 .call("try-repo", "../hooks", "check-manifests");
 
         assertThat(output.out()).contains("Failed", "exit code: 2", "spec.selector.matchLabels.app cannot be changed");

@@ -95,7 +95,8 @@ public final class CheckOperatorCommand implements Action {
                 .addPositional(PositionalParamSpec.builder().paramLabel("COMMAND").type(List.class)
                         .auxiliaryTypes(String.class)
                         .arity("0..*").description("the operator's command line, after --").build());
-        return group("check", "Look for bugs in an operator, or in a change of manifests.").addSubcommand("operator", operator);
+        return group("check", "Look for bugs in an operator, or in a change of manifests.").addSubcommand("operator",
+                operator);
     }
 
     @Override

@@ -34,7 +34,7 @@ import static io.myriad.cli.command.CommandSpecs.command;
 import static io.myriad.cli.command.CommandSpecs.repeated;
 import static io.myriad.cli.command.CommandSpecs.text;
 
-/** {@code check manifests}: runs the program of {@code what-if} in the directory of a throwaway cluster. */
+/** {@code check manifests}: runs the program of {@code what-if} in the directories of two throwaway clusters. */
 public final class CheckManifestsCommand implements Action {
     private static final String SINCE = "--since";
     private static final String OLD = "--old";
@@ -54,20 +54,25 @@ public final class CheckManifestsCommand implements Action {
         return command(new CheckManifestsCommand(),
                 "Install the old revision of manifests or a chart in a throwaway cluster, upgrade to the new one, and report what breaks."
                         + " The exit code is 0 if it is safe, 2 if there are problems, and 3 if the result is inconclusive.")
-                .addPositional(PositionalParamSpec.builder().paramLabel("PATH").type(List.class).auxiliaryTypes(String.class)
-                        .arity("0..*").description("a file, a directory, a kustomization, a chart, or - for standard input").build())
+                .addPositional(PositionalParamSpec.builder().paramLabel("PATH").type(List.class)
+                        .auxiliaryTypes(String.class)
+                        .arity("0..*")
+                        .description("a file, a directory, a kustomization, a chart, or - for standard input").build())
                 .addOption(text(SINCE, "REVISION", "the Git revision that has the old state of the same paths"))
                 .addOption(repeated(OLD, "PATH", "the old state, instead of " + SINCE))
                 .addOption(repeated(CLUSTER, "SOURCE",
                         "the target: a file of node pools, manifests, a dump or a kubeconfig context (three roomy nodes)"))
-                .addOption(CommandSpecs.kubernetesVersion("the version of Kubernetes", "the nearest to the target's, or the latest"))
+                .addOption(CommandSpecs.kubernetesVersion("the version of Kubernetes",
+                        "the nearest to the target's, or the latest"))
                 .addOption(text(RELEASE, "NAME", "the name of a chart's release (that of the chart)"))
                 .addOption(OptionSpec.builder("-n", NAMESPACE).type(String.class).paramLabel("NAME")
                         .description("the namespace of the release, and of objects that name none (default)").build())
-                .addOption(OptionSpec.builder("-f", VALUES).type(List.class).auxiliaryTypes(String.class).paramLabel("FILE")
+                .addOption(OptionSpec.builder("-f", VALUES).type(List.class).auxiliaryTypes(String.class)
+                        .paramLabel("FILE")
                         .description("values for a chart (each of its ci/*-values.yaml in turn)").build())
                 .addOption(repeated(SET, "KEY=VALUE", "a value for a chart"))
-                .addOption(text(ACCEPT, "FILE", "accepted findings (" + ACCEPT_FILE + " here or above, within the repository)"))
+                .addOption(text(ACCEPT, "FILE",
+                        "accepted findings (" + ACCEPT_FILE + " here or above, within the repository)"))
                 .addOption(text(Setting.WAIT.flag(), Setting.WAIT.placeholder(),
                         "the time limit of each step (" + Simulation.DEFAULT_WAIT + ")"))
                 .addOption(CommandSpecs.sourceKubeconfig())
@@ -78,9 +83,12 @@ public final class CheckManifestsCommand implements Action {
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
         ManifestCheckRequest request = request(arguments, session);
-        Simulation.print(ThrowawayCluster.use("check-", Map.of(Setting.NODES, "0"), session, (cluster, _) -> {
+        Map<Setting, String> settings = Map.of(Setting.NODES, "0");
+        Simulation.print(ThrowawayCluster.use("check-", settings, session, (cluster, _) -> {
             request.write(cluster.directory());
-            return Simulation.run(cluster.directory(), request.targets().stream().allMatch(CheckManifestsCommand::isSmall), session);
+            return ThrowawayCluster.use("fresh-", settings, session,
+                    (second, _) -> Simulation.run(List.of(cluster.directory(), second.directory()),
+                            request.targets().stream().allMatch(CheckManifestsCommand::isSmall), session));
         }), session);
     }
 
@@ -98,7 +106,8 @@ public final class CheckManifestsCommand implements Action {
         Arguments.refuseBoth(SINCE, OLD, arguments);
         String since = arguments.matchedOptionValue(SINCE, "");
         if (arguments.hasMatchedOption(SINCE) && (since.isBlank() || paths.contains(STANDARD_INPUT))) {
-            throw new UserError(SINCE + " needs a revision, and paths in its repository; for the standard input use " + OLD);
+            throw new UserError(
+                    SINCE + " needs a revision, and paths in its repository; for the standard input use " + OLD);
         }
         List<String> inputs = Stream.concat(paths.stream(), values.apply(OLD).stream()).toList();
         if (Collections.frequency(inputs, STANDARD_INPUT) > 1) {
@@ -112,10 +121,12 @@ public final class CheckManifestsCommand implements Action {
         if (!Names.dns1123Label(namespace).isEmpty()) {
             throw new UserError(NAMESPACE + ": '" + namespace + "' must be a DNS label, such as shop");
         }
-        return new ManifestCheckRequest(paths, since, values.apply(OLD), arguments.matchedOptionValue(RELEASE, ""), namespace,
+        return new ManifestCheckRequest(paths, since, values.apply(OLD), arguments.matchedOptionValue(RELEASE, ""),
+                namespace,
                 values.apply(VALUES), values.apply(SET), targets(arguments, session),
                 Arguments.kubernetesVersion(arguments).map(KubernetesVersion::toString).orElse(""),
-                arguments.matchedOptionValue(ACCEPT, acceptFile()), Simulation.limit(arguments).toMillis(), format(arguments));
+                arguments.matchedOptionValue(ACCEPT, acceptFile()), Simulation.limit(arguments).toMillis(),
+                format(arguments));
     }
 
     private static List<List<String>> targets(ParseResult arguments, Session session) throws IOException {
@@ -136,10 +147,13 @@ public final class CheckManifestsCommand implements Action {
 
     /** Returns the nearest file of accepted findings between the working directory and the root of its repository. */
     private static String acceptFile() {
-        List<Path> directories = Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent).toList();
-        int root = IntStream.range(0, directories.size()).filter(index -> Files.exists(directories.get(index).resolve(".git")))
+        List<Path> directories = Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
+                .toList();
+        int root = IntStream.range(0, directories.size())
+                .filter(index -> Files.exists(directories.get(index).resolve(".git")))
                 .findFirst().orElse(0);
-        return directories.subList(0, root + 1).stream().map(directory -> directory.resolve(ACCEPT_FILE)).filter(Files::exists)
+        return directories.subList(0, root + 1).stream().map(directory -> directory.resolve(ACCEPT_FILE))
+                .filter(Files::exists)
                 .findFirst().map(Path::toString).orElse("");
     }
 }

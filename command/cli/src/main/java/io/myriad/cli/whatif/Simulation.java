@@ -32,15 +32,16 @@ final class Simulation {
     }
 
     /**
-     * Returns the answer to the request in a directory.
+     * Returns the answer to the request in the first of these directories.
      *
      * @param small whether the cluster is known to be small
      */
-    static WhatIfResponse run(ClusterDirectory directory, boolean small, Session session) throws IOException, InterruptedException {
+    static WhatIfResponse run(List<ClusterDirectory> directories, boolean small, Session session)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(session.java().get().ofWhatIf(session.terminal().interactive(), small));
-        command.add(directory.root().toString());
-        ImportProcess.run("the simulation", command, directory);
-        return WhatIfResponse.read(directory);
+        directories.forEach(directory -> command.add(directory.root().toString()));
+        ImportProcess.run("the simulation", command, directories.getFirst());
+        return WhatIfResponse.read(directories.getFirst());
     }
 
     /** Prints the report, and ends the command with the exit code of its verdict. */

@@ -193,7 +193,7 @@ public final class WhatIfCommand implements Action {
                         ServiceCheck.runForNew(session, copy, settings);
                     }
                     request.write(copy.directory());
-                    return Simulation.run(copy.directory(), false, session);
+                    return Simulation.run(List.of(copy.directory()), false, session);
                 });
     }
 }

@@ -37,7 +37,8 @@ public interface Simulator {
      * @param resized whether its number of replicas has changed
      * @param surges whether it begins a rollout in which no old pod stops before a new one is ready
      */
-    record Applied(String place, Key key, GroupVersionResource resource, Map<String, String> labels, boolean unsimulated,
+    record Applied(String place, Key key, GroupVersionResource resource, Map<String, String> labels,
+            boolean unsimulated,
             boolean created, boolean resized, boolean surges) {}
 
     /**

@@ -15,6 +15,15 @@ import io.myriad.whatif.manifest.HelmResult;
  * @param defaultNodes whether the user has not described the nodes
  */
 public record Comparison(List<Finding> old, boolean oldInstalled, boolean defaultNodes) {
+    /** Returns why the old revision could not be installed; empty if it was. */
+    public String obstacle() {
+        return oldInstalled
+                ? ""
+                : old.stream().filter(finding -> finding.severity() == Finding.Severity.PROBLEM)
+                        .map(finding -> (finding.object().isEmpty() ? "" : finding.object() + ": ") + finding.cause())
+                        .findFirst().orElse("Helm did not finish");
+    }
+
     /** Returns the findings of an upgrade, or of an installation of the new revision. */
     public List<Finding> of(Deployment deployment, boolean upgrade) {
         Set<List<Object>> known = old.stream().map(Finding::identity).collect(Collectors.toSet());
@@ -49,6 +58,7 @@ public record Comparison(List<Finding> old, boolean oldInstalled, boolean defaul
 
     /** Returns a finding as a warning, since the old revision had it too. */
     static Finding asOld(Finding finding) {
-        return finding.as(Finding.Severity.WARNING).explained(finding.cause() + " (as in the old revision)", finding.resolution());
+        return finding.as(Finding.Severity.WARNING).explained(finding.cause() + " (as in the old revision)",
+                finding.resolution());
     }
 }

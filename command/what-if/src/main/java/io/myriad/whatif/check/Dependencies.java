@@ -45,24 +45,31 @@ public record Dependencies(List<Need> assumed, List<Need> unresolved, List<Need>
     public static Dependencies of(List<Manifest> current, List<Manifest> previous, List<Manifest> removed,
             String namespace, Source target) {
         Set<Key> gone = keys(removed);
-        Set<Key> made = Stream.concat(current.stream().<JsonNode>map(Manifest::object), SECRET_MAKERS.keySet().stream().flatMap(target::objects).map(ApiObject::tree))
+        Set<Key> made = Stream
+                .concat(current.stream().<JsonNode>map(Manifest::object),
+                        SECRET_MAKERS.keySet().stream().flatMap(target::objects).map(ApiObject::tree))
                 .flatMap(object -> secretOf(object).stream()).collect(Collectors.toSet());
         Set<String> old = open(previous, target).map(Need::target).collect(Collectors.toSet());
         // An object whose keys were needed before was needed itself.
         open(previous, target).forEach(need -> old.add(need.object().toString()));
-        Set<Key> unmade = removed.stream().flatMap(manifest -> secretOf(manifest.object()).stream()).collect(Collectors.toSet());
-        Dependencies all = new Dependencies(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(ofDefinitions(current, removed)));
+        Set<Key> unmade = removed.stream().flatMap(manifest -> secretOf(manifest.object()).stream())
+                .collect(Collectors.toSet());
+        Dependencies all = new Dependencies(new ArrayList<>(), new ArrayList<>(),
+                new ArrayList<>(ofDefinitions(current, removed)));
         current.stream().flatMap(manifest -> Need.allOf(manifest).stream())
-                .filter(need -> gone.contains(need.object()) && !made.contains(need.object())).forEach(all.deleted::add);
-        open(current, target).filter(need -> !gone.contains(need.object()) || made.contains(need.object())).forEach(need -> {
-            Key object = need.object();
-            boolean given = made.contains(object) || (object.kind().equals("Namespace") && object.name().equals(namespace));
-            if (given || !target.hasAll(object.kind()) || object.kind().equals("Secret")) {
-                boolean known = given || (old.contains(need.target()) && !unmade.contains(object))
-                        || (object.kind().equals("Namespace") && previous.isEmpty());
-                (known ? all.assumed : all.unresolved).add(need);
-            }
-        });
+                .filter(need -> gone.contains(need.object()) && !made.contains(need.object()))
+                .forEach(all.deleted::add);
+        open(current, target).filter(need -> !gone.contains(need.object()) || made.contains(need.object()))
+                .forEach(need -> {
+                    Key object = need.object();
+                    boolean given = made.contains(object)
+                            || (object.kind().equals("Namespace") && object.name().equals(namespace));
+                    if (given || !target.hasAll(object.kind()) || object.kind().equals("Secret")) {
+                        boolean known = given || (old.contains(need.target()) && !unmade.contains(object))
+                                || (object.kind().equals("Namespace") && previous.isEmpty());
+                        (known ? all.assumed : all.unresolved).add(need);
+                    }
+                });
         return all;
     }
 
@@ -87,7 +94,8 @@ public record Dependencies(List<Need> assumed, List<Need> unresolved, List<Need>
 
     /** Returns the keys of the objects of some manifests. */
     public static Set<Key> keys(List<Manifest> manifests) {
-        return manifests.stream().map(manifest -> Key.of(manifest.object())).collect(Collectors.toCollection(HashSet::new));
+        return manifests.stream().map(manifest -> Key.of(manifest.object()))
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /** Returns the Secret that the controller of a custom resource creates. */
@@ -101,7 +109,8 @@ public record Dependencies(List<Need> assumed, List<Need> unresolved, List<Need>
     public Map<Key, Set<String>> placeholders() {
         Map<Key, Set<String>> keys = new LinkedHashMap<>();
         // A Service is never made up, since its ports would be.
-        Stream.of(assumed.stream(), unresolved.stream(), deleted.stream().filter(need -> need.object().kind().equals("Namespace")))
+        Stream.of(assumed.stream(), unresolved.stream(),
+                deleted.stream().filter(need -> need.object().kind().equals("Namespace")))
                 .flatMap(needs -> needs).filter(need -> !need.object().kind().equals("Service"))
                 .forEach(need -> keys.computeIfAbsent(need.object(), _ -> new TreeSet<>()).add(need.key()));
         keys.values().forEach(names -> names.remove(""));

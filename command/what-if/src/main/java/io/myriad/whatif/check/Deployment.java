@@ -20,7 +20,8 @@ import io.myriad.whatif.verdict.Findings;
  * @param undefined the kinds that have only a stand-in for their definition
  * @param input the place of findings that concern no single manifest
  */
-public record Deployment(List<Manifest> manifests, Outcome outcome, Findings findings, boolean isOfChart, HelmResult helm,
+public record Deployment(List<Manifest> manifests, Outcome outcome, Findings findings, boolean isOfChart,
+        HelmResult helm,
         Dependencies dependencies, Set<String> undefined, Place input) {
     /** Returns the objects that it has created or changed. */
     Set<String> changed() {

@@ -39,17 +39,23 @@ public final class DeploymentFindings {
         this.changed = deployment.changed();
     }
 
-    /** @param defaultNodes whether the user has not described the nodes */
+    /**
+     * Returns the findings of a deployment.
+     *
+     * @param defaultNodes whether the user has not described the nodes
+     */
     public static List<Finding> of(Deployment deployment, boolean defaultNodes) {
         DeploymentFindings all = new DeploymentFindings(deployment);
         return Stream.of(all.references(),
-                new Problems(deployment, all.subjects, defaultNodes).findings().filter(finding -> !all.followsFromDeletion(finding)),
+                new Problems(deployment, all.subjects, defaultNodes).findings()
+                        .filter(finding -> !all.followsFromDeletion(finding)),
                 all.helm(), all.unknowns(), all.untried(), all.warnings()).flatMap(some -> some).distinct().toList();
     }
 
     private Stream<Finding> references() {
         return Stream.concat(
-                references(dependencies.deleted(), Finding.Severity.PROBLEM, Code.DELETED_REFERENCE, "which the change deletes"),
+                references(dependencies.deleted(), Finding.Severity.PROBLEM, Code.DELETED_REFERENCE,
+                        "which the change deletes"),
                 references(dependencies.unresolved(), Finding.Severity.UNKNOWN, Code.UNRESOLVED_REFERENCE,
                         "which neither the manifests nor the target have"));
     }
@@ -72,12 +78,14 @@ public final class DeploymentFindings {
 
     private Stream<Finding> helm() {
         String failure = deployment.helm().failure();
-        if (failure.isEmpty() || deployment.outcome().review().with(ObjectChange.Result.REFUSED).findAny().isPresent()) {
+        if (failure.isEmpty()
+                || deployment.outcome().review().with(ObjectChange.Result.REFUSED).findAny().isPresent()) {
             return Stream.empty();
         }
         String subject = deployment.manifests().stream()
                 .filter(manifest -> failure.contains(manifest.kind()) && failure.contains(manifest.name()))
-                .max(Comparator.comparingInt(manifest -> manifest.name().length() + manifest.kind().length())).map(Subjects::name).orElse("");
+                .max(Comparator.comparingInt(manifest -> manifest.name().length() + manifest.kind().length()))
+                .map(Subjects::name).orElse("");
         return Stream.of(subjects.finding(Finding.Severity.PROBLEM, Code.HELM_FAILED, subject,
                 failure.length() > MESSAGE_LENGTH_MAX ? failure.substring(0, MESSAGE_LENGTH_MAX) + " ..." : failure)
                 .signed(failure.replaceAll("\\d+", "")));
@@ -104,7 +112,8 @@ public final class DeploymentFindings {
                 return Optional.empty();
             }
         }
-        if (finding.code() == Code.PLACEHOLDERS && Stream.of(dependencies.assumed(), dependencies.unresolved(), dependencies.deleted())
+        if (finding.code() == Code.PLACEHOLDERS && Stream
+                .of(dependencies.assumed(), dependencies.unresolved(), dependencies.deleted())
                 .flatMap(List::stream).anyMatch(need -> need.target().equals(subject)
                         || (need.object().kind().equals("Service") && Subjects.name(need.from()).equals(subject)))) {
             return Optional.empty();
@@ -117,18 +126,21 @@ public final class DeploymentFindings {
     private Stream<Finding> untried() {
         Outcome outcome = deployment.outcome();
         return outcome.after().controllers().values().stream()
-                .filter(one -> changed.contains(Subjects.name(one.id())) && !outcome.activity().newPods().containsKey(one.id()))
+                .filter(one -> changed.contains(Subjects.name(one.id()))
+                        && !outcome.activity().newPods().containsKey(one.id()))
                 .flatMap(one -> subjects.manifest(Subjects.name(one.id())).stream().flatMap(manifest -> {
                     JsonNode spec = manifest.object().path("spec");
                     if (one.id().kind().equals("DaemonSet") && one.desired() == 0) {
-                        return Stream.of(warning(Code.NO_NODES, Subjects.name(manifest), "no node of the target matches it"));
+                        return Stream.of(
+                                warning(Code.NO_NODES, Subjects.name(manifest), "no node of the target matches it"));
                     }
                     // The fresh installation of a chart tries the new pods.
                     return !deployment.isOfChart() && (spec.path("paused").asBoolean(false)
                             || spec.path("updateStrategy").path("type").asString("").equals("OnDelete"))
-                            ? Stream.of(subjects.finding(Finding.Severity.UNKNOWN, Code.NOT_ROLLED_OUT, Subjects.name(manifest),
-                                    "it keeps its old pods"))
-                            : Stream.empty();
+                                    ? Stream.of(subjects.finding(Finding.Severity.UNKNOWN, Code.NOT_ROLLED_OUT,
+                                            Subjects.name(manifest),
+                                            "it keeps its old pods"))
+                                    : Stream.empty();
                 }));
     }
 
@@ -136,11 +148,14 @@ public final class DeploymentFindings {
         Review review = deployment.outcome().review();
         return Stream.of(
                 review.cautions().entrySet().stream().flatMap(caution -> caution.getValue().stream()
-                        .map(object -> warning(Code.of(caution.getKey()), Subjects.name(object), caution.getKey().effect()))),
-                Backends.scaledToZero(deployment.outcome()).map(service -> warning(Code.SCALED_TO_ZERO, "Service " + service,
-                        "it has no endpoints, since its workload is scaled to zero")),
+                        .map(object -> warning(Code.of(caution.getKey()), Subjects.name(object),
+                                caution.getKey().effect()))),
+                Backends.scaledToZero(deployment.outcome())
+                        .map(service -> warning(Code.SCALED_TO_ZERO, "Service " + service,
+                                "it has no endpoints, since its workload is scaled to zero")),
                 review.with(ObjectChange.Result.SKIPPED).map(change -> Subjects.name(change.object()))
-                        .filter(name -> deployment.isOfChart() && subjects.manifest(name).filter(Charts::isInstalledOnce).isPresent())
+                        .filter(name -> deployment.isOfChart()
+                                && subjects.manifest(name).filter(Charts::isInstalledOnce).isPresent())
                         .map(name -> warning(Code.NOT_UPGRADED, name, "an upgrade ignores its change")),
                 deployment.helm().warnings().stream().map(text -> warning(Code.SERVER_WARNING, "", text)))
                 .flatMap(some -> some);

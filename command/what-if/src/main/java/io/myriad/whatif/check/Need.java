@@ -56,7 +56,8 @@ public record Need(Manifest from, Key object, String key, boolean essential) {
             case "Ingress" -> {
                 spec.findValues("service").stream()
                         .filter(service -> !service.path("port").path("name").asString("").equals(Routes.PSEUDO_PORT))
-                        .forEach(service -> add.accept(new Key("Service", namespace, service.path("name").asString("")), true));
+                        .forEach(service -> add.accept(new Key("Service", namespace, service.path("name").asString("")),
+                                true));
                 spec.path("tls").findValuesAsString("secretName")
                         .forEach(name -> add.accept(new Key("Secret", namespace, name), false));
             }
@@ -69,7 +70,8 @@ public record Need(Manifest from, Key object, String key, boolean essential) {
                     namespace, spec.path("scaleTargetRef").path("name").asString("")), false);
             case "ValidatingWebhookConfiguration", "MutatingWebhookConfiguration", "APIService" ->
                 object.findValues("service").forEach(service -> add.accept(
-                        new Key("Service", service.path("namespace").asString(""), service.path("name").asString("")), false));
+                        new Key("Service", service.path("namespace").asString(""), service.path("name").asString("")),
+                        false));
             case Key.VOLUME, "CustomResourceDefinition" -> {}
             default -> spec.findValues("storageClassName")
                     .forEach(name -> add.accept(new Key(Key.STORAGE_CLASS, "", name.stringValue("")), true));

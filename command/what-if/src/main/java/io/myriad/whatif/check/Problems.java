@@ -22,7 +22,8 @@ final class Problems {
     private static final Pattern LACKING = Pattern.compile("node affinity|Insufficient |missing required label|unbound"
             + "|available persistent volumes|device|resourceclaim|cannot allocate", Pattern.CASE_INSENSITIVE);
     /** What the Event of a controller has before the API server's message. */
-    private static final Pattern EVENT_PREFIX = Pattern.compile("(\\(combined from similar events\\): )?Error creating: ");
+    private static final Pattern EVENT_PREFIX = Pattern
+            .compile("(\\(combined from similar events\\): )?Error creating: ");
     private static final String IMMUTABLE = "; " + Refusals.KEEP_OR_RECREATE;
 
     private final Deployment deployment;
@@ -37,31 +38,36 @@ final class Problems {
         this.findings = deployment.findings();
         this.subjects = subjects;
         this.lacking = findings.pending().stream()
-                .filter(group -> defaultNodes && !group.cause().startsWith("not created: ") && !group.cause().contains("Error: ")
+                .filter(group -> defaultNodes && !group.cause().startsWith("not created: ")
+                        && !group.cause().contains("Error: ")
                         && !group.cause().startsWith(FailureEvent.FAILED_MOUNT) && lacks(group))
                 .map(PendingGroup::workload).collect(Collectors.toSet());
     }
 
     /** A pod of a DaemonSet has an affinity to its node, which the other nodes fail to match. */
     private static boolean lacks(PendingGroup group) {
-        return group.reasons().stream().filter(reason -> !group.workload().kind().equals("DaemonSet") || !reason.contains("node affinity"))
+        return group.reasons().stream()
+                .filter(reason -> !group.workload().kind().equals("DaemonSet") || !reason.contains("node affinity"))
                 .anyMatch(reason -> LACKING.matcher(reason).find());
     }
 
     Stream<Finding> findings() {
         // The target's own problems are no findings.
         return Stream.concat(findings.problems().stream()
-                .filter(problem -> !problem.preexisting() || subjects.manifest(Subjects.name(problem.object())).isPresent())
+                .filter(problem -> !problem.preexisting()
+                        || subjects.manifest(Subjects.name(problem.object())).isPresent())
                 .flatMap(this::of), standing());
     }
 
     private Stream<Finding> of(Problem problem) {
         Workload object = problem.object();
-        Function<String, Finding> finding = cause -> subjects.finding(Finding.Severity.PROBLEM, Code.of(problem.state()),
+        Function<String, Finding> finding = cause -> subjects.finding(Finding.Severity.PROBLEM,
+                Code.of(problem.state()),
                 Subjects.name(object), cause);
         if (lacking.contains(object)) {
-            return Stream.of(subjects.finding(Finding.Severity.UNKNOWN, Code.TARGET, Subjects.name(object), waiting(object))
-                    .signed(reasons(object)));
+            return Stream
+                    .of(subjects.finding(Finding.Severity.UNKNOWN, Code.TARGET, Subjects.name(object), waiting(object))
+                            .signed(reasons(object)));
         }
         return switch (problem.state()) {
             case REFUSED -> deployment.outcome().review().with(ObjectChange.Result.REFUSED)
@@ -74,8 +80,10 @@ final class Problems {
                     Stream.of(waiting(object)).filter(text -> !text.isEmpty())).collect(Collectors.joining("; "))));
             case NO_ENDPOINTS, NO_BACKEND -> findings.unserved().stream()
                     .filter(one -> one.object().equals(object) && !waitsForTarget(one.service()))
-                    .map(one -> finding.apply(one.cause()).signed(one.cause().replaceFirst("; the nearest has .*", "")));
-            default -> findings.broken().stream().filter(one -> one.object().equals(object) && code(one) == Code.of(problem.state()))
+                    .map(one -> finding.apply(one.cause())
+                            .signed(one.cause().replaceFirst("; the nearest has .*", "")));
+            default -> findings.broken().stream()
+                    .filter(one -> one.object().equals(object) && code(one) == Code.of(problem.state()))
                     .map(one -> finding.apply(one.cause()));
         };
     }
@@ -94,8 +102,10 @@ final class Problems {
         return deployment.outcome().review().standing().stream()
                 .filter(one -> subjects.manifest(Subjects.name(one.object())).isPresent()
                         && !(one.kind() == Breakage.Kind.NO_SERVICE && assumed.contains(Subjects.name(one.object())))
-                        && !(one.kind() == Breakage.Kind.SELECTS_NOTHING && deployment.outcome().review().hasCustomResources()))
-                .map(one -> Comparison.asOld(subjects.finding(Finding.Severity.PROBLEM, code(one), Subjects.name(one.object()), one.cause())));
+                        && !(one.kind() == Breakage.Kind.SELECTS_NOTHING
+                                && deployment.outcome().review().hasCustomResources()))
+                .map(one -> Comparison.asOld(subjects.finding(Finding.Severity.PROBLEM, code(one),
+                        Subjects.name(one.object()), one.cause())));
     }
 
     private static Code code(Breakage breakage) {
@@ -108,18 +118,22 @@ final class Problems {
 
     private String waiting(Workload workload) {
         return groups(workload).map(group -> (group.pods() == 1 ? "1 pod" : group.pods() + " pods") + ": "
-                + (group.lacksNode() ? "no node fits: " : "") + EVENT_PREFIX.matcher(group.cause()).replaceFirst("")).collect(Collectors.joining("; "));
+                + (group.lacksNode() ? "no node fits: " : "") + EVENT_PREFIX.matcher(group.cause()).replaceFirst(""))
+                .collect(Collectors.joining("; "));
     }
 
     private String reasons(Workload workload) {
-        return groups(workload).flatMap(group -> group.reasons().stream()).map(reason -> EVENT_PREFIX.matcher(reason).replaceFirst(""))
-                .filter(reason -> !reason.contains("the StatefulSet waits for pod")).distinct().sorted().collect(Collectors.joining("; "));
+        return groups(workload).flatMap(group -> group.reasons().stream())
+                .map(reason -> EVENT_PREFIX.matcher(reason).replaceFirst(""))
+                .filter(reason -> !reason.contains("the StatefulSet waits for pod")).distinct().sorted()
+                .collect(Collectors.joining("; "));
     }
 
     /** Whether a Service selects a pod that waits for something that the default target lacks. */
     private boolean waitsForTarget(String service) {
         ClusterSnapshot after = deployment.outcome().after();
         return deployment.outcome().services().values().stream().filter(one -> one.key().toString().equals(service))
-                .anyMatch(one -> after.pods().stream().anyMatch(pod -> one.selects(pod) && lacking.contains(after.workload(pod))));
+                .anyMatch(one -> after.pods().stream()
+                        .anyMatch(pod -> one.selects(pod) && lacking.contains(after.workload(pod))));
     }
 }

@@ -33,16 +33,23 @@ public record Report(Verdict verdict, List<Finding> findings, List<Run> runs, Li
     /** Merges the findings of all runs, and applies the acceptances. */
     public static Report of(List<Run> runs, Collection<String> assumed, List<Acceptance> acceptances) {
         Map<List<Object>, Finding> merged = new LinkedHashMap<>();
-        runs.forEach(run -> run.findings.forEach(finding -> merged.merge(finding.identity(), finding.in(List.of(run.name)),
-                (first, next) -> (next.severity().compareTo(first.severity()) < 0 ? next : first)
-                        .in(Stream.concat(first.runs().stream(), next.runs().stream()).distinct().toList()))));
+        runs.forEach(
+                run -> run.findings.forEach(finding -> merged.merge(finding.identity(), finding.in(List.of(run.name)),
+                        (first, next) -> (next.severity().compareTo(first.severity()) < 0 ? next : first)
+                                .in(Stream.concat(first.runs().stream(), next.runs().stream()).distinct().toList()))));
         List<Finding> findings = new ArrayList<>();
-        merged.values().forEach(finding -> findings.add(acceptances.stream().filter(one -> one.covers(finding)).findFirst()
-                .map(one -> finding.as(Finding.Severity.ACCEPTED).explained(finding.cause(), one.reason())).orElse(finding)));
+        merged.values()
+                .forEach(finding -> findings.add(acceptances.stream().filter(one -> one.covers(finding)).findFirst()
+                        .map(one -> finding.as(Finding.Severity.ACCEPTED).explained(finding.cause(), one.reason()))
+                        .orElse(finding)));
         boolean problems = has(findings, Finding.Severity.PROBLEM);
         findings.removeIf(finding -> problems && finding.code() == Code.INCOMPLETE);
-        findings.sort(Comparator.comparing(Finding::severity).thenComparing(Finding::code).thenComparing(Finding::object));
-        return new Report(problems ? Verdict.PROBLEMS : has(findings, Finding.Severity.UNKNOWN) ? Verdict.INCONCLUSIVE : Verdict.SAFE,
+        findings.sort(
+                Comparator.comparing(Finding::severity).thenComparing(Finding::code).thenComparing(Finding::object));
+        return new Report(
+                problems
+                        ? Verdict.PROBLEMS
+                        : has(findings, Finding.Severity.UNKNOWN) ? Verdict.INCONCLUSIVE : Verdict.SAFE,
                 findings, runs, assumed.stream().distinct().sorted().toList(), NOT_CHECKED);
     }
 

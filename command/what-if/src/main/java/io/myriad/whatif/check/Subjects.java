@@ -22,10 +22,12 @@ final class Subjects {
         for (Manifest manifest : manifests) {
             byName.put(name(manifest), manifest);
             byName.put(manifest.description(), manifest);
-            manifest.object().path("webhooks").forEach(webhook -> Stream.of("", "ValidatingWebhook ", "MutatingWebhook ")
+            manifest.object().path("webhooks").forEach(webhook -> Stream
+                    .of("", "ValidatingWebhook ", "MutatingWebhook ")
                     .forEach(prefix -> byName.putIfAbsent(prefix + webhook.path("name").asString(""), manifest)));
             if (manifest.kind().equals("CronJob")) {
-                byName.putIfAbsent(new Key("Job", manifest.namespace(), Trials.jobName(manifest.name())).toString(), manifest);
+                byName.putIfAbsent(new Key("Job", manifest.namespace(), Trials.jobName(manifest.name())).toString(),
+                        manifest);
             }
         }
         manifests.stream().flatMap(manifest -> Need.allOf(manifest).stream()).filter(need -> !need.key().isEmpty())

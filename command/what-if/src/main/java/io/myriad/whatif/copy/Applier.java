@@ -171,7 +171,9 @@ final class Applier {
             for (int conflicts = 0;; conflicts++) {
                 ObjectNode live = find(collection);
                 try {
-                    ObjectNode stored = live == null ? create(collection, revision) : update(collection, revision, live);
+                    ObjectNode stored = live == null
+                            ? create(collection, revision)
+                            : update(collection, revision, live);
                     return result(ledger.written(manifest, collection.resource(), live, stored), "");
                 } catch (StatusException e) {
                     if (e.status().reason() != StatusReason.CONFLICT || conflicts == CONFLICTS_MAX) {
@@ -190,7 +192,9 @@ final class Applier {
             ObjectNode stored = create(collection, revision);
             return result(revision.isUnchanged(stored)
                     ? ObjectChange.Result.UNCHANGED
-                    : ledger.written(manifest, collection.resource(), originals.of(manifest.object()).orElse(null), stored), "");
+                    : ledger.written(manifest, collection.resource(), originals.of(manifest.object()).orElse(null),
+                            stored),
+                    "");
         }
 
         private ObjectNode create(ApiPath collection, Revision revision) {

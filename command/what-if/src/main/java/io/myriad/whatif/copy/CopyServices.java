@@ -104,7 +104,8 @@ final class CopyServices implements AutoCloseable {
     private boolean areControllersIdle() {
         List<WorkQueuesEndpoint.WorkQueue> queues = new WorkQueuesEndpoint(
                 controlPlane.beans(WorkQueuesEndpoint.Source.class)).workQueues();
-        return queues != null && queues.stream().allMatch(queue -> queue.depth() == 0 && queue.longestRunningSeconds() == 0);
+        return queues != null
+                && queues.stream().allMatch(queue -> queue.depth() == 0 && queue.longestRunningSeconds() == 0);
     }
 
     @Override

@@ -116,8 +116,9 @@ public final class HelmRelease {
 
         void deploy(List<String> values) throws IOException, InterruptedException {
             result = HelmResult.NONE;
-            List<String> arguments = new ArrayList<>(List.of(upgrade ? "upgrade" : "install", "--namespace=" + namespace,
-                    "--timeout=" + (limit.toSeconds() + 1) + "s", "--output=json"));
+            List<String> arguments = new ArrayList<>(
+                    List.of(upgrade ? "upgrade" : "install", "--namespace=" + namespace,
+                            "--timeout=" + (limit.toSeconds() + 1) + "s", "--output=json"));
             // Helm would download the schemas only to learn that the server validates fields itself.
             arguments.add("--disable-openapi-validation");
             // Server-side apply would meet conflicts with the owners that the import has left, or has not.
@@ -128,7 +129,8 @@ public final class HelmRelease {
             arguments.addAll(List.of("--", name, chart.built().toString()));
             expected.forEach(manifest -> copy.references().applied(manifest.object()));
             Stream.concat(deployed().stream(), expected.stream()).forEach(
-                    manifest -> before.computeIfAbsent(Key.of(manifest.object()), _ -> objects.find(manifest).orElse(null)));
+                    manifest -> before.computeIfAbsent(Key.of(manifest.object()),
+                            _ -> objects.find(manifest).orElse(null)));
             try (Invocation run = helm.start(arguments)) {
                 if (isStuck(run)) {
                     result = new HelmResult("", true, List.of());
@@ -207,7 +209,8 @@ public final class HelmRelease {
         /** Returns the objects of Helm's description of the release, which lacks those of the directory crds. */
         private List<Manifest> objectsOf(JsonNode release) {
             String hooks = release.path("hooks").valueStream().map(hook -> "\n---\n# Source: "
-                    + hook.path("path").asString("") + "\n" + hook.path("manifest").asString("")).collect(Collectors.joining());
+                    + hook.path("path").asString("") + "\n" + hook.path("manifest").asString(""))
+                    .collect(Collectors.joining());
             return objects.scoped(Stream.concat(expected.stream().filter(Charts::isInstalledOnce),
                     chart.parse(release.path("manifest").asString("") + hooks).stream()).toList(), namespace);
         }
@@ -260,10 +263,12 @@ public final class HelmRelease {
             Optional<GroupVersionResource> resource = objects.path(manifest).map(ApiPath::resource);
             if (hook) {
                 // Helm creates a hook anew, and may delete it afterwards.
-                return resource.map(name -> ledger.written(manifest, name, old == null ? null : old.object(), manifest.object()));
+                return resource.map(
+                        name -> ledger.written(manifest, name, old == null ? null : old.object(), manifest.object()));
             }
             return objects.find(manifest).map(
-                    after -> ledger.written(manifest, resource.orElseThrow(), before.get(Key.of(manifest.object())), after));
+                    after -> ledger.written(manifest, resource.orElseThrow(), before.get(Key.of(manifest.object())),
+                            after));
         }
     }
 }

@@ -97,7 +97,8 @@ public final class Ledger {
         Key key = Key.of(after);
         apply(manifest, resource, before, after);
         Caution.of(manifest.object(), before, after).ifPresent(caution -> cautions
-                .computeIfAbsent(caution, _ -> new ArrayList<>()).add(new Workload(key.shortKind(), key.namespace(), key.name())));
+                .computeIfAbsent(caution, _ -> new ArrayList<>())
+                .add(new Workload(key.shortKind(), key.namespace(), key.name())));
         if (key.kind().equals(Key.CRON_JOB)) {
             deleteTrial(key);
             if (!manifest.object().path("spec").path("suspend").asBoolean(false)) {
@@ -116,7 +117,8 @@ public final class Ledger {
         }
     }
 
-    private void apply(Manifest manifest, GroupVersionResource resource, @Nullable ObjectNode before, ObjectNode after) {
+    private void apply(Manifest manifest, GroupVersionResource resource, @Nullable ObjectNode before,
+            ObjectNode after) {
         JsonNode spec = after.path("spec");
         applied.add(new Simulator.Applied(manifest.description(), Key.of(after), resource,
                 PodReader.strings(after.path("metadata").path("labels")),

@@ -47,7 +47,8 @@ public final class LiveObjects {
     /** Returns the served API versions, alone and with each kind, as in the capabilities of a chart. */
     public List<String> apiVersions() {
         return discovery.known().preferred().stream().map(Discovery.ApiResource::kind)
-                .flatMap(kind -> Stream.of(kind.apiVersion(), kind.apiVersion() + "/" + kind.kind())).distinct().toList();
+                .flatMap(kind -> Stream.of(kind.apiVersion(), kind.apiVersion() + "/" + kind.kind())).distinct()
+                .toList();
     }
 
     /**
@@ -94,7 +95,8 @@ public final class LiveObjects {
     private boolean isDecided(ObjectNode definition) {
         ObjectView status = ObjectView.of(definition).at("status");
         JsonNode spec = definition.path("spec");
-        BooleanSupplier served = () -> spec.path("versions").valueStream().filter(version -> version.path("served").asBoolean(false))
+        BooleanSupplier served = () -> spec.path("versions").valueStream()
+                .filter(version -> version.path("served").asBoolean(false))
                 .allMatch(version -> resource(new GroupVersionKind(spec.path("group").asString(""),
                         version.path("name").asString(""), spec.path("names").path("kind").asString(""))) != null);
         if (Views.condition(status, "NamesAccepted", "False").isPresent() || served.getAsBoolean()) {

@@ -82,8 +82,11 @@ final class ManifestChange {
         namespaces.add(Originals.namespace(manifest.object()));
         if (kind.equals("Namespace")) {
             restricted.add(manifest.name());
-        } else if (POD_CONDITIONS.contains(kind) || kind.contains("AdmissionPolicy") || (removed && POD_NEEDS.contains(kind))) {
-            restricted.add(kind.contains("AdmissionPolicy") || kind.endsWith("Class") ? "" : Originals.namespace(manifest.object()));
+        } else if (POD_CONDITIONS.contains(kind) || kind.contains("AdmissionPolicy")
+                || (removed && POD_NEEDS.contains(kind))) {
+            restricted.add(kind.contains("AdmissionPolicy") || kind.endsWith("Class")
+                    ? ""
+                    : Originals.namespace(manifest.object()));
         }
     }
 
@@ -97,7 +100,8 @@ final class ManifestChange {
             return List.of();
         }
         before = breakages(disturbed ? copy.settling().settle() : copy.snapshots().get());
-        references.begin(change.manifests().stream().flatMap(manifest -> change.originals().of(manifest.object()).stream())
+        references.begin(change.manifests().stream()
+                .flatMap(manifest -> change.originals().of(manifest.object()).stream())
                 .flatMap(original -> DataReference.allOf(Originals.namespace(original), original).stream()).toList());
         try {
             change.deployer().deploy(copy, ledger);
@@ -107,7 +111,8 @@ final class ManifestChange {
         List<Simulator.Applied> applied = ledger.applied();
         return applied.isEmpty()
                 ? applied
-                : Stream.concat(applied.stream(), new AutoscalerBounds(client, dryRuns.cluster()).enforce(applied).stream()).toList();
+                : Stream.concat(applied.stream(),
+                        new AutoscalerBounds(client, dryRuns.cluster()).enforce(applied).stream()).toList();
     }
 
     /** @param settled the state after the manifests have taken effect; null if the copy has not settled */

@@ -19,7 +19,8 @@ import io.myriad.whatif.manifest.Refusals;
 /** Creates what manifests expect to exist elsewhere: placeholders for objects, and stand-ins for definitions. */
 public record Provisions(Workspace copy) {
     private static final String PLACEHOLDER = "placeholder";
-    private static final Map<String, String> API_VERSIONS = Map.of("PriorityClass", "scheduling.k8s.io/v1", "RuntimeClass",
+    private static final Map<String, String> API_VERSIONS = Map.of("PriorityClass", "scheduling.k8s.io/v1",
+            "RuntimeClass",
             "node.k8s.io/v1", "StorageClass", "storage.k8s.io/v1");
 
     /** Creates a placeholder for each object that the copy lacks, and gives ConfigMaps and Secrets these keys. */
@@ -41,7 +42,8 @@ public record Provisions(Workspace copy) {
     }
 
     private void placeholder(Key key, Set<String> keys) {
-        ObjectNode object = Manifest.newObject(API_VERSIONS.getOrDefault(key.shortKind(), "v1"), key.shortKind(), key.name());
+        ObjectNode object = Manifest.newObject(API_VERSIONS.getOrDefault(key.shortKind(), "v1"), key.shortKind(),
+                key.name());
         object.withObjectProperty("metadata").put("namespace", key.namespace());
         switch (key.shortKind()) {
             // The value is valid Base64, as a Secret requires.
@@ -59,12 +61,14 @@ public record Provisions(Workspace copy) {
         }
         Manifest manifest = new Manifest("", object);
         if (!create(manifest) && object.has("data")) {
-            attempt(manifest, path -> copy.references().applied(copy.client().patch(path, PatchType.MERGE, object.retain("data"))));
+            attempt(manifest, path -> copy.references()
+                    .applied(copy.client().patch(path, PatchType.MERGE, object.retain("data"))));
         }
     }
 
     private boolean create(Manifest manifest) {
-        return attempt(manifest, path -> copy.references().applied(copy.client().create(path.named(""), manifest.object())));
+        return attempt(manifest,
+                path -> copy.references().applied(copy.client().create(path.named(""), manifest.object())));
     }
 
     /** A refusal is no error: the object exists, or its name is invalid, for which the manifest is refused too. */

@@ -25,7 +25,11 @@ public final class AcceptFile {
 
     private AcceptFile() {}
 
-    /** @throws UserError with the number of an invalid entry */
+    /**
+     * Returns the entries of a file.
+     *
+     * @throws UserError with the number of an invalid entry
+     */
     public static List<Acceptance> parse(String file, String text) {
         JsonNode document;
         try {
@@ -34,9 +38,11 @@ public final class AcceptFile {
             throw new UserError(file + ": " + e.status().message(), e);
         }
         JsonNode entries = document.path("findings");
-        if (!document.path("apiVersion").stringValue("").equals(API_VERSION) || !document.path("kind").stringValue("").equals(KIND)
+        if (!document.path("apiVersion").stringValue("").equals(API_VERSION)
+                || !document.path("kind").stringValue("").equals(KIND)
                 || !document.has("findings") || !(entries.isArray() || entries.isNull())) {
-            throw new UserError(file + " must have apiVersion: " + API_VERSION + ", kind: " + KIND + " and a list of findings");
+            throw new UserError(
+                    file + " must have apiVersion: " + API_VERSION + ", kind: " + KIND + " and a list of findings");
         }
         return IntStream.range(0, entries.size())
                 .mapToObj(index -> entry(file + ": finding " + (index + 1), entries.path(index))).toList();
@@ -49,9 +55,11 @@ public final class AcceptFile {
         }
         String text = entry.path("code").stringValue("");
         Code code = Code.find(text).orElseThrow(() -> new UserError(place + ": the code '" + text + "' must be one of "
-                + Stream.of(Code.values()).filter(one -> !NEVER.contains(one)).map(Code::text).collect(Collectors.joining(", "))));
+                + Stream.of(Code.values()).filter(one -> !NEVER.contains(one)).map(Code::text)
+                        .collect(Collectors.joining(", "))));
         if (NEVER.contains(code)) {
-            throw new UserError(place + ": " + text + " cannot be accepted, since it means that the check did not finish");
+            throw new UserError(
+                    place + ": " + text + " cannot be accepted, since it means that the check did not finish");
         }
         return new Acceptance(code, entry.path("object").stringValue(""), entry.path("reason").stringValue(""));
     }

@@ -26,16 +26,21 @@ record GitRevision(Path top, Path files) {
     static GitRevision extract(String revision, Path path, Path scratch) throws IOException, InterruptedException {
         Path real = path.toRealPath();
         Path inside = Files.isDirectory(real) ? real : Objects.requireNonNull(real.getParent());
-        Path top = Path.of(git(inside, scratch, "--since: " + path + " is not in a Git repository; use --old", "rev-parse",
-                "--show-toplevel")).toRealPath();
+        Path top = Path
+                .of(git(inside, scratch, "--since: " + path + " is not in a Git repository; use --old", "rev-parse",
+                        "--show-toplevel"))
+                .toRealPath();
         String commit;
         try {
-            commit = git(top, scratch, "", "rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}");
+            commit = git(top, scratch, "", "rev-parse", "--verify", "--quiet", "--end-of-options",
+                    revision + "^{commit}");
         } catch (UserError e) {
             throw new UserError(git(top, scratch, "git failed", "rev-parse", "--is-shallow-repository").equals("true")
                     ? "--since: this shallow clone lacks the revision '" + revision
                             + "'; run 'git fetch --unshallow', or check out with fetch-depth: 0"
-                    : "--since: the repository " + top + " has no revision '" + revision + "'; check its name, or fetch it", e);
+                    : "--since: the repository " + top + " has no revision '" + revision
+                            + "'; check its name, or fetch it",
+                    e);
         }
         Path files = Files.createDirectories(scratch.resolve("old")).toRealPath();
         String failure = "--since: the files of '" + revision + "' cannot be read";
@@ -47,7 +52,8 @@ record GitRevision(Path top, Path files) {
     private static String git(Path directory, Path scratch, String failure, String... arguments)
             throws IOException, InterruptedException {
         ProcessBuilder program = new ProcessBuilder(Stream.concat(Stream.of("git", "-c", "core.splitIndex=false", "-c",
-                "core.fsmonitor=false", "-c", "core.hooksPath=/dev/null"), Stream.of(arguments)).toList()).directory(directory.toFile());
+                "core.fsmonitor=false", "-c", "core.hooksPath=/dev/null"), Stream.of(arguments)).toList())
+                .directory(directory.toFile());
         // A Git hook has variables that name the user's index, and directories relative to another one.
         program.environment().keySet().removeAll(Set.of("GIT_DIR", "GIT_WORK_TREE"));
         program.environment().put("GIT_INDEX_FILE", scratch.toAbsolutePath().resolve("index").toString());

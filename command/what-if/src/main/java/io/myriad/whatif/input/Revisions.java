@@ -34,13 +34,17 @@ public final class Revisions {
         this.reader = new ManifestReader(helm, request.namespace(), version);
         this.paths = request.paths().stream().map(Path::of).map(ManifestReader::entryPoint).toList();
         if (paths.size() > 1 && paths.stream().anyMatch(Chart::isOne)) {
-            throw new UserError("a chart is checked alone; run the command once for each, and pass what it needs to --cluster");
+            throw new UserError(
+                    "a chart is checked alone; run the command once for each, and pass what it needs to --cluster");
         }
         if (!isChart() && !(request.release().isEmpty() && request.values().isEmpty() && request.set().isEmpty())) {
-            throw new UserError("--release, --values and --set need a chart, but " + paths.getFirst() + " has no Chart.yaml");
+            throw new UserError(
+                    "--release, --values and --set need a chart, but " + paths.getFirst() + " has no Chart.yaml");
         }
         request.old().forEach(path -> oldPaths.add(ManifestReader.entryPoint(Path.of(path))));
-        this.git = request.since().isEmpty() ? null : GitRevision.extract(request.since(), paths.getFirst(), helm.scratch());
+        this.git = request.since().isEmpty()
+                ? null
+                : GitRevision.extract(request.since(), paths.getFirst(), helm.scratch());
         if (git != null) {
             for (Path path : paths) {
                 if (!path.toRealPath().startsWith(git.top())) {
@@ -51,9 +55,7 @@ public final class Revisions {
         }
     }
 
-    private boolean isChart() {
-        return Chart.isOne(paths.getFirst());
-    }
+    private boolean isChart() { return Chart.isOne(paths.getFirst()); }
 
     /** Returns the name of the old revision for the user. */
     public String oldName() {
@@ -62,7 +64,10 @@ public final class Revisions {
 
     /** Replaces the temporary directory of the old revision in a text by the revision's name. */
     public String shown(String text) {
-        return git == null ? text : text.replace(git.files() + "/", request.since() + ":").replace(git.files().toString(), request.since());
+        return git == null
+                ? text
+                : text.replace(git.files() + "/", request.since() + ":").replace(git.files().toString(),
+                        request.since());
     }
 
     /**
@@ -108,7 +113,8 @@ public final class Revisions {
             for (Path file : given) {
                 earlier.add(counterpart(file).orElse(file));
             }
-            return List.of(new Variant("", release(chart, given), old == null ? null : release(old, earlier), obstacle));
+            return List
+                    .of(new Variant("", release(chart, given), old == null ? null : release(old, earlier), obstacle));
         }
         List<Variant> variants = new ArrayList<>();
         for (Path file : files) {
@@ -145,7 +151,8 @@ public final class Revisions {
     private Content release(Chart chart, List<Path> files) {
         // Helm splits the value of this flag at commas, unless it is quoted as in CSV.
         return new Content.Release(chart, Stream.concat(
-                files.stream().map(file -> "--values=\"" + file.toAbsolutePath().toString().replace("\"", "\"\"") + "\""),
+                files.stream()
+                        .map(file -> "--values=\"" + file.toAbsolutePath().toString().replace("\"", "\"\"") + "\""),
                 request.set().stream().map(value -> "--set=" + value)).toList());
     }
 }

@@ -69,7 +69,8 @@ public record Target(Source source, boolean defaultNodes, boolean hasObjects) {
         List<ImportSource> sources = new ArrayList<>();
         List<ObjectNode> additions = new ArrayList<>();
         for (ImportSource source : given) {
-            if (source instanceof ImportSource.Stored(Path path) && Files.isRegularFile(path) && Files.size(path) < POOLS_BYTES_MAX
+            if (source instanceof ImportSource.Stored(Path path) && Files.isRegularFile(path)
+                    && Files.size(path) < POOLS_BYTES_MAX
                     && POOLS_FILE.matcher(TextFile.readAscii(path)).find()) {
                 additions.addAll(nodes(PoolSettings.read(path).pools()));
             } else {
@@ -88,7 +89,8 @@ public record Target(Source source, boolean defaultNodes, boolean hasObjects) {
                 throw new UserError("--cluster: " + sources.getFirst().arguments().getFirst() + " has no objects");
             }
             if (!hasPools && !kinds.contains(Key.NODE)) {
-                additions.addAll(nodes(NodePools.parse("the default target", DEFAULT_POOLS, ClusterSize.defaultPool(0))));
+                additions.addAll(
+                        nodes(NodePools.parse("the default target", DEFAULT_POOLS, ClusterSize.defaultPool(0))));
             }
             if (!exported.get() && !kinds.contains("StorageClass")) {
                 additions.add(YamlReader.read(DEFAULT_CLASS.getBytes(UTF_8)));
@@ -101,9 +103,11 @@ public record Target(Source source, boolean defaultNodes, boolean hasObjects) {
         if (copy.gaps().isModel()) {
             // The kubelet of a Node that looks simulated first waits for another simulator to claim it.
             copy.objects().ofKind(Key.NODE).keySet().forEach(key -> copy.objects().edit(key,
-                    node -> node.withObjectProperty("status").withObjectProperty("nodeInfo").remove("containerRuntimeVersion")));
+                    node -> node.withObjectProperty("status").withObjectProperty("nodeInfo")
+                            .remove("containerRuntimeVersion")));
         }
-        return new Target(new Source(copy, NodeInfo.POOL_LABELS), !hasPools && !kinds.contains(Key.NODE), !sources.isEmpty());
+        return new Target(new Source(copy, NodeInfo.POOL_LABELS), !hasPools && !kinds.contains(Key.NODE),
+                !sources.isEmpty());
     }
 
     private static List<ObjectNode> nodes(NodePools pools) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 import tools.jackson.databind.json.JsonMapper;
 
@@ -26,11 +25,8 @@ public record ManifestCheckRequest(List<String> paths, String since, List<String
         TEXT, JSON, JUNIT, SARIF, MARKDOWN
     }
 
-    /** Returns the request in a directory; empty if that has one of {@code what-if}. */
-    public static Optional<ManifestCheckRequest> read(ClusterDirectory cluster) throws IOException {
-        return Files.exists(file(cluster))
-                ? Optional.of(JsonMapper.shared().readValue(Files.readAllBytes(file(cluster)), ManifestCheckRequest.class))
-                : Optional.empty();
+    public static ManifestCheckRequest read(ClusterDirectory cluster) throws IOException {
+        return JsonMapper.shared().readValue(Files.readAllBytes(file(cluster)), ManifestCheckRequest.class);
     }
 
     public void write(ClusterDirectory cluster) throws IOException {
@@ -38,6 +34,6 @@ public record ManifestCheckRequest(List<String> paths, String since, List<String
     }
 
     private static Path file(ClusterDirectory cluster) {
-        return cluster.root().resolve("manifest-check.json");
+        return cluster.root().resolve("request.json");
     }
 }

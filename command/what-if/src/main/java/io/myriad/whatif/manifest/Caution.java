@@ -12,7 +12,8 @@ import io.myriad.importer.copy.Key;
 public enum Caution {
     REPLICAS_REMOVED("without the field replicas, these workloads drop to one pod, until an autoscaler scales them up",
             "without the field replicas it drops to one pod, until an autoscaler scales it up"),
-    NO_EVICTION("these budgets allow no eviction, and block every drain", "it allows no eviction, and blocks every drain"),
+    NO_EVICTION("these budgets allow no eviction, and block every drain",
+            "it allows no eviction, and blocks every drain"),
     NETWORK_POLICY("the network is not simulated, so it is unknown which traffic these policies block",
             "the network is not simulated, so it is unknown which traffic it blocks");
 

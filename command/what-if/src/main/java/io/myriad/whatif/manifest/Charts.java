@@ -18,7 +18,8 @@ public final class Charts {
 
     /** Whether Helm runs a hook during an upgrade, or else during an installation. */
     public static boolean runs(Manifest hook, boolean upgrade) {
-        return annotation(hook, "helm.sh/hook").matches("(?s).*\\b(pre|post)-" + (upgrade ? "upgrade" : "install") + "\\b.*")
+        return annotation(hook, "helm.sh/hook")
+                .matches("(?s).*\\b(pre|post)-" + (upgrade ? "upgrade" : "install") + "\\b.*")
                 || annotation(hook, "helm.sh/hook").isEmpty();
     }
 

@@ -28,7 +28,8 @@ public final class Originals {
         Originals next = new Originals(List.of());
         byName.forEach((key, candidates) -> next.byName.put(key, new ArrayList<>(candidates)));
         for (ObjectNode manifest : applied) {
-            List<ObjectNode> candidates = next.byName.computeIfAbsent(withoutNamespace(manifest), _ -> new ArrayList<>(1));
+            List<ObjectNode> candidates = next.byName.computeIfAbsent(withoutNamespace(manifest),
+                    _ -> new ArrayList<>(1));
             candidates.removeIf(candidate -> replaces(manifest, candidate));
             ObjectNode original = manifest.deepCopy();
             if (original.path("metadata").path("annotations") instanceof ObjectNode annotations) {

@@ -16,10 +16,12 @@ import io.myriad.analysis.Workload;
  * @param cautions the objects by the warning that concerns them
  * @param hasCustomResources whether the manifests have any, changed or not
  */
-public record Review(List<ObjectChange> changes, List<Breakage> breakages, List<Breakage> standing, List<DataReference> unresolved,
+public record Review(List<ObjectChange> changes, List<Breakage> breakages, List<Breakage> standing,
+        List<DataReference> unresolved,
         List<DataReference> assumed, Map<Caution, List<Workload>> cautions, boolean hasCustomResources) {
     /** The review of a change without manifests. */
-    public static final Review NONE = new Review(List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), false);
+    public static final Review NONE = new Review(List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(),
+            false);
 
     public Stream<ObjectChange> with(ObjectChange.Result result) {
         return changes.stream().filter(change -> change.result() == result);

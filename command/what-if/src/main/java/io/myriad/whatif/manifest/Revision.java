@@ -68,7 +68,7 @@ public final class Revision {
         return isUnchanged(manifest);
     }
 
-    /** @param defaulted the manifest with the API server's defaults */
+    /** Like {@link #isUnchanged()}, given the manifest with the API server's defaults. */
     public boolean isUnchanged(ObjectNode defaulted) {
         return !original.isEmpty() && Fields.contains(original, manifest)
                 && Fields.contains(normalized(defaulted), lastApplied.manifest());

@@ -50,7 +50,8 @@ public final class PodSpecs {
                 .filter(reference -> !reference.path("optional").asBoolean(false))
                 .map(reference -> new Key("ConfigMap", namespace, reference.path("name").asString("")));
         return Stream.concat(configMaps, Stream.of(
-                new Key("ServiceAccount", namespace, spec.path("serviceAccountName").asString(spec.path("serviceAccount").asString(""))),
+                new Key("ServiceAccount", namespace,
+                        spec.path("serviceAccountName").asString(spec.path("serviceAccount").asString(""))),
                 new Key("PriorityClass.scheduling.k8s.io", "", spec.path("priorityClassName").asString("")),
                 new Key("RuntimeClass.node.k8s.io", "", spec.path("runtimeClassName").asString(""))))
                 .filter(key -> !key.name().isEmpty() && !IN_EVERY_CLUSTER.contains(key.shortKind() + "/" + key.name()))

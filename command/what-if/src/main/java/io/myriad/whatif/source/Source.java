@@ -235,7 +235,8 @@ public final class Source {
     /** Whether the real cluster certainly lacks the kinds of an API group that the copy lacks. */
     public boolean knowsKindsOf(String group) {
         return !group.contains(".") || Schema.builtin().groups().stream().anyMatch(one -> one.name().equals(group))
-                || (hasAll(Key.DEFINITION) && apiServices().keySet().stream().noneMatch(name -> name.endsWith("." + group)));
+                || (hasAll(Key.DEFINITION)
+                        && apiServices().keySet().stream().noneMatch(name -> name.endsWith("." + group)));
     }
 
     /** Whether the source itself has an object, rather than a placeholder. */

@@ -51,7 +51,8 @@ public record Assessment(Policy policy, Set<String> schedulers) {
         Set<Workload> deleted = outcome.review().with(ObjectChange.Result.DELETED).map(ObjectChange::object)
                 .collect(Collectors.toSet());
         List<Impact.Loss> losses = impact.losses().stream()
-                .filter(loss -> !deleted.contains(Trials.origin(loss.workload())) && !deleted.contains(loss.workload())).toList();
+                .filter(loss -> !deleted.contains(Trials.origin(loss.workload())) && !deleted.contains(loss.workload()))
+                .toList();
         List<Impact.Pods> unready = impact.unready(change.rolledOut());
         List<PendingGroup> pending = PendingGroup.of(outcome.after());
         List<Backends.Unserved> unserved = Backends.unserved(outcome);
@@ -82,7 +83,8 @@ public record Assessment(Policy policy, Set<String> schedulers) {
         List<Unknown> unknowns = policy.unknowns(doubts);
 
         Set<Workload> degraded = losses.stream().map(Impact.Loss::workload).collect(Collectors.toSet());
-        List<Workload> interrupted = own.interrupted().stream().filter(one -> !degraded.contains(one) && !deleted.contains(one)).sorted()
+        List<Workload> interrupted = own.interrupted().stream()
+                .filter(one -> !degraded.contains(one) && !deleted.contains(one)).sorted()
                 .toList();
         Targets targets = outcome.plan().targets();
         return new Findings(Policy.verdict(decisive, unknowns), decisive,

@@ -21,7 +21,9 @@ record ManifestFindings(Source source, Review review) {
         return Stream.concat(
                 review.with(ObjectChange.Result.REFUSED)
                         .map(change -> new Problem(Problem.State.REFUSED, change.object(), false)),
-                review.breakages().stream().map(breakage -> new Problem(Problem.State.of(breakage.kind()), breakage.object(), false))).toList();
+                review.breakages().stream()
+                        .map(breakage -> new Problem(Problem.State.of(breakage.kind()), breakage.object(), false)))
+                .toList();
     }
 
     /** Returns the file and line of each object that has a manifest. */

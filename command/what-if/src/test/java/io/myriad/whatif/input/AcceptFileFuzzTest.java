@@ -17,6 +17,7 @@ final class AcceptFileFuzzTest extends FuzzTarget {
 
     @Override
     protected List<String> examples() {
-        return List.of("", "[]", "{apiVersion: config.myriad.io/v1alpha1, kind: AcceptedFindings, findings: [{code: down, object: Pod a}]}");
+        return List.of("", "[]",
+                "{apiVersion: config.myriad.io/v1alpha1, kind: AcceptedFindings, findings: [{code: down, object: Pod a}]}");
     }
 }

@@ -13,10 +13,9 @@ import io.myriad.whatif.Fixture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 final class RevisionTest {
-    private static final String MAP = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, %s}, data: {%s}}";
-
     private static ObjectNode map(String metadata, String data) {
-        return Fixture.yaml(MAP.formatted(metadata, data));
+        return Fixture.yaml(
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, %s}, data: {%s}}".formatted(metadata, data));
     }
 
     private static Revision revision(ObjectNode manifest, ObjectNode... source) {

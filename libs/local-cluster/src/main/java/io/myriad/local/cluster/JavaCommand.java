@@ -228,7 +228,8 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
      * @param small whether its clusters are known to be small
      */
     public List<String> ofWhatIf(boolean interactive, boolean small) {
-        return ofImport("what-if.jar", "io.myriad.whatif.WhatIf", interactive, small ? FIRST_COMPILER : SECOND_COMPILER);
+        return ofImport("what-if.jar", "io.myriad.whatif.WhatIf", interactive,
+                small ? FIRST_COMPILER : SECOND_COMPILER);
     }
 
     /**

@@ -55,10 +55,12 @@ final class JunitXml {
         if (finding.severity() != Finding.Severity.WARNING) {
             xml.writeAttribute("message", escape(finding.cause()));
         }
-        endCase(xml, Sentences.details(report, finding).entrySet().stream().map(line -> line.getKey() + ": " + line.getValue()));
+        endCase(xml, Sentences.details(report, finding).entrySet().stream()
+                .map(line -> line.getKey() + ": " + line.getValue()));
     }
 
-    private static void startCase(XMLStreamWriter xml, String group, String name, String outcome) throws XMLStreamException {
+    private static void startCase(XMLStreamWriter xml, String group, String name, String outcome)
+            throws XMLStreamException {
         xml.writeCharacters("\n");
         xml.writeStartElement("testcase");
         xml.writeAttribute("classname", escape(group));

@@ -17,7 +17,8 @@ final class Markdown {
     private Markdown() {}
 
     static String of(Report report) {
-        StringBuilder text = new StringBuilder("## Myriad: check of manifests\n\n**" + Sentences.verdict(report) + "**\n\n");
+        StringBuilder text = new StringBuilder(
+                "## Myriad: check of manifests\n\n**" + Sentences.verdict(report) + "**\n\n");
         list(text, report.findings(), finding -> "**" + Sentences.capitalized(finding.severity().text()) + "** "
                 + code(Sentences.title(finding)) + Sentences.details(report, finding).entrySet().stream()
                         .map(line -> "\n  - " + line.getKey() + ": "
@@ -26,7 +27,8 @@ final class Markdown {
         for (Report.Run run : report.runs()) {
             text.append(code(run.name())).append(": ").append(Sentences.counts(run)).append(".\n\n");
             list(text, Sentences.listed(report, run),
-                    change -> change.result().text() + " " + code(Sentences.object(change)) + " in " + code(change.place()));
+                    change -> change.result().text() + " " + code(Sentences.object(change)) + " in "
+                            + code(change.place()));
         }
         if (!report.assumed().isEmpty()) {
             text.append("Assumed to exist:\n\n");

@@ -20,7 +20,8 @@ final class PlainText {
         parts.add(report.runs().stream().map(run -> run(report, run)).collect(Collectors.joining()));
         report.findings().forEach(finding -> parts.add(Sentences.capitalized(finding.severity().text()) + " "
                 + Sentences.title(finding) + "\n" + Sentences.details(report, finding).entrySet().stream()
-                        .map(line -> "  %-7s %s\n".formatted(line.getKey() + ":", line.getValue())).collect(Collectors.joining())));
+                        .map(line -> "  %-7s %s\n".formatted(line.getKey() + ":", line.getValue()))
+                        .collect(Collectors.joining())));
         parts.add((report.assumed().isEmpty()
                 ? ""
                 : "Assumed to exist: " + ControlCharacters.escape(String.join(", ", report.assumed())) + ".\n")
@@ -35,6 +36,8 @@ final class PlainText {
                 .forEach(change -> table.row(change.result().text(), Sentences.object(change), change.place()));
         return ControlCharacters.escape(Sentences.capitalized(run.name())) + ": " + Sentences.counts(run) + ".\n"
                 + (changes.isEmpty() ? "" : table.toString().indent(2))
-                + (changes.size() > ROWS_MAX ? "  ... and " + (changes.size() - ROWS_MAX) + " more; --output json has all\n" : "");
+                + (changes.size() > ROWS_MAX
+                        ? "  ... and " + (changes.size() - ROWS_MAX) + " more; --output json has all\n"
+                        : "");
     }
 }

@@ -19,7 +19,8 @@ final class Sarif {
     static String of(Report report) {
         ObjectNode log = JsonNodes.FACTORY.objectNode().put("version", "2.1.0");
         ObjectNode run = log.putArray("runs").addObject();
-        ArrayNode rules = run.putObject("tool").putObject("driver").put("name", "myriad check manifests").putArray("rules");
+        ArrayNode rules = run.putObject("tool").putObject("driver").put("name", "myriad check manifests")
+                .putArray("rules");
         report.findings().stream().map(Finding::code).distinct().forEach(code -> {
             ObjectNode rule = rules.addObject().put("id", code.text());
             rule.putObject("shortDescription").put("text", code.meaning());
@@ -45,7 +46,8 @@ final class Sarif {
         location.putObject("artifactLocation").put("uri", uri(finding.place().file()));
         location.putObject("region").put("startLine", Math.max(1, finding.place().line()));
         if (accepted) {
-            result.putArray("suppressions").addObject().put("kind", "external").put("justification", finding.resolution());
+            result.putArray("suppressions").addObject().put("kind", "external").put("justification",
+                    finding.resolution());
         }
     }
 

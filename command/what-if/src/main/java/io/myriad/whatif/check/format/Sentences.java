@@ -34,8 +34,10 @@ final class Sentences {
     static String counts(Report.Run run) {
         return run.changes().isEmpty()
                 ? "no objects"
-                : run.changes().stream().collect(Collectors.groupingBy(ObjectChange::result, TreeMap::new, Collectors.counting()))
-                        .entrySet().stream().map(count -> count.getValue() + " " + count.getKey().text().replace('-', ' '))
+                : run.changes().stream()
+                        .collect(Collectors.groupingBy(ObjectChange::result, TreeMap::new, Collectors.counting()))
+                        .entrySet().stream()
+                        .map(count -> count.getValue() + " " + count.getKey().text().replace('-', ' '))
                         .collect(Collectors.joining(", "));
     }
 
@@ -66,7 +68,8 @@ final class Sentences {
 
     /** Returns the code and the object of a finding. */
     static String title(Finding finding) {
-        return finding.code().text() + (finding.object().isEmpty() ? "" : ": " + ControlCharacters.escape(finding.object()));
+        return finding.code().text()
+                + (finding.object().isEmpty() ? "" : ": " + ControlCharacters.escape(finding.object()));
     }
 
     static String capitalized(String text) {

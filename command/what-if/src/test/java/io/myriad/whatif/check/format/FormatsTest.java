@@ -26,7 +26,8 @@ final class FormatsTest {
     private static final String HOSTILE = "<b>&]]> `x` [a](b) @all {0}\n# title \u001b[2J \uffff";
     private static final Place PLACE = new Place("my dir/#1.yaml", 7, "");
     private static final Report REPORT = Report.of(List.of(new Report.Run("upgrade from " + HOSTILE, true,
-            List.of(new ObjectChange(new Workload("Service", "shop", HOSTILE), HOSTILE, ObjectChange.Result.DELETED, "", List.of())),
+            List.of(new ObjectChange(new Workload("Service", "shop", HOSTILE), HOSTILE, ObjectChange.Result.DELETED, "",
+                    List.of())),
             List.of(new Finding(Finding.Severity.PROBLEM, Code.REFUSED, "Service shop/" + HOSTILE, PLACE, HOSTILE),
                     new Finding(Finding.Severity.UNKNOWN, Code.TARGET, "Deployment shop/arm", PLACE, "no node"),
                     new Finding(Finding.Severity.PROBLEM, Code.PENDING, "Deployment shop/web", PLACE, "no room")))),
@@ -47,18 +48,22 @@ final class FormatsTest {
     void jsonHasTheTextAsItIs() {
         JsonNode finding = JsonMapper.shared().readTree(as(ManifestCheckRequest.Format.JSON)).at("/findings/0");
 
-        assertThat(finding.propertyNames()).containsExactlyInAnyOrder("severity", "code", "object", "place", "cause", "resolution", "runs");
+        assertThat(finding.propertyNames()).containsExactlyInAnyOrder("severity", "code", "object", "place", "cause",
+                "resolution", "runs");
         assertThat(finding.path("cause").asString()).isEqualTo(HOSTILE);
     }
 
     @Test
     void junitIsWellFormed() throws Exception {
         Element suite = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder()
-                .parse(new ByteArrayInputStream(as(ManifestCheckRequest.Format.JUNIT).getBytes(UTF_8))).getDocumentElement();
+                .parse(new ByteArrayInputStream(as(ManifestCheckRequest.Format.JUNIT).getBytes(UTF_8)))
+                .getDocumentElement();
 
-        assertThat(Stream.of("testcase", "failure", "error", "skipped", "b").map(tag -> suite.getElementsByTagName(tag).getLength()))
+        assertThat(Stream.of("testcase", "failure", "error", "skipped", "b")
+                .map(tag -> suite.getElementsByTagName(tag).getLength()))
                 .containsExactly(4, 1, 1, 1, 0);
-        assertThat(Stream.of("tests", "failures", "errors", "skipped").map(suite::getAttribute)).containsExactly("4", "1", "1", "1");
+        assertThat(Stream.of("tests", "failures", "errors", "skipped").map(suite::getAttribute)).containsExactly("4",
+                "1", "1", "1");
     }
 
     @Test
