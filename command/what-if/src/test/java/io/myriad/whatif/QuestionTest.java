@@ -254,7 +254,8 @@ final class QuestionTest extends FullCopies {
         JsonNode findings = ask(cluster, "lose-each=node");
 
         assertProblems(findings, "down legacy");
-        assertThat(findings.path("ranking").findValuesAsString("name")).startsWith("c1", "a1");
+        assertThat(findings.path("ranking").valueStream().map(rank -> rank.path("name").asString())).startsWith("c1",
+                "a1");
         assertThat(cause(findings)).contains("violates PodSecurity");
     }
 }

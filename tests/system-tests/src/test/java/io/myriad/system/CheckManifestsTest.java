@@ -214,7 +214,7 @@ class CheckManifestsTest {
     @Tag("peers")
     void helmAdoptsTheObjectsOfTheTarget(String helm) throws Exception {
         chart("shop", "");
-        write("shop/templates/web.yaml", DEPLOYMENT.replace("httpGet", "{{ .Values.probe }} "));
+        write("shop/templates/web.yaml", DEPLOYMENT.replace("httpGet", " {{ .Values.probe }} "));
         write("shop/templates/password.yaml", PASSWORD);
         write("prod.yaml", "probe: httpGet");
         write("cluster.yaml", DEPLOYMENT

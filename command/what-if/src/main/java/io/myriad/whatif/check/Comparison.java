@@ -30,7 +30,9 @@ public record Comparison(List<Finding> old, boolean oldInstalled, boolean defaul
         Set<String> changed = deployment.changed();
         List<Finding> findings = new ArrayList<>();
         for (Finding finding : DeploymentFindings.of(deployment, defaultNodes)) {
-            boolean had = known.contains(finding.identity());
+            // The upgrade has shown which fields are removed.
+            boolean had = known.contains(finding.identity())
+                    || (oldInstalled && !upgrade && finding.code() == Code.LAST_APPLIED);
             if (had && finding.severity() == Finding.Severity.PROBLEM) {
                 findings.add(asOld(finding));
             } else if (!had || !oldInstalled || (upgrade && bearsOn(finding, changed))) {

@@ -165,7 +165,9 @@ public final class HelmRelease {
             // The import has replaced the values of Secrets, so Helm's values could not be written to an immutable one.
             List<Manifest> replaced = existing.stream().filter(manifest -> manifest.kind().equals("Secret")
                     && objects.find(manifest).orElseThrow().path("immutable").asBoolean(false)).toList();
-            new Applier(copy, originals, ledger, false).apply(existing);
+            // Secrets are left to Helm, since a chart usually generates their values unless a lookup finds them.
+            new Applier(copy, originals, ledger, false)
+                    .apply(existing.stream().filter(manifest -> !manifest.kind().equals("Secret")).toList());
             ObjectNode patch = JsonNodes.FACTORY.objectNode();
             own(patch);
             for (Manifest manifest : existing) {
@@ -217,19 +219,21 @@ public final class HelmRelease {
 
         /** Applies the objects one by one, which shows all that are refused, with their fields, and what the others do. */
         private void finishWithoutHelm(String failure, List<String> warnings) throws InterruptedException {
-            // Without a cluster, Helm offers a chart the API versions that have been removed.
+            // Without a cluster, Helm offers a chart the API versions that have been removed, and finds no existing Secret.
             List<Manifest> remaining = expected.stream()
                     .filter(manifest -> !(upgrade && Charts.isInstalledOnce(manifest))
                             && (!Hooks.isOne(manifest.object()) || Charts.runs(manifest, upgrade))
                             && (objects.resource(manifest.type()) != null || failure.contains(manifest.kind())
                                     || !copy.source().knowsKindsOf(manifest.type().group())))
+                    .filter(manifest -> !manifest.kind().equals("Secret") || failure.contains(manifest.name())
+                            || objects.find(manifest).isEmpty())
                     .toList();
             Ledger attempt = ledger.blank();
             new Applier(copy, originals, attempt, false).apply(remaining);
             List<ObjectChange> refused = attempt.changes().stream()
                     .filter(change -> change.result() == ObjectChange.Result.REFUSED).toList();
             refused.forEach(ledger::add);
-            record(remaining);
+            record(expected);
             result = new HelmResult(failure, expected.isEmpty(), warnings);
         }
 
