@@ -130,9 +130,10 @@ final class ApplyTest extends FullCopies {
                 "refused old",
                 "pending large");
         assertThat(String.join("\n", causes(findings, "changes")))
-                .contains("spec.selector.matchLabels.app cannot be changed", "nodeSelectr", "data.a cannot be changed",
-                        "spec.template.spec.containers[0].image cannot be changed", "policy/v1beta1")
-                .containsPattern("(?m)^spec.volumeClaimTemplates\\[0].metadata.labels cannot be changed")
+                .contains("spec.selector.matchLabels.app: field is immutable", "nodeSelectr",
+                        "data.a: field is immutable",
+                        "spec.template.spec.containers[0].image: field is immutable", "policy/v1beta1")
+                .containsPattern("(?m)^spec.volumeClaimTemplates\\[0].metadata.labels: field is immutable")
                 .doesNotContain("second");
         assertThat(findings.path("problems").findValuesAsString("place"))
                 .allMatch(place -> place.matches(".*new.yaml:\\d+"));

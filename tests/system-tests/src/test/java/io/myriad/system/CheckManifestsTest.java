@@ -2,6 +2,7 @@ package io.myriad.system;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
@@ -11,12 +12,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.SimpleFileServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -235,6 +239,49 @@ class CheckManifestsTest {
         assertThat(report.at("/runs/0/changes").findValuesAsString("result")).containsExactly("changed", "unchanged");
     }
 
+    @ParameterizedTest
+    @CsvSource({"helm, 0, server-warning", "helm@4, 2, helm-failed"})
+    @Tag("peers")
+    void aDependencyIsDownloadedAndAnUnknownFieldIsTreatedAsByHelm(String helm, int exitCode, String code)
+            throws Exception {
+        chart("library", "");
+        write("library/templates/web.yaml", DEPLOYMENT.replace("minReadySeconds", "minReadySecs"));
+        Program packer = inRepository(Peers.program(helm), List.of());
+        packer.run("package", "library", "--destination=published");
+        packer.run("repo", "index", "published");
+        HttpServer server = SimpleFileServer.createFileServer(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                repository.resolve("published"), SimpleFileServer.OutputLevel.NONE);
+        server.start();
+        try {
+            chart("shop", "dependencies: [{name: library, version: 1.0.0, repository: 'http://127.0.0.1:"
+                    + server.getAddress().getPort() + "'}]");
+
+            JsonNode findings = report(exitCode, check(helm).call("shop")).path("findings");
+
+            assertThat(findings.findValuesAsString("code")).containsExactly(code);
+            assertThat(findings.at("/0/cause").asString()).contains("minReadySecs");
+            assertThat(repository.resolve("shop/charts")).doesNotExist();
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Starting", "Installing"})
+    void anInterruptLeavesNothingBehind(String step) throws Exception {
+        chart("shop", "");
+        write("shop/templates/web.yaml", DEPLOYMENT);
+        commit();
+        Path log = home.resolve("log");
+        try (Running running = check("helm").start(log, "shop", "--since", "HEAD")) {
+            Await.until(step, TestCluster.PATIENCE, () -> Files.readString(log).contains(step));
+            TestCluster.signal("TERM", List.of(running.pid()));
+            assertThat(running.end(TestCluster.PATIENCE)).isIn(130, 143);
+        }
+        assertThat(Files.readString(log)).doesNotContain("Exception");
+    }
+
     @Test
     @Tag("ci")
     void findingsOfAKustomizationNameTheSourceFile() throws Exception {
@@ -295,6 +342,7 @@ class CheckManifestsTest {
                 .with("PRE_COMMIT_HOME", home.resolve("cache").toString())
                 .call("try-repo", "../hooks", "check-manifests");
 
-        assertThat(output.out()).contains("Failed", "exit code: 2", "spec.selector.matchLabels.app cannot be changed");
+        assertThat(output.out()).contains("Failed", "exit code: 2",
+                "spec.selector.matchLabels.app: field is immutable");
     }
 }

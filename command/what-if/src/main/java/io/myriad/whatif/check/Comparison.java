@@ -35,7 +35,8 @@ public record Comparison(List<Finding> old, boolean oldInstalled, boolean defaul
                     || (oldInstalled && !upgrade && finding.code() == Code.LAST_APPLIED);
             if (had && finding.severity() == Finding.Severity.PROBLEM) {
                 findings.add(asOld(finding));
-            } else if (!had || !oldInstalled || (upgrade && bearsOn(finding, changed))) {
+            } else if (!had || !oldInstalled || finding.code() == Code.UNSETTLED
+                    || (upgrade && bearsOn(finding, changed))) {
                 findings.add(finding);
             } else if (finding.code() == Code.TARGET) {
                 findings.add(asOld(finding));

@@ -52,6 +52,6 @@ public final class Refusals {
                 .filter(path -> !message.contains("'" + path.replaceFirst("^spec\\.(\\w+).*", "$1") + "'"))
                 .limit(FIELDS_MAX).toList();
         return (changed.isEmpty() ? cause.field() : String.join(", ", changed))
-                + " cannot be changed; " + KEEP_OR_RECREATE;
+                + ": field is immutable; " + KEEP_OR_RECREATE;
     }
 }
