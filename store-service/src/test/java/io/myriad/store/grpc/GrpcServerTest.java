@@ -33,8 +33,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 /** The server as gRPC's own client sees it. */
 class GrpcServerTest {
 
-    private static final CallOptions PATIENT = CallOptions.DEFAULT.withDeadlineAfter(20, TimeUnit.SECONDS);
-
     private final EchoServer server = new EchoServer();
     private final ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port()).usePlaintext()
             .maxInboundMessageSize(1 << 30).build();
@@ -46,7 +44,11 @@ class GrpcServerTest {
     }
 
     private byte[] call(MethodDescriptor<byte[], byte[]> method, byte[] request) {
-        return ClientCalls.blockingUnaryCall(channel, method, PATIENT, request);
+        return ClientCalls.blockingUnaryCall(channel, method, patient(), request);
+    }
+
+    private static CallOptions patient() {
+        return CallOptions.DEFAULT.withDeadlineAfter(20, TimeUnit.SECONDS);
     }
 
     private Status failure(MethodDescriptor<byte[], byte[]> method, CallOptions options, byte[] request) {
@@ -76,7 +78,7 @@ class GrpcServerTest {
         StatusRuntimeException failure = catchThrowableOfType(StatusRuntimeException.class,
                 () -> ClientCalls.blockingUnaryCall(
                         ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(added)),
-                        EchoServer.FAIL, PATIENT, bytes("a")));
+                        EchoServer.FAIL, patient(), bytes("a")));
         assertThat(failure.getStatus().getCode()).isEqualTo(Status.Code.NOT_FOUND);
         assertThat(failure.getStatus().getDescription()).isEqualTo(EchoServer.PROBLEM);
         assertThat(failure.getTrailers()).isNotNull();
@@ -88,7 +90,7 @@ class GrpcServerTest {
     void methodsThatAreNotThere() {
         MethodDescriptor<byte[], byte[]> unknown = EchoServer.ONE.toBuilder().setFullMethodName("test.Echo/None")
                 .build();
-        assertThat(failure(unknown, PATIENT, bytes("a")).getCode()).isEqualTo(Status.Code.UNIMPLEMENTED);
+        assertThat(failure(unknown, patient(), bytes("a")).getCode()).isEqualTo(Status.Code.UNIMPLEMENTED);
         assertThat(call(EchoServer.ONE, bytes("a"))).isEqualTo(bytes("a"));
     }
 
@@ -117,7 +119,7 @@ class GrpcServerTest {
     void clientsThatStream() {
         Answers answers = new Answers();
         StreamObserver<byte[]> requests = ClientCalls.asyncClientStreamingCall(
-                channel.newCall(EchoServer.JOIN, PATIENT), answers);
+                channel.newCall(EchoServer.JOIN, patient()), answers);
         for (int i = 0; i < 1000; i++) {
             requests.onNext(bytes("" + i % 10));
         }
@@ -130,7 +132,7 @@ class GrpcServerTest {
     void streamsBothWays() throws Exception {
         Answers answers = new Answers();
         StreamObserver<byte[]> requests = ClientCalls.asyncBidiStreamingCall(
-                channel.newCall(EchoServer.CHAT, PATIENT), answers);
+                channel.newCall(EchoServer.CHAT, patient()), answers);
         for (String each : List.of("a", "", "b".repeat(50_000))) {
             requests.onNext(bytes(each));
             assertThat(answers.messages.poll(20, TimeUnit.SECONDS)).isEqualTo(each);
@@ -157,7 +159,7 @@ class GrpcServerTest {
 
     @Test
     void whoReadsSlowlyIsSentNoMoreThanHeTakes() throws Exception {
-        ClientCall<byte[], byte[]> call = channel.newCall(EchoServer.BLOCKWISE, PATIENT);
+        ClientCall<byte[], byte[]> call = channel.newCall(EchoServer.BLOCKWISE, patient());
         Reader reader = new Reader();
         call.start(reader, new Metadata());
         call.sendMessage(new byte[0]);
@@ -193,16 +195,16 @@ class GrpcServerTest {
     @Test
     void compressedRequests() {
         byte[] request = new byte[EchoServer.MAX_MESSAGE_BYTES];
-        assertThat(ClientCalls.blockingUnaryCall(channel, EchoServer.ONE, PATIENT.withCompression("gzip"), request))
+        assertThat(ClientCalls.blockingUnaryCall(channel, EchoServer.ONE, patient().withCompression("gzip"), request))
                 .isEqualTo(request);
-        Status status = failure(EchoServer.ONE, PATIENT.withCompression("gzip"), new byte[request.length + 1]);
+        Status status = failure(EchoServer.ONE, patient().withCompression("gzip"), new byte[request.length + 1]);
         assertThat(status.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         assertThat(status.getDescription()).contains("after decompression larger than max");
     }
 
     @Test
     void requestsThatAreTooLarge() {
-        Status status = failure(EchoServer.ONE, PATIENT, new byte[EchoServer.MAX_MESSAGE_BYTES + 1]);
+        Status status = failure(EchoServer.ONE, patient(), new byte[EchoServer.MAX_MESSAGE_BYTES + 1]);
         assertThat(status.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         assertThat(status.getDescription())
                 .isEqualTo("grpc: received message larger than max (4194305 vs. 4194304)");
@@ -213,7 +215,7 @@ class GrpcServerTest {
     void callsUnderWayEndBeforeTheConnectionDoes() throws Exception {
         Answers answers = new Answers();
         StreamObserver<byte[]> requests = ClientCalls.asyncBidiStreamingCall(
-                channel.newCall(EchoServer.CHAT, PATIENT), answers);
+                channel.newCall(EchoServer.CHAT, patient()), answers);
         requests.onNext(bytes("a"));
         assertThat(answers.messages.poll(20, TimeUnit.SECONDS)).isEqualTo("a");
         Future<?> left = server.leave();
@@ -269,12 +271,12 @@ class GrpcServerTest {
         List<java.util.concurrent.Future<byte[]>> answers = new ArrayList<>();
         for (int i = 0; i < 1000; i++) {
             answers.add(ClientCalls.futureUnaryCall(
-                    channel.newCall(i % 2 == 0 ? EchoServer.ONE : EchoServer.AWAY, PATIENT), bytes("request " + i)));
+                    channel.newCall(i % 2 == 0 ? EchoServer.ONE : EchoServer.AWAY, patient()), bytes("request " + i)));
         }
         for (int i = 0; i < answers.size(); i++) {
             assertThat(answers.get(i).get(20, TimeUnit.SECONDS)).isEqualTo(bytes("request " + i));
         }
-        Iterator<byte[]> blocks = ClientCalls.blockingServerStreamingCall(channel, EchoServer.BLOCKWISE, PATIENT,
+        Iterator<byte[]> blocks = ClientCalls.blockingServerStreamingCall(channel, EchoServer.BLOCKWISE, patient(),
                 new byte[0]);
         assertThat(blocks).toIterable().hasSize(EchoServer.BLOCKS);
     }
