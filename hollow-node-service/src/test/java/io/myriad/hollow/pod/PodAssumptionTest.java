@@ -4,6 +4,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.myriad.hollow.api.NodeInput;
+import io.myriad.hollow.model.ObjectName;
+import io.myriad.hollow.preflight.ObjectKeys;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Pods with the annotation {@code myriad.io/assume}. */
@@ -30,6 +34,9 @@ class PodAssumptionTest extends PodFixture {
     void aPodWithHealthyProgramsWaitsOnlyForItsReferences() {
         annotate("assume=programs-healthy");
         start(containers(sh("c", "exit 3", FAILING_PROBE), app("d", "'envFrom':[{'secretRef':{'name':'absent'}}]")));
+        node.pass(200);
+        node.tell(new NodeInput.ObjectRead(0, new ObjectName(ObjectName.Kind.SECRET, "default", "absent"), 404,
+                ObjectKeys.of(), "", false));
 
         assertThat(after(60_000)).isEqualTo("Pending c=Ready d=CreateContainerConfigError");
     }

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 import io.myriad.analysis.NodeInfo;
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.schema.Schema;
 import io.myriad.control.client.Resources;
 import io.myriad.importer.copy.Gaps;
 import io.myriad.importer.copy.Key;
@@ -63,7 +64,8 @@ final class AssessmentTest {
     private static Outcome applied(Fixture cluster, Key key, GroupVersionResource resource, boolean surges) {
         return run(cluster, draining(),
                 copy -> copy.applies(
-                        new Simulator.Applied("new.yaml:1", key, resource, Map.of(), true, false, false, surges)));
+                        new Simulator.Applied("new.yaml:1", key, resource, Map.of(),
+                                Schema.builtin().resource(resource) == null, false, false, surges)));
     }
 
     private static Outcome rolledOut(Fixture cluster) {
