@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -17,12 +19,14 @@ import io.myriad.check.checks.Runs;
 import io.myriad.check.input.Installation;
 import io.myriad.check.input.ManifestFiles;
 import io.myriad.check.input.Samples;
+import io.myriad.check.input.StartAdvice;
 import io.myriad.check.launch.Check;
 import io.myriad.check.launch.CheckRequest;
 import io.myriad.check.launch.CheckResponse;
 import io.myriad.check.model.Fault;
 import io.myriad.check.model.Listing;
 import io.myriad.check.report.Report;
+import io.myriad.check.run.Bubblewrap;
 import io.myriad.check.run.ClusterRunner;
 import io.myriad.check.run.Traffic;
 import io.myriad.control.client.TransportException;
@@ -40,7 +44,6 @@ import io.myriad.throwaway.ClusterOptions;
 import io.myriad.throwaway.ControlPlane;
 import io.myriad.throwaway.Helm;
 import io.myriad.throwaway.Manifest;
-import io.myriad.throwaway.ManifestReader;
 
 /** Usage: {@code CheckOperator DIRECTORY}. Answers the request in that directory, with a cluster in this process. */
 public final class CheckOperator {
@@ -92,12 +95,14 @@ public final class CheckOperator {
         Set<Check> selected = replay.equals(Fault.NONE)
                 ? request.checks()
                 : Set.of(replay.kind() == Fault.Kind.CRASH ? Check.SURVIVES_CRASHES : Check.SURVIVES_STALE_CACHE);
-        ManifestFiles files = new ManifestFiles(new ManifestReader(
-                Helm.offline(System.getenv(), directory.root().resolve("input")), request.namespace(),
-                request.version()));
-        Installation installation = Installation.of(files.read(request.manifests()), request.namespace(),
+        Path scratch = directory.root().resolve("input");
+        if (request.program().inCluster()) {
+            Bubblewrap.requireUsable(scratch);
+        }
+        ManifestFiles files = ManifestFiles.read(request, Helm.offline(System.getenv(), scratch));
+        Installation installation = Installation.of(files.manifests(), request.namespace(),
                 request.serviceAccount());
-        List<Manifest> documents = files.read(request.samples());
+        List<Manifest> documents = files.samples();
         Samples samples = Samples.of(documents);
         ClusterRunner runner = progress.step(
                 "Starting a cluster, and installing " + Listing.count(installation.manifests().size(), "manifest"),
@@ -112,11 +117,17 @@ public final class CheckOperator {
                     return started;
                 });
         Checks checks = new Checks(new Runs(runner, samples, request.limits(), progress), installation);
-        Report report = new Report(checks.run(selected, replay),
-                runner.skipped().isEmpty()
-                        ? List.of()
-                        : List.of("not installed: " + String.join(", ", runner.skipped())),
-                request.replayCommands());
+        List<String> notes = new ArrayList<>(runner.notes());
+        if (!files.hooks().isEmpty()) {
+            notes.add("Helm hooks left out: " + String.join(", ", files.hooks()));
+        }
+        Report report;
+        try {
+            report = new Report(checks.run(selected, replay), notes, request.replayCommands());
+        } catch (UserError e) {
+            throw new UserError(StartAdvice.addTo(String.valueOf(e.getMessage()), request.program(),
+                    installation.container(), notes), Objects.requireNonNullElse(e.getCause(), e));
+        }
         return new CheckResponse(report.verdict().exitCode(), report.format(request.output()), checks.rbac(),
                 report.results().stream().map(result -> result.check().text() + "=" + result.verdict().text())
                         .toList());

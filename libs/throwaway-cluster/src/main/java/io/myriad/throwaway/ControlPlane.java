@@ -165,13 +165,17 @@ public final class ControlPlane {
     }
 
     public String serviceAccountKubeconfig(String namespace, String name) throws IOException {
+        return kubeconfig(namespace, serviceAccountToken(namespace, name));
+    }
+
+    public String serviceAccountToken(String namespace, String name) {
         ObjectNode request = Manifest.newObject("authentication.k8s.io/v1", "TokenRequest", name);
         request.putObject("spec").put("expirationSeconds", TOKEN_VALIDITY.toSeconds());
         ApiPath path = ApiPath.of(Resources.SERVICE_ACCOUNTS).in(namespace).named(name).sub("token");
-        return kubeconfig(namespace, client.create(path, request).path("status").path("token").asString());
+        return client.create(path, request).path("status").path("token").asString();
     }
 
-    private String kubeconfig(String namespace, String token) throws IOException {
+    public String kubeconfig(String namespace, String token) throws IOException {
         return """
                 apiVersion: v1
                 kind: Config

@@ -25,9 +25,11 @@ public final class ManifestReader {
     private static final int DEPTH_MAX = 32;
 
     private final Helm helm;
+    private final String release;
     private final List<String> chartFlags;
     /** The project that has defined each object. */
     private final Map<List<String>, Path> projects = new HashMap<>();
+    private boolean hasReadChart;
 
     /**
      * Creates a reader whose charts get their default values, and a release that is named like the chart.
@@ -36,8 +38,25 @@ public final class ManifestReader {
      * @param version the version of Kubernetes for which charts are rendered
      */
     public ManifestReader(Helm helm, String namespace, KubernetesVersion version) {
+        this(helm, namespace, version, "", List.of());
+    }
+
+    /**
+     * Creates a reader whose charts get other values.
+     *
+     * @param release the name of releases, or empty for that of the chart
+     * @param valueFlags flags of Helm that set values
+     */
+    public ManifestReader(Helm helm, String namespace, KubernetesVersion version, String release,
+            List<String> valueFlags) {
         this.helm = helm;
-        this.chartFlags = List.of("--namespace=" + namespace, "--kube-version=" + version.gitVersion());
+        this.release = release;
+        this.chartFlags = Stream.concat(Stream.of("--namespace=" + namespace, "--kube-version=" + version.gitVersion()),
+                valueFlags.stream()).toList();
+    }
+
+    public boolean hasReadChart() {
+        return hasReadChart;
     }
 
     /**
@@ -73,7 +92,8 @@ public final class ManifestReader {
     private List<Manifest> read(Path path, int depth) throws IOException, InterruptedException {
         if (Chart.isOne(path)) {
             Chart chart = Chart.open(path, helm);
-            return ofProject(path, chart.render(helm, chart.name(), chartFlags));
+            hasReadChart = true;
+            return ofProject(path, chart.render(helm, release.isEmpty() ? chart.name() : release, chartFlags));
         }
         if (!Files.isDirectory(path)) {
             return Documents.parse(path.normalize().toString(), TextFile.read(path));

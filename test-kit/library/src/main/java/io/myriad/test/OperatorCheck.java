@@ -85,6 +85,31 @@ public final class OperatorCheck {
         return with("manifests", Locations.resolve(locations));
     }
 
+    /** Adds files with values for a chart among the manifests, by path or with {@code classpath:}. */
+    public OperatorCheck values(String... locations) {
+        return with("values", Locations.resolve(locations));
+    }
+
+    /** Sets a value of a chart among the manifests, as Helm's {@code --set} does. */
+    public OperatorCheck set(String key, String value) {
+        return with("set", List.of(key + "=" + value));
+    }
+
+    /** Names the release of a chart among the manifests, which is otherwise named like the chart. */
+    public OperatorCheck release(String name) {
+        return with("release", List.of(name));
+    }
+
+    /** Appends the arguments of the operator's container to its command, except flags that the command has. */
+    public OperatorCheck deploymentArgs() {
+        return with("deploymentArgs", List.of("true"));
+    }
+
+    /** Gives the operator the in-cluster configuration and the volumes of its container. Needs Linux and bubblewrap. */
+    public OperatorCheck inCluster() {
+        return with("inCluster", List.of("true"));
+    }
+
     /** Adds objects for the operator. A later document for the same object is a revision. */
     public OperatorCheck samples(String... locations) {
         return with("samples", Locations.resolve(locations));

@@ -1,9 +1,7 @@
 package io.myriad.check.input;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -104,20 +102,14 @@ public record Installation(List<Manifest> manifests, String defaultNamespace, St
         return limit == null ? OptionalLong.empty() : OptionalLong.of(Quantity.parse(limit.asString("")).value());
     }
 
-    /** Returns the container's variables with literal values, and those with the pod's name, namespace or ServiceAccount. */
-    public Map<String, String> environment() {
-        Map<String, String> fields = Map.of("metadata.namespace", namespace, "metadata.name", serviceAccount,
-                "spec.serviceAccountName", serviceAccount);
-        Map<String, String> variables = new LinkedHashMap<>();
-        for (JsonNode variable : container.path("env")) {
-            String value = variable.has("valueFrom")
-                    ? fields.get(variable.path("valueFrom").path("fieldRef").path("fieldPath").stringValue(""))
-                    : variable.path("value").asString("");
-            if (value != null) {
-                variables.put(variable.path("name").asString(""), value);
-            }
-        }
-        return variables;
+    /** Returns the pod that the operator's workload would create. */
+    public OperatorPod pod() {
+        return OperatorPod.of(
+                workload(manifests, new Account(namespace, serviceAccount), defaultNamespace)
+                        .map(manifest -> manifest.object().path("spec").path("template"))
+                        .orElse(JsonNodes.FACTORY.missingNode()),
+                this,
+                manifests.stream().filter(each -> namespaceOf(each, defaultNamespace).equals(namespace)).toList());
     }
 
     /** Returns the permissions of the roles in the manifests that are bound to the ServiceAccount. */

@@ -22,7 +22,8 @@ import io.myriad.terminal.UserError;
  * @param replay the only fault to inject
  * @param output {@code text}, {@code json} or {@code junit}
  */
-public record CheckRequest(List<String> manifests, List<String> samples, Program program, String serviceAccount,
+public record CheckRequest(List<String> manifests, Release release, List<String> samples, Program program,
+        String serviceAccount,
         String namespace, KubernetesVersion version, int webhookPort, Set<Check> checks, String replay, Limits limits,
         String output,
         ReplayCommands replayCommands) {
@@ -37,8 +38,22 @@ public record CheckRequest(List<String> manifests, List<String> samples, Program
      * The operator's process.
      *
      * @param environment the caller's variables, each as {@code NAME=VALUE}
+     * @param deploymentArgs whether it also gets the arguments of its container
+     * @param inCluster whether it gets the in-cluster configuration and the volumes of its container
      */
-    public record Program(List<String> command, Path directory, List<String> environment) {}
+    public record Program(List<String> command, Path directory, List<String> environment, boolean deploymentArgs,
+            boolean inCluster) {}
+
+    /**
+     * How the charts among the manifests are rendered.
+     *
+     * @param name empty for that of the chart
+     * @param values the URLs of files with values
+     * @param set values as {@code KEY=VALUE}
+     */
+    public record Release(String name, List<String> values, List<String> set) {
+        public static final Release DEFAULT = new Release("", List.of(), List.of());
+    }
 
     /**
      * How long to wait, and how much to try.
@@ -61,8 +76,11 @@ public record CheckRequest(List<String> manifests, List<String> samples, Program
     public static CheckRequest read(ClusterDirectory cluster) throws IOException {
         Form form = Form.read(file(cluster));
         Limits defaults = Limits.DEFAULT;
-        return new CheckRequest(form.all("manifests"), form.all("samples"),
-                new Program(form.all("command"), Path.of(form.text("directory", "")), form.all("environment")),
+        return new CheckRequest(form.all("manifests"),
+                new Release(form.text("release", ""), form.all("values"), form.all("set")), form.all("samples"),
+                new Program(form.all("command"), Path.of(form.text("directory", "")), form.all("environment"),
+                        Boolean.parseBoolean(form.text("deploymentArgs", "")),
+                        Boolean.parseBoolean(form.text("inCluster", ""))),
                 form.text("serviceAccount", ""), form.text("namespace", DEFAULT_NAMESPACE),
                 Setting.version(form.text("kubernetesVersion", ""), "kubernetesVersion")
                         .orElse(KubernetesVersion.LATEST),
@@ -78,6 +96,8 @@ public record CheckRequest(List<String> manifests, List<String> samples, Program
     public void write(ClusterDirectory cluster) throws IOException {
         new Form().withAll("manifests", manifests).withAll("samples", samples).withAll("command", program.command)
                 .with("directory", program.directory).withAll("environment", program.environment)
+                .with("deploymentArgs", program.deploymentArgs).with("inCluster", program.inCluster)
+                .with("release", release.name).withAll("values", release.values).withAll("set", release.set)
                 .with("serviceAccount", serviceAccount).with("namespace", namespace).with("kubernetesVersion", version)
                 .with("webhookPort", webhookPort)
                 .withAll("only", checks.stream().map(Check::text).toList()).with("replay", replay)

@@ -3,26 +3,24 @@ package io.myriad.check.run;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import org.springframework.util.function.SingletonSupplier;
 
 import io.myriad.check.input.Installation;
 import io.myriad.check.input.Samples;
 import io.myriad.check.launch.CheckRequest;
 import io.myriad.check.model.ObjectKey;
 import io.myriad.check.model.Run;
-import io.myriad.files.TextFile;
 import io.myriad.local.cluster.Cluster;
-import io.myriad.local.cluster.ClusterDirectory;
-import io.myriad.local.cluster.Pki;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
 import io.myriad.throwaway.Await;
@@ -34,8 +32,6 @@ import io.myriad.throwaway.WebhookManifests;
 /** Installs the operator's manifests in the cluster of this process, and runs the operator against it. */
 public final class ClusterRunner implements Runner {
     private static final Duration BASELINE_QUIET = Duration.ofMillis(500);
-    /** Where controller-runtime looks for its certificate, below the temporary directory. */
-    private static final String CERTIFICATES = "k8s-webhook-server/serving-certs";
     /** They configure the operator's pod or its monitoring, and their own operators are not installed. */
     private static final Set<String> OPTIONAL_GROUPS = Set.of("cert-manager.io", "monitoring.coreos.com");
 
@@ -46,8 +42,8 @@ public final class ClusterRunner implements Runner {
     final ClusterObjects objects;
     /** 0 if the operator has no webhooks. */
     final int webhookPort;
-    private final Path home;
-    private final Launch launch;
+    /** Created after the installation, in which the API server validates what it reads. */
+    private final Supplier<OperatorContainer> container;
     private final List<String> skipped = new ArrayList<>();
     private List<Manifest> admissionWebhooks = List.of();
     private Set<ObjectKey> written = Set.of();
@@ -67,20 +63,9 @@ public final class ClusterRunner implements Runner {
         }
         this.webhookPort = installation.webhookPort().stream()
                 .map(port -> request.webhookPort() > 0 ? request.webhookPort() : port).findFirst().orElse(0);
-        this.home = home;
         String proxy = RefusingProxy.start(traffic::contacted);
-        this.launch = Launch.of(request.program(), installation.environment(), Map.of("HOME", home.toString(),
-                "KUBECONFIG", kubeconfig().toString(), "TMPDIR", home.resolve("tmp").toString(),
-                "WEBHOOK_CERT_DIR", certificates().toString(), "WEBHOOK_PORT", Integer.toString(webhookPort),
-                "HTTP_PROXY", proxy, "HTTPS_PROXY", proxy, "http_proxy", proxy, "https_proxy", proxy));
-    }
-
-    private Path kubeconfig() {
-        return home.resolve(".kube/config");
-    }
-
-    private Path certificates() {
-        return home.resolve("tmp").resolve(CERTIFICATES);
+        this.container = SingletonSupplier
+                .of(() -> new OperatorContainer(cluster, installation, request.program(), home, webhookPort, proxy));
     }
 
     /** Applies the manifests, and creates the namespaces that they or the samples only name. */
@@ -122,9 +107,13 @@ public final class ClusterRunner implements Runner {
         takeBaseline();
     }
 
-    /** Returns the manifests that were not installed. */
-    public List<String> skipped() {
-        return List.copyOf(skipped);
+    /** Returns what the installation and the operator's process lack. */
+    public List<String> notes() throws IOException {
+        List<String> notes = new ArrayList<>(container.get().notes());
+        if (!skipped.isEmpty()) {
+            notes.addFirst("not installed: " + String.join(", ", skipped));
+        }
+        return notes;
     }
 
     private void takeBaseline() {
@@ -143,18 +132,7 @@ public final class ClusterRunner implements Runner {
 
     /** Starts the operator with new files, as a restarted container has. */
     OperatorProcess startOperator() throws IOException {
-        if (Files.exists(home)) {
-            ClusterDirectory.delete(home);
-        }
-        Files.createDirectories(certificates());
-        Files.createDirectories(kubeconfig().resolveSibling("cache"));
-        TextFile.replace(kubeconfig(),
-                cluster.serviceAccountKubeconfig(installation.namespace(), installation.serviceAccount()));
-        TextFile.replace(certificates().resolve("tls.crt"),
-                Files.readString(cluster.pki().certificate(Pki.Identity.COMPONENT)));
-        TextFile.replace(certificates().resolve("tls.key"),
-                Files.readString(cluster.pki().key(Pki.Identity.COMPONENT)));
-        return OperatorProcess.start(launch);
+        return OperatorProcess.start(container.get().prepare());
     }
 
     @Override

@@ -61,7 +61,8 @@ class InstallationTest {
         assertThat(installation.grants()).containsExactly(new Grant("", "pods", "get", "ops"));
         assertThat(installation.memoryLimitBytes()).hasValue(2 << 20);
         assertThat(installation.webhookPort()).hasValue(8443);
-        assertThat(installation.environment()).isEqualTo(Map.of("MODE", "fast", "POD_NAMESPACE", "ops"));
+        assertThat(new Variables(installation.pod(), Map.of()).values())
+                .isEqualTo(Map.of("MODE", "fast", "POD_NAMESPACE", "ops"));
         assertThat(installation.manifests().getLast().object().at("/spec/replicas").asInt(1)).isZero();
     }
 

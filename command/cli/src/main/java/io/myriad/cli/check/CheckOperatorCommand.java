@@ -45,6 +45,11 @@ import static io.myriad.cli.command.CommandSpecs.text;
 /** {@code check operator}: runs its program in the directory of a throwaway cluster. */
 public final class CheckOperatorCommand implements Action {
     private static final String MANIFESTS = "--manifests";
+    private static final String VALUES = "--values";
+    private static final String SET = "--set";
+    private static final String RELEASE = "--release";
+    private static final String DEPLOYMENT_ARGS = "--deployment-args";
+    private static final String IN_CLUSTER = "--in-cluster";
     private static final String SAMPLE = "--sample";
     private static final String ONLY = "--only";
     private static final String SKIP = "--skip";
@@ -69,6 +74,14 @@ public final class CheckOperatorCommand implements Action {
                         + " The exit code is 0 if none is found, 2 if there are problems, and 3 if the result is inconclusive.")
                 .addOption(repeated(MANIFESTS, "PATH",
                         "the operator's definitions, roles and Deployment: a file, a directory, a kustomization or a chart"))
+                .addOption(OptionSpec.builder("-f", VALUES).type(List.class).auxiliaryTypes(String.class)
+                        .paramLabel("FILE").description("values for a chart").build())
+                .addOption(repeated(SET, "KEY=VALUE", "a value for a chart"))
+                .addOption(text(RELEASE, "NAME", "the name of a chart's release (that of the chart)"))
+                .addOption(CommandSpecs.flag(DEPLOYMENT_ARGS,
+                        "append the arguments of the operator's container, except flags that COMMAND has"))
+                .addOption(CommandSpecs.flag(IN_CLUSTER,
+                        "give the operator the in-cluster configuration and its volumes; needs bubblewrap"))
                 .addOption(repeated(SAMPLE, "PATH",
                         "objects for the operator; a later document for the same object is a revision"))
                 .addOption(repeated(ONLY, "CHECK", "run only this check: " + String.join(", ", Check.names())))
@@ -130,10 +143,16 @@ public final class CheckOperatorCommand implements Action {
             throw new UserError(Arguments.OUTPUT + ": '" + output + "' must be one of " + String.join(", ", FORMATS));
         }
         CheckRequest.Limits limits = CheckRequest.Limits.DEFAULT;
-        return new CheckRequest(urls(arguments, MANIFESTS), urls(arguments, SAMPLE),
+        return new CheckRequest(urls(arguments, MANIFESTS),
+                new CheckRequest.Release(arguments.matchedOptionValue(RELEASE, ""),
+                        arguments.hasMatchedOption(VALUES) ? urls(arguments, VALUES) : List.of(),
+                        arguments.matchedOptionValue(SET, List.of())),
+                urls(arguments, SAMPLE),
                 new CheckRequest.Program(command, Path.of("").toAbsolutePath(),
                         session.environment().entrySet().stream().map(entry -> entry.getKey() + "=" + entry.getValue())
-                                .toList()),
+                                .toList(),
+                        arguments.matchedOptionValue(DEPLOYMENT_ARGS, false),
+                        arguments.matchedOptionValue(IN_CLUSTER, false)),
                 arguments.matchedOptionValue(SERVICE_ACCOUNT, ""),
                 arguments.matchedOptionValue(NAMESPACE, CheckRequest.DEFAULT_NAMESPACE),
                 Arguments.kubernetesVersion(arguments).orElse(KubernetesVersion.LATEST),
@@ -186,13 +205,16 @@ public final class CheckOperatorCommand implements Action {
     /** Returns the command line with the flags that affect a run. */
     private static String replayCommand(ParseResult arguments, String selection, List<String> command) {
         List<String> words = new ArrayList<>(List.of("myriad", "check", "operator"));
-        for (String flag : List.of(MANIFESTS, SAMPLE, SERVICE_ACCOUNT, NAMESPACE, Setting.KUBERNETES_VERSION.flag(),
+        for (String flag : List.of(MANIFESTS, VALUES, SET, RELEASE, SAMPLE, SERVICE_ACCOUNT, NAMESPACE,
+                Setting.KUBERNETES_VERSION.flag(),
                 WEBHOOK_PORT, QUIET_PERIOD, WAIT)) {
             if (arguments.hasMatchedOption(flag)) {
                 arguments.matchedOption(flag).stringValues()
                         .forEach(value -> words.addAll(List.of(flag, quoted(value))));
             }
         }
+        Stream.of(DEPLOYMENT_ARGS, IN_CLUSTER).filter(flag -> arguments.matchedOptionValue(flag, false))
+                .forEach(words::add);
         words.addAll(List.of(selection, CheckRequest.ReplayCommands.NAME, "--"));
         command.forEach(word -> words.add(quoted(word)));
         return String.join(" ", words);
