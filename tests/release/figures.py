@@ -67,9 +67,10 @@ def number(figures: list[Figure], key: str) -> str:
     return f"{low if low == high else f'{low} to {high}'} {'' if key == 'ratio' else figures[0].get('unit', '')}".strip()
 
 
-def tested(attempts: list[Attempt]) -> str:
+def tested(attempts: list[Attempt], *, with_commit: bool = True) -> str:
     """Names the code of the last attempt. The others ran on the same, also if their commit is another."""
-    return f"{attempts[-1].version}, commit {attempts[-1].commit}" + (f", {len(attempts)} attempts" if len(attempts) > 1 else "")
+    commit = f", commit {attempts[-1].commit}" if with_commit else ""
+    return attempts[-1].version + commit + (f", {len(attempts)} attempts" if len(attempts) > 1 else "")
 
 
 def row(*cells: str) -> str:
@@ -230,10 +231,20 @@ def headline(part: str, attempts: list[Attempt]) -> str:
         return f"- There is no complete recorded run of {BENCHMARKS[part].title}."
     failed = f", of which {len(attempts) - len(complete)} failed" if len(complete) < len(attempts) else ""
     rounds = {attempt.outcome.options.get("--rounds") for attempt in complete}
-    single = ", one round" if rounds == {"1"} else ""
-    return f"- {sentence.format(*values)}\n  (version {tested(attempts)}{single}{failed})."
+    remarks = [f"{len(attempts)} attempts{failed}"] if len(attempts) > 1 else []
+    remarks += ["one round"] if rounds == {"1"} else []
+    return f"- {sentence.format(*values)}" + (f"\n  ({'; '.join(remarks)})." if remarks else ".")
+
+
+def provenance(parts: list[list[Attempt]]) -> list[str]:
+    """Returns a paragraph with the code and the machines of some parts. It names a commit only if all of them last ran on it."""
+    if not parts:
+        return []
+    versions = " and ".join(sorted({attempts[-1].version for attempts in parts}))
+    commits = {attempts[-1].commit for attempts in parts}
+    code = f"commit {commits.pop()}" if len(commits) == 1 else f"at {len(commits)} commits that the linked pages name"
+    return ["", f"Measured with version {versions}, {code}, on {machines(attempt for attempts in parts for attempt in attempts)}."]
 
 
 def headlines(record: Record) -> list[str]:
-    return [*(headline(part, record.get(part, [])) for part in HEADLINES),
-            *hardware(attempt for part in HEADLINES for attempt in record.get(part, []))]
+    return [*(headline(part, record.get(part, [])) for part in HEADLINES), *provenance([record[part] for part in HEADLINES if part in record])]

@@ -26,11 +26,12 @@ def listed(heading: str, items: list[str]) -> list[str]:
     return ["", heading, "", *(f"- {item}" for item in items)] if items else []
 
 
-def table(parts: tuple[str, ...], record: Record) -> list[str]:
+def table(parts: tuple[str, ...], record: Record, *, with_commits: bool = False) -> list[str]:
     repeated = [f"{SUITES[part].title}: {', '.join(f'`{test}`' for test in tests)}"
                 for part in parts if part in record and (tests := passed_when_repeated(record[part]))]
     return ["| suite | result | version |", "|---|---|---|",
-            *(figures.row(SUITES[part].title, verdict(record.get(part, [])), figures.tested(record[part]) if part in record else "")
+            *(figures.row(SUITES[part].title, verdict(record.get(part, [])),
+                          figures.tested(record[part], with_commit=with_commits) if part in record else "")
               for part in parts),
             *listed("Passed only when repeated:", repeated)]
 
@@ -39,7 +40,7 @@ def details(record: Record, exceptions: Exceptions) -> list[str]:
     suites = {part: attempts for part, attempts in record.items() if part in SUITES}
     reasons = [f"{SUITES[part].title}, `{test}`: {reason}" for part, attempts in suites.items()
                for test, reason in exceptions.get(part, {}).items() if test in attempts[-1].outcome.failed]
-    return [*table(tuple(SUITES), suites), *figures.hardware(attempt for attempts in suites.values() for attempt in attempts),
+    return [*table(tuple(SUITES), suites, with_commits=True), *figures.hardware(attempt for attempts in suites.values() for attempt in attempts),
             *listed("Accepted exceptions:", reasons)]
 
 

@@ -65,7 +65,15 @@ class ManualTest(unittest.TestCase):
     def test_options_are_stated(self):
         runs = attempts(dataclasses.replace(rollout(14.2, 15.43), options={"--rounds": "1", "--settle": "30s"}))
         self.assertIn("This run had `--rounds 1 --settle 30s`.", figures.rollout(runs))
-        self.assertIn("commit abc, one round)", figures.headline("bench-rollout", runs))
+        self.assertIn("(one round)", figures.headline("bench-rollout", runs))
+
+    def test_the_readme_names_a_commit_once_and_only_if_the_figures_share_it(self):
+        runs = attempts(rollout(14.2, 15.43))
+        for commit, count, code in (("abc", 1, "commit abc"), ("def", 0, "at 2 commits")):
+            recorded = {"kubectl": runs, "bench-rollout": runs, "bench-large": [dataclasses.replace(runs[0], commit=commit)]}
+            text = pages.generated(ROOT, recorded, {})[ROOT / "README.md"]
+            self.assertEqual(text.count("commit abc"), count)
+            self.assertIn(f"version 1.2.3, {code}", text)
 
     def test_each_rate_of_clusterloader_has_a_column(self):
         def at(rate, seconds, *failed):
@@ -96,7 +104,7 @@ class ManualTest(unittest.TestCase):
     def test_tests_that_passed_only_when_repeated_are_named(self):
         runs = attempts(Outcome(92, ["run_a", "run_b"]), Outcome(93, ["run_b"], repeated=["run_c"]))
         text = "\n".join(pages.table(pages.HEADLINES, {"kubectl": runs}))
-        self.assertIn("| 93 pass, **2 only when repeated**, **1 does not** | 1.2.3, commit abc, 2 attempts |", text)
+        self.assertIn("| 93 pass, **2 only when repeated**, **1 does not** | 1.2.3, 2 attempts |", text)
         self.assertTrue(text.endswith(": `run_a`, `run_c`"), text)
 
     def test_an_incomplete_attempt_does_not_show_that_a_test_passes(self):
