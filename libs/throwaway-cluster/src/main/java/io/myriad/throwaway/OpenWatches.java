@@ -2,6 +2,7 @@ package io.myriad.throwaway;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,8 @@ public final class OpenWatches {
 
     private final Set<FaultyCursor> open = ConcurrentHashMap.newKeySet();
     private final List<Delay> delays = new CopyOnWriteArrayList<>();
+    /** By group and resource, the resource version of the last event that an expired watch has withheld. */
+    private final Map<List<String>, Long> compacted = new ConcurrentHashMap<>();
 
     private record Delay(Predicate<RequestInfo> matcher, Duration duration) {}
 
@@ -50,7 +53,33 @@ public final class OpenWatches {
         return count;
     }
 
-    /** Makes the open watches send nothing until they expire. */
+    /** Whether a watch from this resource version would need events that an expired watch has withheld. */
+    public boolean isCompacted(RequestInfo request, long resourceVersion) {
+        return resourceVersion < compacted.getOrDefault(resourceOf(request), 0L);
+    }
+
+    private static List<String> resourceOf(RequestInfo request) {
+        return List.of(request.group(), request.resource());
+    }
+
+    /** Returns a watch that ends with status 410 at once. */
+    public WatchCursor refuse(RequestInfo request, WatchCursor cursor) {
+        FaultyCursor faulty = new FaultyCursor(request, cursor, () -> {});
+        faulty.expired = true;
+        return faulty;
+    }
+
+    /** Lets the watches that are held send their events. */
+    public void resume() {
+        for (FaultyCursor cursor : open) {
+            if (cursor.held) {
+                cursor.held = false;
+                cursor.onReady.run();
+            }
+        }
+    }
+
+    /** Makes the open watches send nothing until they expire or resume. */
     public void hold(Predicate<RequestInfo> matcher) {
         open.stream().filter(cursor -> matcher.test(cursor.request)).forEach(cursor -> cursor.held = true);
     }
@@ -93,10 +122,18 @@ public final class OpenWatches {
             }
             ended = expired;
             if (ended) {
+                compactWithheld();
                 return new Event(EventType.ERROR, null, 0, false,
                         Status.of(StatusReason.EXPIRED, "too old resource version"));
             }
             return held ? null : delayNanos == 0 ? cursor.poll() : pollDelayed();
+        }
+
+        private void compactWithheld() {
+            Event withheld;
+            while (held && (withheld = cursor.poll()) != null) {
+                compacted.merge(resourceOf(request), withheld.resourceVersion(), Math::max);
+            }
         }
 
         private @Nullable Event pollDelayed() {
