@@ -24,9 +24,11 @@ TLS = ssl.create_default_context(cadata=base64.b64decode(CONFIG["certificate-aut
 GROUPS = {"shops": "apis/example.com/v1", "deployments": "apis/apps/v1", "clusterroles": "apis/rbac.authorization.k8s.io/v1"}
 FINALIZER = "example.com/role"
 RETRY_SECONDS = 0.2
+LATE_RETRY_SECONDS = 8
 caches = {resource: {} for resource in ("shops", "deployments", "configmaps", "secrets")}
 work = queue.Queue()
 attempted = set()
+leaked = []
 local = threading.local()
 
 
@@ -70,18 +72,23 @@ def notify(resource, item):
 
 def inform(resource, synced):
     selector = "" if resource == "shops" or (resource == "secrets" and "caches-all-secrets" in BUGS) else "labelSelector=shop"
+    expired = False
     while True:
         try:
-            listed = call("GET", resource, rest="?" + selector)
-            previous, caches[resource] = caches[resource], {key(item): item for item in listed["items"]}
-            synced.set()
-            for item in (*previous.values(), *listed["items"]):
-                notify(resource, item)
+            if not expired:
+                listed = call("GET", resource, rest="?" + selector)
+                previous, caches[resource] = caches[resource], {key(item): item for item in listed["items"]}
+                synced.set()
+                for item in () if "only-handles-events" in BUGS else (*previous.values(), *listed["items"]):
+                    notify(resource, item)
             for line in send(connect(), "GET", resource, rest=f"?{selector}&watch=true&resourceVersion={listed['metadata']['resourceVersion']}"):
                 event = json.loads(line)
                 if event["type"] == "ERROR":
                     if "never-relists" in BUGS:
                         return
+                    expired = "resumes-after-410" in BUGS
+                    if expired:
+                        raise ApiError(event)
                     break
                 if event["type"] == "DELETED":
                     caches[resource].pop(key(event["object"]), None)
@@ -114,7 +121,15 @@ def ensure_config(shop, namespace, name):
 
 
 def ensure_password(shop, namespace, name):
-    if any(secret["metadata"].get("labels", {}).get("shop") == name for secret in list(caches["secrets"].values())):
+    present = [secret for secret in list(caches["secrets"].values()) if secret["metadata"].get("labels", {}).get("shop") == name]
+    if present and "renews-its-password" in BUGS and name not in attempted:
+        password = "password-" + secrets.token_hex()
+        print("the new password is", password, flush=True)
+        call("PUT", "secrets", namespace, "/" + key(present[0])[1], present[0] | {"stringData": {"password": password}})
+    attempted.add(name)
+    for duplicate in present[:-1] if "deletes-duplicates" in BUGS else ():
+        call("DELETE", "secrets", namespace, "/" + key(duplicate)[1], tolerated=[404])
+    if present:
         return
     if "trusts-its-cache" in BUGS or not call("GET", "secrets", namespace, f"?labelSelector=shop%3D{name}")["items"]:
         secret = child(shop, stringData={"password": secrets.token_hex()})
@@ -131,6 +146,8 @@ def ensure_deployment(shop, namespace, name, is_new):
         spec = {"replicas": replicas, "selector": {"matchLabels": {"app": name}}, "template": template}
         call("POST", "deployments", namespace, body=child(shop, spec=spec), tolerated=[409])
     elif present and present["spec"]["replicas"] != replicas:
+        if "changes-the-selector" in BUGS:
+            present["spec"]["selector"] = {"matchExpressions": [{"key": "app", "operator": "Exists"}]}
         call("PUT", "deployments", namespace, "/" + name, present | {"spec": present["spec"] | {"replicas": replicas}})
     return (present or {}).get("status", {}).get("readyReplicas", 0)
 
@@ -140,7 +157,16 @@ def set_finalizers(shop, finalizers):
     return call("PUT", "shops", namespace, "/" + name, shop | {"metadata": shop["metadata"] | {"finalizers": finalizers}}, tolerated=[404])
 
 
-def misbehave(namespace, name):
+def misbehave(shop, namespace, name):
+    if "keeps-old-children" in BUGS:
+        banner = child(shop)
+        banner["metadata"]["name"] += f"-{shop['spec']['replicas']}"
+        call("POST", "configmaps", namespace, body=banner, tolerated=[409])
+    if "has-a-slow-pod" in BUGS:
+        spec = { "containers": [{"name": "a", "image": "a", "command": ["sleep", "3600"]}]}
+        call("POST", "pods", namespace, body=child(shop, spec=spec), tolerated=[409])
+    if "leaks" in BUGS:
+        leaked.append(b"x" * (1 << 20))
     if "lacks-a-permission" in BUGS:
         call("GET", "nodes", tolerated=[403])
         owner = {"apiVersion": "example.com/v1", "kind": "Shop", "name": name, "uid": name, "blockOwnerDeletion": True}
@@ -162,6 +188,10 @@ def reconcile(namespace, name):
     if shop is None:
         return
     if "deletionTimestamp" in shop["metadata"]:
+        if "needs-its-parent" in BUGS:
+            call("GET", "configmaps", namespace, "/parent")
+        if "needs-its-namespace" in BUGS:
+            call("POST", "configmaps", namespace, body=child(shop), tolerated=[409])
         call("DELETE", "clusterroles", rest=f"/shop-{name}", tolerated=[404])
         if "keeps-its-finalizer" not in BUGS:
             set_finalizers(shop, [])
@@ -169,13 +199,15 @@ def reconcile(namespace, name):
     if FINALIZER not in shop["metadata"].get("finalizers", []):
         set_finalizers(shop, [FINALIZER])
         return
-    misbehave(namespace, name)
+    misbehave(shop, namespace, name)
     if "status" not in shop:
         call("POST", "clusterroles", body={"metadata": {"name": f"shop-{name}"}}, tolerated=[409])
     is_new = ensure_config(shop, namespace, name)
     ready = ensure_deployment(shop, namespace, name, is_new)
     ensure_password(shop, namespace, name)
     status = {"readyReplicas": ready} | ({"syncedAt": str(time.time())} if "writes-the-time" in BUGS else {})
+    if "reports-readiness" in BUGS:
+        status["phase"] = "Running"
     if shop.get("status") != status:
         call("PUT", "shops", namespace, f"/{name}/status", shop | {"status": status})
 
@@ -228,6 +260,8 @@ def main():
             reconcile(*shop)
         except ApiError as error:
             print(shop, error, flush=True)
+            if "retries-late" in BUGS and isinstance(error.args[0], Exception):
+                time.sleep(LATE_RETRY_SECONDS)
             threading.Timer(RETRY_SECONDS, work.put, [shop]).start()
 
 

@@ -1,18 +1,19 @@
 package io.myriad.apiserver;
 
 import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.jar.Attributes;
 
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
-import io.myriad.apiserver.http.call.RequestInterceptor;
 
-/** Reports each decision to a {@link RequestInterceptor}. */
-record ObservedAuthorizer(Authorizer authorizer, RequestInterceptor interceptor) implements Authorizer {
+/** Reports each decision to an observer, which returns whether the request is allowed. */
+record ObservedAuthorizer(Authorizer authorizer, BiPredicate<Attributes, Boolean> observer) implements Authorizer {
     @Override
     public Decision authorize(Attributes attributes) {
         Decision decision = authorizer.authorize(attributes);
-        interceptor.required(attributes, decision.allowed());
-        return decision;
+        boolean allowed = observer.test(attributes, decision.allowed());
+        return allowed == decision.allowed() ? decision : new Decision(allowed, "", "");
     }
 
     @Override

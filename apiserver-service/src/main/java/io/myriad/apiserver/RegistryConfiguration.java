@@ -104,7 +104,8 @@ final class RegistryConfiguration {
                         given.unreachableSeconds()),
                 given.settings() == null ? AdmissionSettings.NONE : AdmissionSettings.read(given.settings()));
         return AdmissionPlugins.chain(plugins, lookup, this::admissionSource, new CatalogObjects(catalog::state),
-                random, rbac, authorizer, new ObservedAuthorizer(authorizer, interceptor), webhooks,
+                random, rbac, authorizer, new ObservedAuthorizer(authorizer, interceptor::allowsOwnerReference),
+                webhooks,
                 embedded.orderedStream().toList(), metrics);
     }
 
@@ -123,7 +124,7 @@ final class RegistryConfiguration {
     @Bean
     Registry registry(AdmissionChain admission, AuthorizerChain authorizer, Stores stores) {
         Registry plain = new Registry(options.features(), admission, new SchemaOwnership(catalog::state, clock),
-                new ObservedAuthorizer(authorizer, interceptor), clock, random);
+                new ObservedAuthorizer(authorizer, interceptor::allowsWrite), clock, random);
         ApiserverOptions.Services services = options.services();
         ObjectWriter writer = new RegistryWriter(catalog::state, plain);
         WriteHooks allocation = new ServiceAllocation(

@@ -17,7 +17,8 @@ kind: ClusterRole
 metadata: {name: shop-operator}
 rules:
   - {apiGroups: [example.com], resources: [shops, shops/status], verbs: [list, watch, update]}
-  - {apiGroups: [""], resources: [configmaps, secrets], verbs: [get, list, watch, create, update]}
+  - {apiGroups: [""], resources: [configmaps, secrets], verbs: [get, list, watch, create, update, delete]}
+  - {apiGroups: [""], resources: [pods], verbs: [create]}
   - {apiGroups: [""], resources: [services], verbs: [patch]}
   - {apiGroups: [apps], resources: [deployments], verbs: [get, list, watch, create, update]}
   - {apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], verbs: [create, delete]}

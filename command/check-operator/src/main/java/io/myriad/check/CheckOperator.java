@@ -26,6 +26,7 @@ import io.myriad.check.launch.CheckResponse;
 import io.myriad.check.model.Fault;
 import io.myriad.check.model.Listing;
 import io.myriad.check.report.Report;
+import io.myriad.check.report.Result;
 import io.myriad.check.run.Bubblewrap;
 import io.myriad.check.run.ClusterRunner;
 import io.myriad.check.run.Traffic;
@@ -48,7 +49,7 @@ import io.myriad.throwaway.Manifest;
 /** Usage: {@code CheckOperator DIRECTORY}. Answers the request in that directory, with a cluster in this process. */
 public final class CheckOperator {
     private static final int NODES = 10;
-    /** OpenShift enables this plugin. */
+    /** OpenShift enables this plugin. Here it only reports the permissions that it requires. */
     private static final ExtraFlags FLAGS = ExtraFlags.NONE.plus(ServiceKind.APISERVER.key(),
             new ExtraFlags.Flag("enable-admission-plugins", "OwnerReferencesPermissionEnforcement"));
 
@@ -94,7 +95,7 @@ public final class CheckOperator {
         Fault replay = request.replay().isEmpty() ? Fault.NONE : Fault.parse(request.replay());
         Set<Check> selected = replay.equals(Fault.NONE)
                 ? request.checks()
-                : Set.of(replay.kind() == Fault.Kind.CRASH ? Check.SURVIVES_CRASHES : Check.SURVIVES_STALE_CACHE);
+                : Set.of(replay.kills() ? Check.SURVIVES_CRASHES : Check.SURVIVES_STALE_CACHE);
         Path scratch = directory.root().resolve("input");
         if (request.program().inCluster()) {
             Bubblewrap.requireUsable(scratch);
@@ -116,14 +117,18 @@ public final class CheckOperator {
                     started.install(documents);
                     return started;
                 });
-        Checks checks = new Checks(new Runs(runner, samples, request.limits(), progress), installation);
+        Checks checks = new Checks(new Runs(runner, samples, request.limits(), request.assumptions(), progress),
+                installation);
         List<String> notes = new ArrayList<>(runner.notes());
         if (!files.hooks().isEmpty()) {
             notes.add("Helm hooks left out: " + String.join(", ", files.hooks()));
         }
         Report report;
         try {
-            report = new Report(checks.run(selected, replay), notes, request.replayCommands());
+            List<Result> results = checks.run(selected, replay);
+            notes.addAll(checks.notes());
+            report = new Report(results, checks.tried(), notes,
+                    request.replayCommands().masking(request.release(), traffic.get().secrets::mask));
         } catch (UserError e) {
             throw new UserError(StartAdvice.addTo(String.valueOf(e.getMessage()), request.program(),
                     installation.container(), notes), Objects.requireNonNullElse(e.getCause(), e));

@@ -128,6 +128,11 @@ public final class OperatorCheck {
         return with("skip", List.of(checks));
     }
 
+    /** Accepts unknowns as the report names them, such as {@code servers=example.com}, or all of a kind. */
+    public OperatorCheck assume(String... unknowns) {
+        return with("assume", List.of(unknowns));
+    }
+
     /** Injects only one fault from a report, such as {@code crash:3}, and runs no other check. */
     public OperatorCheck replay(String fault) {
         return with("replay", List.of(fault));
@@ -163,7 +168,7 @@ public final class OperatorCheck {
         return with("quietPeriod", List.of(period.toString()));
     }
 
-    /** Sets the time limit of the operator's start and of each step; a minute otherwise. */
+    /** Sets the time limit of the operator's start and of each step, and the wait for a retry; a minute otherwise. */
     public OperatorCheck stepLimit(Duration limit) {
         return with("wait", List.of(limit.toString()));
     }

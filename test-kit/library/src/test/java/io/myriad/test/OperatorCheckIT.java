@@ -20,7 +20,7 @@ class OperatorCheckIT {
     @Test
     void aFindingFailsTheTestAndNamesItsReplay() {
         OperatorCheck.Result result = check("python3", OPERATOR + "shop_operator.py", "forgets-the-owner")
-                .only("settles", "cleans-up").run();
+                .only("settles", "cleans-up").stepLimit(Duration.ofSeconds(20)).run();
 
         assertThat(result.checks())
                 .isEqualTo(Map.of("settles", OperatorCheck.Verdict.SAFE, "cleans-up", OperatorCheck.Verdict.PROBLEMS));

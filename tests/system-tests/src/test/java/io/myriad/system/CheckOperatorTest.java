@@ -31,6 +31,9 @@ class CheckOperatorTest {
             .resolve("tests/system-tests/src/test/resources/operator");
     private static final Duration LIMIT = Duration.ofMinutes(15);
 
+    /** Also the time for which a check waits for a retry. */
+    private static final String SHORT_WAIT = "--wait=20s";
+
     @TempDir
     Path home;
     private Program check;
@@ -43,7 +46,8 @@ class CheckOperatorTest {
         Files.writeString(home.resolve("kubeconfig"), "the user's own");
         check = new Program(MyriadCommand.checkout().resolve("myriad"), home, MyriadCommand.TRAINING, "check",
                 "operator",
-                "--sample=" + OPERATOR.resolve("shop.yaml"), "--quiet-period=3s").within(LIMIT)
+                "--sample=" + OPERATOR.resolve("parent.yaml"), "--sample=" + OPERATOR.resolve("shop.yaml"),
+                "--quiet-period=3s").within(LIMIT)
                 .with("MYRIAD_HOME", home.resolve("myriad").toString())
                 .with("KUBECONFIG", home.resolve("kubeconfig").toString());
     }
@@ -98,24 +102,53 @@ class CheckOperatorTest {
             keeps-its-finalizer   | --only=cleans-up                  | keeps the finalizer example.com/role
             forgets-the-owner     | --only=cleans-up                  | configmaps/books in default is left behind
             assumes-atomic-writes | --only=survives-crashes           | deployments.apps/books in default is missing
-            trusts-its-cache      | --replay=delay:secrets            | secrets/books-*2 in default exists
+            trusts-its-cache      | --replay=delay:secrets            | objects instead of 1
             never-relists         | --replay=expire:shops.example.com | configmaps/books in default is missing
             ignores-conflicts     | --only=survives-stale-cache       | data.motto is "read" instead of "read more"
             """)
     void findsAPlantedBug(String bug, String selection, String finding) {
-        assertThat(report(2, bug, selection))
+        assertThat(report(2, bug, selection, SHORT_WAIT))
                 .containsSubsequence("Finding: ", finding, "Requests:", "Replay: myriad check operator")
                 .contains("Verdict: problems.");
     }
 
+    @ParameterizedTest
+    @Tag("ci")
+    @CsvSource(delimiter = '|', textBlock = """
+            changes-the-selector                | --only=settles                    | rejects a write for good; field is immutable; Operator's log:; field is immutable
+            needs-its-parent,keeps-old-children | --only=cleans-up                  | in the order of their files; "parent" not found; books-1 in default is obsolete
+            needs-its-namespace                 | --only=cleans-up                  | the samples' namespace was deleted; is being terminated
+            only-handles-events                 | --replay=down:3                   | when the operator is down during step 3; shop-books exists
+            only-handles-events                 | --replay=down:children            | is not recreated; configmaps/books in default is missing
+            renews-its-password                 | --replay=down:2                   | data.password has another value; the new password is [secret]
+            resumes-after-410                   | --replay=expire:shops.example.com | no longer watches shops.example.com
+            trusts-its-cache,deletes-duplicates | --replay=delay:secrets            | deletes an object that clean runs keep; delete secrets/books-
+            """)
+    void showsTheEvidenceOfAFinding(String bug, String selection, String evidence) {
+        assertThat(report(2, bug, selection, SHORT_WAIT))
+                .containsSubsequence(("Finding: ; " + evidence).split("; ", -1))
+                .doesNotContain("password-");
+    }
+
+    @ParameterizedTest
+    @Tag("ci")
+    @CsvSource(delimiter = '|', textBlock = """
+            has-a-slow-pod,waits-for-its-application,reports-readiness | --only=cleans-up  | the samples became ready, although
+            retries-late,waits-for-its-application                     | --replay=outage:2 | Assumed: the operator may need a server
+            """)
+    void raisesNoFalseAlarm(String habits, String selection, String remark) {
+        assertThat(report(0, habits, selection, SHORT_WAIT, "--assume=servers=books.default.svc")).contains(remark);
+    }
+
     @Test
     void findsWhatDoesNotScale() {
-        assertThat(report(2, "caches-all-secrets,polls,lists-everything,reads-all-siblings", "--only=scales"))
+        assertThat(report(2, "caches-all-secrets,polls,lists-everything,reads-all-siblings,leaks", "--only=scales"))
                 .contains("Finding: the operator polls: get configmaps/books in default",
                         "Finding: requests grow faster than the number of samples: get deployments.apps",
                         "Finding: the operator repeatedly lists all configmaps of the cluster",
                         "Finding: memory grows with unrelated objects, since the operator reads secrets in the whole cluster",
-                        "that exceeds the limit of 64 MiB");
+                        "that exceeds the limit of 64 MiB",
+                        "Finding: the operator's memory exceeds its limit of 64 MiB with 21 samples");
     }
 
     @Test
@@ -129,7 +162,7 @@ class CheckOperatorTest {
     void findsMissingPermissionsAndWritesRolesThatSuffice() throws Exception {
         assertThat(report(2, "lacks-a-permission", "--only=permissions", "--write-rbac=rbac.yaml"))
                 .contains("may not list nodes in the whole cluster", "may not create services in default",
-                        "may not update shops.example.com/finalizers in default");
+                        "Note: on OpenShift", "update shops.example.com/finalizers (to set blockOwnerDeletion)");
         Files.writeString(home.resolve("definition.yaml"),
                 Files.readString(OPERATOR.resolve("config/operator.yaml")).split("---", 2)[0]);
 

@@ -58,7 +58,8 @@ class ShippedOperatorTest {
                         "--values values.yaml --set level=2 --release blue", "--deployment-args --in-cluster")
                 .doesNotContain("sesame");
 
-        assertThat(Stream.of("/mirror-mode", "/etc/mirror", "/tmp/mirror-started").map(Path::of)).noneMatch(Files::exists);
+        assertThat(Stream.of("/mirror-mode", "/etc/mirror", "/tmp/mirror-started").map(Path::of))
+                .noneMatch(Files::exists);
         Await.until("no process is left", TestCluster.PATIENCE, () -> ProcessHandle.allProcesses()
                 .noneMatch(process -> process.info().commandLine().orElse("").contains(home.toString())));
     }

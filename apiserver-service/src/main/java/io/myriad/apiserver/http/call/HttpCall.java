@@ -46,6 +46,7 @@ public final class HttpCall {
     private @Nullable ClientInput upload;
     private volatile @Nullable ClientAccount account;
     private @Nullable IntConsumer statusListener;
+    private String failure = "";
 
     public HttpCall(String method, String target, String path, QueryParameters query, HttpHeaders headers, byte[] body,
             List<X509Certificate> peerCertificates, ResponseWriter responseWriter) {
@@ -122,6 +123,16 @@ public final class HttpCall {
     /** Sets a listener that receives the status code before the client does. */
     public void onStatus(IntConsumer listener) {
         statusListener = listener;
+    }
+
+    /** Records the message of the Status with which the request is about to fail. */
+    public void failure(String message) {
+        failure = message;
+    }
+
+    /** Returns the message of the response's Status; empty if the request has not failed. */
+    public String failure() {
+        return failure;
     }
 
     public SocketAddress remoteAddress() {

@@ -25,8 +25,15 @@ public interface RequestInterceptor {
     /** Called before an authorized request is served. May block, or throw a StatusException to reject it. */
     default void authorized(HttpCall call, RequestInfo info) {}
 
-    /** Called when an authorized write requires a further permission, such as {@code create} for an apply. */
-    default void required(Authorizer.Attributes permission, boolean allowed) {}
+    /** Whether a write may proceed that requires a further permission, such as {@code create} for an apply. */
+    default boolean allowsWrite(Authorizer.Attributes permission, boolean granted) {
+        return granted;
+    }
+
+    /** Whether a write may proceed for which OwnerReferencesPermissionEnforcement requires a permission. */
+    default boolean allowsOwnerReference(Authorizer.Attributes permission, boolean granted) {
+        return granted;
+    }
 
     /**
      * Returns the cursor from which a new watch is served.

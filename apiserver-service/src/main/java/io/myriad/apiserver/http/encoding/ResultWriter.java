@@ -99,6 +99,7 @@ public final class ResultWriter {
 
     /** Responds with a failure Status. */
     public void writeFailure(HttpCall call, Status status) {
+        call.failure(status.message());
         Status.Details details = status.details();
         if (details != null && details.retryAfterSeconds() > 0) {
             call.responseHeaders().setInt("Retry-After", details.retryAfterSeconds());

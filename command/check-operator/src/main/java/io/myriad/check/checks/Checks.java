@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import io.myriad.check.input.Installation;
 import io.myriad.check.launch.Check;
 import io.myriad.check.model.Fault;
+import io.myriad.check.model.Listing;
 import io.myriad.check.report.Result;
 
 /** Runs the selected checks, in an order in which they can share their runs. */
@@ -37,6 +38,23 @@ public record Checks(Runs runs, Installation installation) {
         }
         results.sort(Comparator.comparing(Result::check));
         return results;
+    }
+
+    /** Describes what the runs so far have covered. */
+    public String tried() {
+        List<String> parts = new ArrayList<>(List.of(Listing.count(runs.samples.objects().size(), "sample"),
+                Listing.count(runs.samples.revisions().size(), "revision")));
+        parts.addAll(runs.tried);
+        return String.join(", ", parts) + ", in " + Listing.count(runs.count(), "run");
+    }
+
+    /** Returns the remarks that concern all checks. */
+    public List<String> notes() throws IOException, InterruptedException {
+        List<String> notes = new ArrayList<>();
+        runs.obstacles().optional()
+                .forEach(request -> notes.add("the samples became ready, although this has failed: " + request));
+        Permissions.ownerNote(runs.ownerGrants()).ifPresent(notes::add);
+        return notes;
     }
 
     /** Returns the manifests of roles with the permissions that the runs so far have needed. */

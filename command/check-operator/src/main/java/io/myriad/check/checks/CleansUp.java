@@ -2,79 +2,188 @@ package io.myriad.check.checks;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.StatusException;
 import io.myriad.check.launch.Check;
-import io.myriad.check.model.ApiCall;
+import io.myriad.check.launch.Unknown;
+import io.myriad.check.model.Listing;
 import io.myriad.check.model.ObjectKey;
 import io.myriad.check.model.Run;
 import io.myriad.check.model.Snapshot;
 import io.myriad.check.report.Finding;
 import io.myriad.check.report.Result;
 import io.myriad.check.run.Plan;
+import io.myriad.terminal.UserError;
 
-/** Finds finalizers that stay, and objects that outlive the samples. */
+/** Finds finalizers that stay in some order of deletion, and objects that outlive the samples or a revision. */
 final class CleansUp {
     private final Runs runs;
-    private final Evidence evidence = new Evidence(Check.CLEANS_UP);
+    private final Evidence evidence;
+    private final Obstacles obstacles;
+    private final List<String> orders = new ArrayList<>(List.of("in reverse order"));
+    private final Set<String> reported = new HashSet<>();
     private @Nullable Run withoutSamples;
 
-    private CleansUp(Runs runs) {
+    private CleansUp(Runs runs) throws IOException, InterruptedException {
         this.runs = runs;
+        this.evidence = runs.evidence(Check.CLEANS_UP);
+        this.obstacles = runs.obstacles();
     }
 
     static Result check(Runs runs) throws IOException, InterruptedException {
-        CleansUp check = new CleansUp(runs);
-        Obstacles obstacles = Obstacles.of(runs.clean(false));
-        check.evidence.unknowns.addAll(obstacles.reasons());
-        check.evidence.add(check.evidence.repeated(repetition -> check.remains(runs.clean(repetition))),
-                obstacles.blocked());
-        return check.evidence.result("The samples were deleted.");
+        return new CleansUp(runs).check();
+    }
+
+    private Result check() throws IOException, InterruptedException {
+        Run clean = runs.clean(false);
+        report(repetition -> remains(runs.clean(repetition)));
+        // What hangs in the most harmless order hangs in all others.
+        if (!obstacles.stuck() && Remains.stuck(clean).isEmpty()) {
+            if (runs.samples.objects().size() > 1 || runs.samples.revisions().size() > 1) {
+                attempt("file-order", "Creating the last revision directly, and deleting it in the order of the files",
+                        Plan.Deletion.FILE_ORDER);
+            }
+            if (Remains.usesFinalizers(clean)) {
+                attempt("namespace", "Deleting the samples with their namespace", Plan.Deletion.NAMESPACE);
+            }
+        }
+        runs.tried.add(Listing.count(orders.size(), "order") + " of deletion");
+        return evidence.result("The samples were deleted " + String.join(", ", orders) + ".");
+    }
+
+    private void report(Evidence.Search search) throws IOException, InterruptedException {
+        List<Finding> confirmed = evidence.repeated(
+                repetition -> search.in(repetition).stream().filter(finding -> !reported.contains(finding.subject()))
+                        .toList());
+        confirmed.forEach(finding -> reported.add(finding.subject()));
+        evidence.add(confirmed, obstacles.blocked() || obstacles.has(Unknown.Kind.UNSETTLED));
+    }
+
+    /** Creates the last revision directly, and deletes it in another order. */
+    private void attempt(String name, String title, Plan.Deletion order) throws IOException, InterruptedException {
+        Run clean = runs.clean(false);
+        Plan plan = Plan.of(List.of(runs.samples.latest()), order, runs.limits.quietPeriod(), Goals.besides(clean));
+        try {
+            Run run = runs.progress.step(title, _ -> runs.run(plan));
+            if (run.applied().isEmpty()) {
+                throw new UserError(run.exit());
+            }
+            if (order == Plan.Deletion.NAMESPACE && !hasDeletedNamespace(run)) {
+                return;
+            }
+            if (!obstacles.any() && run.exit().isEmpty()) {
+                Obstacles.of(run, runs.assumptions).unknowns().stream()
+                        .filter(unknown -> unknown.kind() != Unknown.Kind.NO_RESULT)
+                        .forEach(unknown -> evidence.unknowns.add(unknown.in("in the run in which " + order.title())));
+            }
+            if (order == Plan.Deletion.NAMESPACE) {
+                orders.add("with their namespace");
+            } else if (runs.samples.objects().size() > 1) {
+                orders.add("in the order of their files");
+            }
+            report(repetition -> afterDeletion(
+                    repetition ? runs.progress.step("Repeating that", _ -> runs.run(plan.impatient())) : run, order));
+            if (order == Plan.Deletion.FILE_ORDER) {
+                findObsolete(clean, run.applied().getLast());
+            }
+        } catch (UserError | StatusException e) {
+            evidence.unknowns
+                    .add(Unknown.Kind.UNTRIED.about(name, "a run in which the last revision was created directly and "
+                            + order.title() + " has failed: " + clean.secrets().mask(String.valueOf(e.getMessage()))));
+        }
+    }
+
+    private boolean hasDeletedNamespace(Run run) {
+        if (!Remains.usesFinalizers(run)) {
+            evidence.notes
+                    .add("the deletion of a namespace was not tested: that of the samples cannot be deleted or holds"
+                            + " the operator, which adds no finalizer in another one");
+            return false;
+        }
+        return run.endsWithDeletion() || !run.exit().isEmpty();
+    }
+
+    private List<Finding> afterDeletion(Run run, Plan.Deletion order) throws IOException, InterruptedException {
+        return run.exit().isEmpty() || run.applied().isEmpty()
+                ? remains(run)
+                : List.of(Excerpts.suspicion(run, "exit", "the operator exits after " + order.title(),
+                        List.of(run.exit()),
+                        run.callsIn(run.steps().size()).toList()));
     }
 
     private List<Finding> remains(Run run) throws IOException, InterruptedException {
-        if (run.steps().isEmpty() || run.steps().getLast().action() != Run.Action.DELETE) {
+        if (!run.endsWithDeletion()) {
             return List.of();
         }
-        Snapshot end = run.steps().getLast().state();
+        Run.Step end = run.steps().getLast();
         List<Finding> findings = new ArrayList<>();
-        for (ObjectKey key : end.objects().keySet()) {
-            if (!end.blockingFinalizers(key).isEmpty()) {
-                findings.add(evidence.suspect(key.toString(), key + " is not deleted: it keeps the finalizer "
-                        + String.join(", ", end.blockingFinalizers(key)), List.of(), writes(run, key)));
-            }
+        for (ObjectKey key : Remains.stuck(run)) {
+            findings.add(remaining(run, key, "finalizer", " is not deleted: it keeps the finalizer "
+                    + String.join(", ", end.state().blockingFinalizers(key))));
         }
         // What a remaining object owns is not deleted before it.
-        if (!findings.isEmpty()) {
-            return findings;
-        }
-        for (ObjectKey key : end.added()) {
-            if (run.steps().getFirst().state().objects().containsKey(key)) {
-                continue;
-            }
-            if (key.groupResource().equals("persistentvolumeclaims")) {
+        for (ObjectKey key : findings.isEmpty() ? Remains.leftBehind(run) : List.<ObjectKey>of()) {
+            if (Remains.keepsData(key)) {
                 evidence.notes.add(key + " remains, which keeps its data");
             } else if (!existsWithoutSamples(key)) {
-                findings.add(evidence.suspect(key.toString(), key + " is left behind after the samples were deleted",
-                        List.of(),
-                        writes(run, key)));
+                findings.add(remaining(run, key, "left", " is left behind"));
             }
         }
-        return findings;
+        return findings.stream().distinct().toList();
+    }
+
+    /** Its subject is the resource, since names may be random, and the namespace differs between orders. */
+    private static Finding remaining(Run run, ObjectKey key, String rule, String problem) {
+        Run.Step end = run.steps().getLast();
+        List<String> owners = end.state().owners(key);
+        String ownership = owners.isEmpty()
+                ? "; it has no owner reference"
+                : "; it is owned by " + String.join(", ", owners);
+        return Excerpts.omission(run, run.steps().size() - 1, key, rule + " " + key.groupResource(),
+                key.unnumbered() + problem + " after " + end.title(), List.of("waited " + run.lastStepSeconds() + " s"
+                        + (end.state().blockingFinalizers(key).isEmpty() ? ownership : "")));
     }
 
     /** Whether the operator creates the object anyway, just not at once. */
     private boolean existsWithoutSamples(ObjectKey key) throws IOException, InterruptedException {
         if (withoutSamples == null) {
-            withoutSamples = runs.run("Running without samples", Plan.creating(List.of(), runs.limits.quietPeriod()));
+            withoutSamples = runs.run("Running without samples",
+                    Plan.measuring(List.of(), Plan.Deletion.NONE, runs.limits.quietPeriod()));
         }
         return withoutSamples.steps().stream().anyMatch(step -> step.state().objects().containsKey(key));
     }
 
-    private static List<ApiCall> writes(Run run, ObjectKey key) {
-        ObjectKey requested = key.named(key.name().replaceFirst("\\*\\d+$", "*"));
-        return run.calls().stream().filter(call -> call.isWrite() && call.object().equals(requested)).toList();
+    private void findObsolete(Run clean, Run.Step direct) throws IOException, InterruptedException {
+        Remains.obsolete(clean, direct.state()).stream().filter(Remains::isKeptOnPurpose)
+                .forEach(key -> evidence.notes.add(key + " remains from an earlier revision"));
+        if (obsolete(clean, direct.state()).isEmpty()) {
+            return;
+        }
+        int revisions = runs.samples.revisions().size();
+        Run patient = runs.run("Waiting for the deletion of obsolete objects",
+                Plan.of(runs.samples.revisions(), Plan.Deletion.NONE,
+                        runs.limits.quietPeriod(),
+                        soFar -> soFar.applied().size() == revisions && !obsolete(soFar, direct.state()).isEmpty()
+                                ? Plan.Status.OUTSTANDING
+                                : Goals.clean(soFar)));
+        // The direct run lacks objects if its samples have not become ready.
+        evidence.add(evidence.repeated(repetition -> obsolete(repetition ? clean : patient, direct.state())),
+                obstacles.blocked() || (!direct.unready().isEmpty() && clean.applied().getLast().unready().isEmpty()));
+    }
+
+    private static List<Finding> obsolete(Run run, Snapshot direct) {
+        return Remains.obsolete(run, direct).stream().filter(key -> !Remains.isKeptOnPurpose(key))
+                .map(key -> Excerpts.omission(run, run.applied().size(), key, key.named("").toString(),
+                        key + " is obsolete, but stays after " + run.applied().getLast().title(),
+                        List.of("waited " + run.lastStepSeconds() + " s; " + key.named("") + ": "
+                                + Listing.count(run.applied().getLast().state().count(key.named("")), "object")
+                                + ", and "
+                                + direct.count(key.named("")) + " if that revision is created directly")))
+                .toList();
     }
 }

@@ -9,39 +9,32 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.myriad.check.launch.Assumptions;
 import io.myriad.check.launch.Check;
-import io.myriad.check.model.ApiCall;
-import io.myriad.check.model.Fault;
+import io.myriad.check.launch.Unknown;
 import io.myriad.check.model.Listing;
 import io.myriad.check.report.Finding;
 import io.myriad.check.report.Result;
 
 /** Collects the result of one check. A suspicion becomes a finding only if a second run shows it too. */
 final class Evidence {
-    private static final int SHOWN_REQUESTS = 8;
+
     private static final int MAX_FINDINGS = 10;
 
     final List<Finding> findings = new ArrayList<>();
-    final Set<String> unknowns = new LinkedHashSet<>();
+    final Set<Unknown> unknowns = new LinkedHashSet<>();
     final Set<String> notes = new LinkedHashSet<>();
     private final Check check;
+    private final Assumptions assumptions;
 
     /** Looks for bugs in a run or in its repetition. */
     interface Search {
         List<Finding> in(boolean repetition) throws IOException, InterruptedException;
     }
 
-    Evidence(Check check) {
+    Evidence(Check check, Assumptions assumptions) {
         this.check = check;
-    }
-
-    /** Returns a suspicion that shows the last of the given requests. */
-    Finding suspect(String subject, String message, List<String> details, List<ApiCall> requests) {
-        return new Finding(subject, message, details, lastOf(requests), Fault.NONE);
-    }
-
-    static List<String> lastOf(List<ApiCall> requests) {
-        return requests.stream().skip(Math.max(0, requests.size() - SHOWN_REQUESTS)).map(ApiCall::toString).toList();
+        this.assumptions = assumptions;
     }
 
     /** Returns the suspicions that repeat, and records the others as unknown. */
@@ -54,7 +47,8 @@ final class Evidence {
         Set<String> inBoth = new HashSet<>(subjects(suspected));
         inBoth.retainAll(subjects(again));
         Stream.concat(suspected.stream(), again.stream()).filter(finding -> !inBoth.contains(finding.subject()))
-                .forEach(finding -> unknowns.add("seen in one of two runs: " + finding.message()));
+                .forEach(finding -> unknowns
+                        .add(Unknown.Kind.UNREPEATED.of("seen in one of two runs: " + finding.message())));
         return suspected.stream().filter(finding -> inBoth.contains(finding.subject())).toList();
     }
 
@@ -65,17 +59,25 @@ final class Evidence {
     /** Adds findings, or records them as unknown if something that the cluster lacks would explain them. */
     void add(List<Finding> confirmed, boolean explainable) {
         if (explainable) {
-            confirmed.forEach(finding -> unknowns.add("possibly a consequence: " + finding.message()));
+            confirmed.forEach(
+                    finding -> unknowns.add(Unknown.Kind.NO_RESULT.of("possibly a consequence: " + finding.message())));
         } else {
             findings.addAll(confirmed);
         }
+    }
+
+    Result notRun(String reason) {
+        unknowns.add(Unknown.Kind.NO_RESULT.of(reason));
+        return result("Not run.");
     }
 
     Result result(String covered) {
         if (findings.size() > MAX_FINDINGS) {
             notes.add(Listing.count(findings.size() - MAX_FINDINGS, "further finding") + " not shown");
         }
-        return new Result(check, covered, findings.stream().limit(MAX_FINDINGS).toList(), List.copyOf(unknowns),
+        return new Result(check, covered, findings.stream().limit(MAX_FINDINGS).toList(),
+                unknowns.stream().filter(unknown -> !assumptions.accepts(unknown)).toList(),
+                unknowns.stream().filter(assumptions::accepts).toList(),
                 List.copyOf(notes));
     }
 }

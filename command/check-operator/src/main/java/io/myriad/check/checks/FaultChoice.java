@@ -2,9 +2,13 @@ package io.myriad.check.checks;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.myriad.check.model.ApiCall;
 import io.myriad.check.model.Fault;
@@ -14,10 +18,49 @@ import io.myriad.check.model.Run;
 final class FaultChoice {
     private FaultChoice() {}
 
-    /** Returns a crash after each write that has changed something. */
+    /** Returns a crash after each write that has changed something, and a downtime during each step and a deletion of children. */
     static List<Fault> crashes(Run clean) {
-        return IntStream.rangeClosed(1, (int) clean.calls().stream().filter(ApiCall::isEffective).count())
-                .mapToObj(write -> Fault.at(Fault.Kind.CRASH, write)).toList();
+        List<Fault> faults = new ArrayList<>();
+        IntStream.rangeClosed(1, effectiveWrites(clean))
+                .forEach(write -> faults.add(Fault.at(Fault.Kind.CRASH, write)));
+        IntStream.range(1, clean.steps().size()).forEach(step -> faults.add(Fault.at(Fault.Kind.DOWN, step)));
+        if (!clean.children().isEmpty()) {
+            faults.add(Fault.DOWN_CHILDREN);
+        }
+        return faults;
+    }
+
+    private static int effectiveWrites(Run run) {
+        return (int) run.calls().stream().filter(ApiCall::isEffective).count();
+    }
+
+    /** Returns the resource of each write that a conflict can be injected into. */
+    private static Stream<String> conditionalWrites(Run run) {
+        return run.calls().stream().filter(call -> call.has(ApiCall.Trait.CONDITIONAL) && call.code() != 404)
+                .map(ApiCall::resource);
+    }
+
+    /**
+     * Returns the fault for another attempt, after a run has ended before the fault's write. Depending on timing, an
+     * operator merges successive updates of an object. If the run has made each kind of write that the clean runs have in
+     * common, the fault moves to its last write.
+     */
+    static Fault afterMiss(Fault fault, Run missed, List<Run> clean) {
+        int last = switch (fault.kind()) {
+            case CRASH, OUTAGE -> effectiveWrites(missed);
+            case CONFLICT -> (int) conditionalWrites(missed).filter(fault.resource()::equals).count();
+            case NONE, DOWN, DELAY, EXPIRE -> 0;
+        };
+        Set<String> common = distinctWrites(clean.getFirst());
+        clean.forEach(run -> common.retainAll(distinctWrites(run)));
+        return last > 0 && last < fault.write() && distinctWrites(missed).containsAll(common)
+                ? new Fault(fault.kind(), fault.resource(), last)
+                : fault;
+    }
+
+    private static Set<String> distinctWrites(Run run) {
+        return run.calls().stream().filter(ApiCall::isEffective).map(ApiCall::request)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /**
@@ -39,7 +82,7 @@ final class FaultChoice {
         }
         // Counted for each resource, because the number of status updates and their retries differs between runs.
         Map<String, Integer> updates = new HashMap<>();
-        clean.calls().stream().filter(call -> call.has(ApiCall.Trait.CONDITIONAL)).map(ApiCall::resource).forEach(
+        conditionalWrites(clean).forEach(
                 resource -> faults
                         .add(new Fault(Fault.Kind.CONFLICT, resource, updates.merge(resource, 1, Integer::sum))));
         return faults;

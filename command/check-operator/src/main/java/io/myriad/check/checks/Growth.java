@@ -34,7 +34,7 @@ final class Growth {
         this.limitBytes = limitBytes;
     }
 
-    private static String mebibytes(long bytes) {
+    static String mebibytes(long bytes) {
         return String.format(Locale.ROOT, "%,d MiB", bytes >> 20);
     }
 
@@ -45,6 +45,17 @@ final class Growth {
                         ? "the manifests set no limit"
                         : (large.peakBytes() > limitBytes.getAsLong() ? "that exceeds the limit of " : "the limit is ")
                                 + mebibytes(limitBytes.getAsLong()));
+    }
+
+    /** Finds memory above the container's limit. The circumstances are a phrase such as "with 20 samples". */
+    List<Finding> aboveLimit(Run run, String circumstances) {
+        if (limitBytes.isEmpty() || run.peakBytes() <= limitBytes.getAsLong()) {
+            return List.of();
+        }
+        return List.of(Excerpts.suspicion(run, "limit", "the operator's memory exceeds its limit of "
+                + mebibytes(limitBytes.getAsLong()) + " " + circumstances,
+                run.steps().stream().map(step -> mebibytes(step.peakBytes()) + " after " + step.title()).toList(),
+                List.of()));
     }
 
     /** Compares the memory in a small cluster, and among unrelated objects. */
@@ -60,7 +71,7 @@ final class Growth {
         for (Run.Transfer transfer : growing) {
             boolean modest = transfer.metadataOnly() || transfer.collection().resource().equals("nodes");
             if (grows && (!modest || exceeds)) {
-                findings.add(evidence.suspect(transfer.toString(),
+                findings.add(Excerpts.suspicion(large, transfer.toString(),
                         "memory grows with unrelated objects, since the operator reads " + transfer,
                         List.of(memory(small, large)), large.calls().stream().filter(call -> !call.isWrite()
                                 && call.object().equals(transfer.collection())
@@ -81,7 +92,8 @@ final class Growth {
             if (calls.size() >= NOTABLE_REQUESTS + 2 * few) {
                 // An operator that works through its handlers one by one may reach other resources in another run.
                 findings.add(
-                        evidence.suspect(calls.getFirst().verb(), "requests grow with unrelated objects: " + action,
+                        Excerpts.suspicion(large, calls.getFirst().verb(),
+                                "requests grow with unrelated objects: " + action,
                                 List.of(few + " in the small cluster, " + calls.size() + " in the large one"), calls));
             }
         });
@@ -95,7 +107,8 @@ final class Growth {
         byAction(many).forEach((action, calls) -> {
             int earlier = before.getOrDefault(action, List.of()).size();
             if (calls.size() >= Math.max(NOTABLE_REQUESTS, SUPERLINEAR_FACTOR * earlier)) {
-                findings.add(evidence.suspect(action, "requests grow faster than the number of samples: " + action,
+                findings.add(Excerpts.suspicion(many, action,
+                        "requests grow faster than the number of samples: " + action,
                         List.of(earlier + " for " + fewCount + " samples, " + calls.size() + " for " + manyCount),
                         calls));
             }
@@ -103,7 +116,7 @@ final class Growth {
         long fewBytes = few.peakBytes(1) - few.peakBytes(0);
         long manyBytes = many.peakBytes(1) - many.peakBytes(0);
         if (manyBytes >= Math.max(4 * NOTABLE_BYTES, SUPERLINEAR_FACTOR * fewBytes)) {
-            findings.add(evidence.suspect("memory", "memory grows faster than the number of samples",
+            findings.add(Excerpts.suspicion(many, "memory", "memory grows faster than the number of samples",
                     List.of("by " + mebibytes(fewBytes)
                             + " for " + fewCount + " samples, by " + mebibytes(manyBytes) + " for " + manyCount),
                     List.of()));
@@ -121,7 +134,7 @@ final class Growth {
     /** Finds reads that repeat during the quiet period at the end of a step, although nothing changes. */
     List<Finding> polling(Run run, Duration quietPeriod) {
         return Repetition.in(run, quietPeriod, ApiCall::isRead).stream()
-                .map(read -> read.asSuspicion("the operator polls: ", evidence)).toList();
+                .map(read -> read.asSuspicion("the operator polls: ", run)).toList();
     }
 
     /** Finds lists of all objects of a resource, beyond the one that precedes each watch. */
@@ -134,7 +147,7 @@ final class Growth {
         unselected.forEach((collection, calls) -> {
             List<ApiCall> lists = calls.stream().filter(call -> call.has(ApiCall.Trait.FIRST_PAGE)).toList();
             if (lists.size() - calls.stream().filter(call -> call.verb().equals("watch")).count() >= FULL_LISTS) {
-                findings.add(evidence.suspect("list " + collection,
+                findings.add(Excerpts.suspicion(run, "list " + collection,
                         "the operator repeatedly lists all " + collection + " of the cluster",
                         List.of(Listing.count(lists.size(), "list") + " without a selector"),
                         lists.subList(0, SHOWN_LISTS)));

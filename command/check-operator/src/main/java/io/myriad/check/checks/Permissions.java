@@ -5,12 +5,14 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 import io.myriad.check.launch.Check;
+import io.myriad.check.launch.Unknown;
 import io.myriad.check.model.ApiCall;
 import io.myriad.check.model.Grant;
 import io.myriad.check.model.Listing;
@@ -26,22 +28,25 @@ final class Permissions {
 
     /** Call it after the other checks, whose runs may use further permissions. */
     static Result check(Runs runs, List<Grant> granted) throws IOException, InterruptedException {
-        Evidence evidence = new Evidence(Check.PERMISSIONS);
+        Evidence evidence = runs.evidence(Check.PERMISSIONS);
+        // For this check, a denial is a finding.
+        evidence.unknowns.removeIf(unknown -> unknown.kind() == Unknown.Kind.FORBIDDEN);
         Run first = runs.clean(false);
-        evidence.add(evidence.repeated(repetition -> denials(runs.clean(repetition), evidence)), false);
-        if (first.denied().isEmpty() || !first.exit().isEmpty()) {
-            evidence.unknowns.addAll(Obstacles.of(first).reasons());
-        }
+        evidence.add(evidence.repeated(repetition -> denials(runs.clean(repetition))), false);
+
         Set<String> inCleanRun = first.denied().stream().map(ApiCall::action).collect(Collectors.toSet());
         runs.denied().stream().filter(call -> !inCleanRun.contains(call.action()))
-                .forEach(call -> evidence.unknowns.add("denied only in a later run: " + call.request()));
+                .forEach(call -> evidence.unknowns.add(Unknown.Kind.FORBIDDEN.about(call.resource(),
+                        "denied only in a later run: " + call.request())));
         Set<Grant> used = needed(runs);
-        Map<String, String> unused = granted.stream().filter(grant -> used.stream().noneMatch(grant::covers))
+        // A rule that is used through another role is left out, since the note names no roles.
+        Map<String, String> unused = granted.stream()
+                .filter(grant -> used.stream().noneMatch(grant.everywhere()::covers))
                 .collect(Collectors.groupingBy(Grant::groupResource, TreeMap::new, Collectors.collectingAndThen(
                         Collectors.mapping(Grant::verb, Collectors.toCollection(TreeSet::new)),
                         verbs -> String.join(" ", verbs))));
         // An operator that is blocked has not reached the requests that would use them.
-        if (!unused.isEmpty() && !Obstacles.of(first).blocked()) {
+        if (!unused.isEmpty() && !runs.obstacles().blocked()) {
             evidence.notes.add("granted, but not used for these samples: " + Listing.of(
                     unused.entrySet().stream().map(entry -> entry.getKey() + " (" + entry.getValue() + ")").toList(),
                     SHOWN_RESOURCES));
@@ -49,10 +54,25 @@ final class Permissions {
         return evidence.result("The operator ran with the roles of its ServiceAccount.");
     }
 
-    private static List<Finding> denials(Run run, Evidence evidence) {
+    /** Explains the permissions that owner references need on some clusters; empty if none is missing. */
+    static Optional<String> ownerNote(Set<Grant> missing) {
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of("on OpenShift, and wherever the admission plugin"
+                        + " OwnerReferencesPermissionEnforcement is enabled, the operator also needs to "
+                        + missing.stream()
+                                .map(grant -> grant.verb() + " " + grant.groupResource()
+                                        + (grant.verb().equals("delete")
+                                                ? " (to change their owner references)"
+                                                : " (to set blockOwnerDeletion)"))
+                                .distinct().sorted().collect(Collectors.joining(", "))
+                        + ". Kubernetes disables that plugin by default, so the writes were accepted");
+    }
+
+    private static List<Finding> denials(Run run) {
         Map<String, Finding> findings = new LinkedHashMap<>();
         for (ApiCall call : run.denied()) {
-            findings.computeIfAbsent(call.action(), action -> evidence.suspect(action,
+            findings.computeIfAbsent(call.action(), action -> Excerpts.suspicion(run, action,
                     "the operator may not " + action
                             + (call.object().namespace().isEmpty()
                                     ? " in the whole cluster"

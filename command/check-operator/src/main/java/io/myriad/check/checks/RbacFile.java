@@ -33,7 +33,7 @@ final class RbacFile {
     static String of(Set<Grant> needed, String account, String namespace, Set<String> sampleNamespaces) {
         Predicate<Grant> local = grant -> grant.namespace().equals(namespace) && !sampleNamespaces.contains(namespace);
         List<Grant> everywhere = needed.stream().filter(local.negate())
-                .map(grant -> new Grant(grant.group(), grant.resource(), grant.verb(), "")).toList();
+                .map(Grant::everywhere).toList();
         List<Grant> own = needed.stream().filter(grant -> everywhere.stream().noneMatch(wide -> wide.covers(grant)))
                 .toList();
         return Stream.concat(role("ClusterRole", everywhere, account, namespace), role("Role", own, account, namespace))

@@ -47,9 +47,9 @@ record Repetition(List<ApiCall> calls) {
     }
 
     /** Returns a suspicion whose message ends with the request. */
-    Finding asSuspicion(String message, Evidence evidence) {
+    Finding asSuspicion(String message, Run run) {
         String request = calls.getFirst().request();
-        return evidence.suspect(request, message + request,
+        return Excerpts.suspicion(run, request, message + request,
                 List.of(String.format(Locale.ROOT, "every %.1f s, while nothing changes",
                         spanMillis() / 1000.0 / (calls.size() - 1))),
                 calls.subList(0, MIN_CALLS));

@@ -1,15 +1,21 @@
 package io.myriad.check.checks;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.check.input.Samples;
+import io.myriad.check.launch.Assumptions;
+import io.myriad.check.launch.Check;
 import io.myriad.check.launch.CheckRequest;
 import io.myriad.check.model.ApiCall;
 import io.myriad.check.model.Grant;
@@ -23,13 +29,25 @@ import io.myriad.terminal.UserError;
 public final class Runs {
     final Samples samples;
     final CheckRequest.Limits limits;
+    final Assumptions assumptions;
     final Runner runner;
     final Progress progress;
+    /** Phrases for the summary, such as "12 crashes". */
+    final List<String> tried = new ArrayList<>();
     private final List<Run> clean = new ArrayList<>();
     private final Set<Grant> used = new HashSet<>();
     private final Map<String, ApiCall> denied = new HashMap<>();
 
-    public Runs(Runner runner, Samples samples, CheckRequest.Limits limits, Progress progress) {
+    private final Set<Grant> ownerGrants = new HashSet<>();
+    private @Nullable Peak peak;
+    private int count;
+
+    /** The run in which the operator has used the most memory. */
+    record Peak(Plan plan, Run run) {}
+
+    public Runs(Runner runner, Samples samples, CheckRequest.Limits limits, Assumptions assumptions,
+            Progress progress) {
+        this.assumptions = assumptions;
         this.runner = runner;
         this.samples = samples;
         this.limits = limits;
@@ -40,9 +58,26 @@ public final class Runs {
     Run clean(boolean repetition) throws IOException, InterruptedException {
         while (clean.size() < (repetition ? 2 : 1)) {
             clean.add(run(clean.isEmpty() ? "Creating, revising and deleting the samples" : "Repeating that",
-                    Plan.clean(samples, limits.quietPeriod())));
+                    plan(limits.quietPeriod(), clean.isEmpty() ? Goals::clean : Goals.besides(clean.getFirst()))));
         }
         return clean.get(repetition ? 1 : 0);
+    }
+
+    /** Returns a plan that creates, revises and deletes the samples. */
+    Plan plan(Duration quietPeriod, Plan.Goal goal) {
+        return Plan.of(samples.revisions(), Plan.Deletion.REVERSE, quietPeriod, goal);
+    }
+
+    /** Returns the obstacles of the first run. */
+    Obstacles obstacles() throws IOException, InterruptedException {
+        return Obstacles.of(clean(false), assumptions);
+    }
+
+    /** Returns new evidence for a check, with the obstacles as its first unknowns. */
+    Evidence evidence(Check check) throws IOException, InterruptedException {
+        Evidence evidence = new Evidence(check, assumptions);
+        evidence.unknowns.addAll(obstacles().unknowns());
+        return evidence;
     }
 
     /** Makes a run without faults, as a step of the progress display. An exit is an error, unless a permission is missing. */
@@ -58,9 +93,32 @@ public final class Runs {
 
     Run run(Plan plan) throws IOException, InterruptedException {
         Run run = runner.run(plan);
-        run.calls().stream().filter(call -> !call.has(ApiCall.Trait.OTHER_USER)).flatMap(Grant::of).forEach(used::add);
-        run.denied().forEach(call -> denied.putIfAbsent(call.action(), call));
+        count++;
+        if (peak == null || run.peakBytes() > peak.run.peakBytes()) {
+            peak = new Peak(plan, run);
+        }
+        // The operator need not have permissions in the namespace to which such a run moves the samples.
+        if (plan.deletion() != Plan.Deletion.NAMESPACE) {
+            run.calls().stream().filter(call -> !call.has(ApiCall.Trait.OTHER_USER)).flatMap(Grant::of)
+                    .forEach(used::add);
+            run.denied().forEach(call -> denied.putIfAbsent(call.action(), call));
+            ownerGrants.addAll(run.ownerGrants());
+        }
         return run;
+    }
+
+    int count() {
+        return count;
+    }
+
+    /** Call it after the first run. */
+    Peak peak() {
+        return Objects.requireNonNull(peak);
+    }
+
+    /** Returns the {@linkplain Run#ownerGrants permissions for owner references} that any run so far has lacked. */
+    Set<Grant> ownerGrants() {
+        return Set.copyOf(ownerGrants);
     }
 
     /** Returns the permissions that the requests of all runs so far have needed. */

@@ -10,6 +10,10 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 import io.myriad.check.launch.Check;
+import io.myriad.check.launch.Unknown;
+import io.myriad.check.model.ApiCall;
+import io.myriad.check.model.Fault;
+import io.myriad.check.model.Listing;
 import io.myriad.check.model.Run;
 import io.myriad.check.report.Finding;
 import io.myriad.check.report.Result;
@@ -17,7 +21,10 @@ import io.myriad.check.run.Plan;
 import io.myriad.check.run.UnrelatedObjects;
 import io.myriad.terminal.UserError;
 
-/** Finds memory and requests that grow with the cluster or faster than the samples, polling, and repeated full lists. */
+/**
+ * Finds memory above the limit, memory and requests that grow with the cluster or faster than the samples, polling, and
+ * repeated full lists.
+ */
 final class Scales {
     private static final int FEW = 5;
     private static final int MANY = 4 * FEW;
@@ -25,11 +32,12 @@ final class Scales {
     private static final Duration QUIET_PERIOD = Duration.ofSeconds(3);
 
     private final Runs runs;
-    private final Evidence evidence = new Evidence(Check.SCALES);
+    private final Evidence evidence;
     private final Growth growth;
     private final Duration quietPeriod;
 
-    private Scales(Runs runs, OptionalLong limitBytes) {
+    private Scales(Runs runs, OptionalLong limitBytes) throws IOException, InterruptedException {
+        this.evidence = runs.evidence(Check.SCALES);
         this.runs = runs;
         this.growth = new Growth(evidence, limitBytes);
         this.quietPeriod = Collections.min(List.of(QUIET_PERIOD, runs.limits.quietPeriod()));
@@ -40,41 +48,75 @@ final class Scales {
         Run clean = runs.clean(false);
         return clean.exit().isEmpty()
                 ? new Scales(runs, limitBytes).check(clean)
-                : Result.notRun(Check.SCALES, clean.exit());
+                : runs.evidence(Check.SCALES).notRun(clean.exit());
     }
 
     private Result check(Run small) throws IOException, InterruptedException {
-        Obstacles obstacles = Obstacles.of(small);
-        evidence.unknowns.addAll(obstacles.reasons());
+        Obstacles obstacles = runs.obstacles();
         evidence.add(evidence.repeated(repetition -> growth.polling(runs.clean(repetition), runs.limits.quietPeriod())),
                 obstacles.any());
         // The number of requests of an operator that keeps writing or retrying depends on the time.
-        boolean steady = !obstacles.blocked() && small.settled();
+        boolean steady = !obstacles.stuck() && small.settled();
         if (steady) {
-            evidence.add(evidence.repeated(_ -> withSamples()), false);
+            evidence.add(evidence.repeated(_ -> withSamples()), obstacles.blocked());
         } else {
-            evidence.unknowns
-                    .add("the growth with the number of samples was not measured, as the operator does not finish one");
+            copiesNotMeasured("the operator does not finish one");
         }
-        runs.progress
-                .step(String.format(Locale.ROOT, "Creating %,d unrelated objects on %,d nodes", UnrelatedObjects.COUNT,
-                        UnrelatedObjects.NODES), step -> {
-                            runs.runner.addUnrelatedObjects(step);
-                            return true;
-                        });
+        Runs.Peak peak = runs.peak();
+        List<Finding> aboveLimit = evidence.repeated(repetition -> growth.aboveLimit(repetition
+                ? runs.progress.step("Repeating the run with the most memory", _ -> runs.run(peak.plan()))
+                : peak.run(),
+                "with " + Listing.count(peak.plan().revisions().getFirst().size(), "sample")
+                        + (peak.plan().fault().equals(Fault.NONE) ? "" : ", " + peak.plan().fault().description())));
+        evidence.add(aboveLimit, false);
+        return withUnrelatedObjects(small, obstacles, steady, !aboveLimit.isEmpty());
+    }
+
+    private Result withUnrelatedObjects(Run small, Obstacles obstacles, boolean steady, boolean aboveLimit)
+            throws IOException, InterruptedException {
+        try {
+            runs.progress
+                    .step(String.format(Locale.ROOT, "Creating %,d unrelated objects on %,d nodes",
+                            UnrelatedObjects.COUNT,
+                            UnrelatedObjects.NODES), step -> {
+                                runs.runner.addUnrelatedObjects(step);
+                                return true;
+                            });
+        } catch (UserError e) {
+            evidence.unknowns.add(Unknown.Kind.UNTRIED.about("large-cluster", String.valueOf(e.getMessage()))
+                    .in("in the large cluster"));
+            return evidence.result("Only the small cluster was measured.");
+        }
         List<Run> large = new ArrayList<>();
         evidence.add(evidence.repeated(_ -> {
             large.add(runs.run("Creating and deleting the samples among them",
-                    Plan.creatingAndDeleting(runs.samples.revisions().getFirst(), quietPeriod)));
-            return Stream.concat(growth.memoryWithCluster(small, large.getLast()).stream(),
+                    Plan.measuring(runs.samples.revisions().getFirst(), Plan.Deletion.REVERSE, quietPeriod)));
+            List<Finding> memory = growth.memoryWithCluster(small, large.getLast());
+            if (memory.isEmpty() && !aboveLimit) {
+                memory = growth.aboveLimit(large.getLast(), "in the large cluster");
+            }
+            return Stream.concat(memory.stream(),
                     growth.requestsWithCluster(small, large.getLast()).stream().filter(_ -> steady)).toList();
         }), false);
         if (steady && !large.getFirst().settled()) {
-            evidence.unknowns.add("in the large cluster: the operator keeps writing; it may need a longer --wait");
+            evidence.unknowns.add(Unknown.Kind.UNSETTLED
+                    .of("in the large cluster: the operator keeps writing; it may need a longer --wait"));
         }
-        evidence.unknowns.addAll(Obstacles.of(large.getFirst()).reasons().stream().filter(_ -> !obstacles.any())
-                .map(reason -> "in the large cluster: " + reason).toList());
-        return evidence.result(growth.memory(small, large.getFirst()) + ".");
+        if (!obstacles.any()) {
+            // The first revision alone may need no write.
+            boolean writes = small.callsIn(1).anyMatch(ApiCall::isWrite) || !large.getFirst().exit().isEmpty();
+            Obstacles.of(large.getFirst(), runs.assumptions).unknowns().stream()
+                    .filter(unknown -> writes || unknown.kind() != Unknown.Kind.NO_RESULT)
+                    .forEach(unknown -> evidence.unknowns.add(unknown.in("in the large cluster")));
+        }
+        runs.tried.add(Listing.count(UnrelatedObjects.COUNT, "unrelated object"));
+        return evidence.result(growth.memory(small, large.getFirst()) + ". The most in any run was "
+                + Growth.mebibytes(runs.peak().run().peakBytes()) + ".");
+    }
+
+    private void copiesNotMeasured(String cause) {
+        evidence.unknowns.add(Unknown.Kind.UNTRIED.about("copies",
+                "the growth with the number of samples was not measured: " + cause));
     }
 
     private List<Finding> withSamples() throws IOException, InterruptedException {
@@ -82,16 +124,18 @@ final class Scales {
         for (int count : List.of(FEW, MANY)) {
             try {
                 copies.add(runs.run("Creating " + count + " copies of the last sample",
-                        Plan.creating(runs.samples.withCopies(count), quietPeriod)));
+                        Plan.measuring(runs.samples.withCopies(count), Plan.Deletion.NONE, quietPeriod)));
             } catch (UserError e) {
-                evidence.unknowns.add("with " + count + " copies of the last sample: " + e.getMessage());
+                copiesNotMeasured("with " + count + " copies of the last sample, "
+                        + runs.clean(false).secrets().mask(String.valueOf(e.getMessage())));
                 return List.of();
             }
         }
         copies.stream().flatMap(run -> run.gaps().stream())
-                .forEach(gap -> evidence.unknowns.add("with copies of the last sample: " + gap));
+                .forEach(gap -> evidence.unknowns
+                        .add(Unknown.Kind.UNSETTLED.of("with copies of the last sample: " + gap)));
         if (!copies.stream().allMatch(Run::settled)) {
-            evidence.unknowns.add(
+            copiesNotMeasured(
                     "the operator did not finish the copies of the last sample; they may conflict, or need a longer --wait");
             return List.of();
         }

@@ -18,7 +18,7 @@ import io.myriad.check.model.Run;
 import io.myriad.check.report.Finding;
 import io.myriad.check.report.Result;
 
-/** Finds writes that never stop. */
+/** Finds writes that never stop, or that the server rejects for good. */
 final class Settles {
     private static final int SHOWN_FIELDS = 5;
     private static final int SHOWN_WRITES = 4;
@@ -26,17 +26,18 @@ final class Settles {
     private Settles() {}
 
     static Result check(Runs runs) throws IOException, InterruptedException {
-        Evidence evidence = new Evidence(Check.SETTLES);
-        Obstacles obstacles = Obstacles.of(runs.clean(false));
-        evidence.unknowns.addAll(obstacles.reasons());
+        Evidence evidence = runs.evidence(Check.SETTLES);
+        Obstacles obstacles = runs.obstacles();
+        // A rejection explains why a sample is not ready, not the other way round.
+        evidence.add(evidence.repeated(repetition -> Rejections.in(runs.clean(repetition))), obstacles.blocked());
         evidence.add(evidence.repeated(repetition -> {
             Run run = runs.clean(repetition);
             return Stream
-                    .concat(endlessWrites(run, evidence).stream(),
+                    .concat(endlessWrites(run).stream(),
                             Repetition.in(run, runs.limits.quietPeriod(), ApiCall::isRedundant)
                                     .stream()
                                     .map(write -> write.asSuspicion(
-                                            "the operator keeps sending a write that changes nothing: ", evidence)))
+                                            "the operator keeps sending a write that changes nothing: ", run)))
                     .toList();
         }), obstacles.any());
         return evidence
@@ -44,7 +45,7 @@ final class Settles {
     }
 
     /** Returns the objects that were still written repeatedly in the second half of a step that did not settle. */
-    private static List<Finding> endlessWrites(Run run, Evidence evidence) {
+    private static List<Finding> endlessWrites(Run run) {
         Map<String, Finding> findings = new LinkedHashMap<>();
         for (int index = 1; index < run.steps().size(); index++) {
             Run.Step step = run.steps().get(index);
@@ -64,19 +65,21 @@ final class Settles {
                 byObject.put(collection,
                         late.stream().filter(call -> call.object().named("").equals(collection)).toList());
             }
+            Rejections.standing(run, index).forEach(attempts -> byObject.remove(attempts.getLast().object()));
             byObject.forEach((object, writes) -> findings.putIfAbsent(object.toString(),
-                    evidence.suspect(object.toString(),
+                    Excerpts.suspicion(run, object.toString(),
                             "the operator keeps writing " + object + " after " + step.title(),
                             List.of(String.format(Locale.ROOT, "%s in the last %.0f s; %s",
                                     Listing.count(writes.size(), "write"),
                                     millis / 2000.0, effect(writes))),
-                            writes.subList(Math.max(0, writes.size() - SHOWN_WRITES), writes.size()))));
+                            Excerpts.last(writes, SHOWN_WRITES))));
         }
         return List.copyOf(findings.values());
     }
 
     private static String effect(List<ApiCall> writes) {
-        List<String> fields = writes.stream().map(ApiCall::changed).filter(Objects::nonNull).flatMap(List::stream)
+        List<String> fields = writes.stream().map(ApiCall::change).filter(Objects::nonNull)
+                .flatMap(change -> change.fields().stream())
                 .distinct().toList();
         if (!fields.isEmpty()) {
             return "what keeps changing: " + Listing.of(fields, SHOWN_FIELDS);

@@ -2,7 +2,9 @@ package io.myriad.check.input;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 import io.myriad.terminal.UserError;
@@ -46,6 +48,13 @@ public record Samples(List<List<Manifest>> revisions) {
     public List<Manifest> objects() {
         Set<String> seen = new HashSet<>();
         return revisions.stream().flatMap(List::stream).filter(manifest -> seen.add(identity(manifest))).toList();
+    }
+
+    /** Returns the last revision of each object, in the order of creation. */
+    public List<Manifest> latest() {
+        Map<String, Manifest> latest = new LinkedHashMap<>();
+        revisions.stream().flatMap(List::stream).forEach(manifest -> latest.put(identity(manifest), manifest));
+        return List.copyOf(latest.values());
     }
 
     /** Returns the objects of the first step, with the last one this many times under different names. */

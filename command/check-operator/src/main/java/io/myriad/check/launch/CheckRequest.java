@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 import io.myriad.api.version.KubernetesVersion;
 import io.myriad.local.cluster.ClusterDirectory;
@@ -25,6 +26,7 @@ import io.myriad.terminal.UserError;
 public record CheckRequest(List<String> manifests, Release release, List<String> samples, Program program,
         String serviceAccount,
         String namespace, KubernetesVersion version, int webhookPort, Set<Check> checks, String replay, Limits limits,
+        Assumptions assumptions,
         String output,
         ReplayCommands replayCommands) {
     public static final String DEFAULT_NAMESPACE = "default";
@@ -32,6 +34,17 @@ public record CheckRequest(List<String> manifests, Release release, List<String>
     /** How the caller repeats one check, and one fault. Each has {@link #NAME} in the place of the name. */
     public record ReplayCommands(String check, String fault) {
         public static final String NAME = "\0";
+
+        /** Returns these commands with each value of a chart passed through a function that masks Secrets. */
+        public ReplayCommands masking(Release release, UnaryOperator<String> mask) {
+            ReplayCommands masked = this;
+            for (String value : release.set) {
+                String quoted = value.replace("'", "'\\''");
+                String shown = mask.apply(value).replace("'", "'\\''");
+                masked = new ReplayCommands(masked.check.replace(quoted, shown), masked.fault.replace(quoted, shown));
+            }
+            return masked;
+        }
     }
 
     /**
@@ -89,7 +102,7 @@ public record CheckRequest(List<String> manifests, Release release, List<String>
                 new Limits(Duration.parse(form.text("quietPeriod", defaults.quietPeriod.toString())),
                         Duration.parse(form.text("wait", defaults.step.toString())),
                         Integer.parseInt(form.text("maxFaults", Integer.toString(defaults.faults)))),
-                form.text("output", "text"),
+                new Assumptions(form.all("assume")), form.text("output", "text"),
                 new ReplayCommands(form.text("replayCheck", ""), form.text("replayFault", "")));
     }
 
@@ -102,7 +115,8 @@ public record CheckRequest(List<String> manifests, Release release, List<String>
                 .with("webhookPort", webhookPort)
                 .withAll("only", checks.stream().map(Check::text).toList()).with("replay", replay)
                 .with("quietPeriod", limits.quietPeriod).with("wait", limits.step).with("maxFaults", limits.faults)
-                .with("output", output).with("replayCheck", replayCommands.check)
+                .withAll("assume", assumptions.values()).with("output", output)
+                .with("replayCheck", replayCommands.check)
                 .with("replayFault", replayCommands.fault).write(file(cluster));
     }
 

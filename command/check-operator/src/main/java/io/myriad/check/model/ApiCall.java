@@ -2,6 +2,7 @@ package io.myriad.check.model;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -12,10 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param millis the time of the response, since the run began
  * @param step the index of the scenario's step
  * @param selector the label and field selectors of a list or watch
- * @param changed the fields that an update or patch has changed; null if they are unknown
+ * @param message the server's message if the request has failed; it may quote a Secret
+ * @param change what an update or patch has changed; null if that is unknown
  */
 public record ApiCall(long millis, int step, String verb, ObjectKey object, String subresource, String selector,
-        int code, Set<Trait> traits, @Nullable List<String> changed) {
+        int code, String message, Set<Trait> traits, @Nullable Change change) {
     private static final Set<String> WRITES = Set.of("create", "update", "patch", "delete", "deletecollection");
     private static final int SHOWN_FIELDS = 3;
 
@@ -32,6 +34,18 @@ public record ApiCall(long millis, int step, String verb, ObjectKey object, Stri
         FIRST_PAGE
     }
 
+    /**
+     * The paths of the fields that a write has changed.
+     *
+     * @param replaced those that had a value before
+     */
+    public record Change(List<String> fields, List<String> replaced) {
+        public static Change between(Map<String, String> before, Map<String, String> after) {
+            List<String> fields = Fields.differing(before, after);
+            return new Change(fields, fields.stream().filter(before::containsKey).toList());
+        }
+    }
+
     public boolean has(Trait trait) {
         return traits.contains(trait);
     }
@@ -43,7 +57,18 @@ public record ApiCall(long millis, int step, String verb, ObjectKey object, Stri
 
     /** Whether it has changed the managed state, as far as is known. */
     public boolean isEffective() {
-        return isWrite() && code / 100 == 2 && (changed == null || !changed.isEmpty());
+        return isWrite() && code / 100 == 2 && (change == null || !change.fields.isEmpty());
+    }
+
+    /** Whether it has deleted a single object. */
+    public boolean isDeletion() {
+        return verb.equals("delete") && isEffective();
+    }
+
+    /** Whether the operator's ServiceAccount lacks a permission for it, or one that it tries to grant. */
+    public boolean lacksPermission() {
+        return !has(Trait.OTHER_USER) && (has(Trait.DENIED) || (code == 403 && object.group().equals(Grant.RBAC_GROUP)
+                && message.contains("attempting to grant")));
     }
 
     /** Whether it is a write that found the object as it should be, like that of a periodic resync. */
@@ -80,9 +105,9 @@ public record ApiCall(long millis, int step, String verb, ObjectKey object, Stri
 
     @Override
     public String toString() {
-        String effect = changed == null
+        String effect = change == null
                 ? ""
-                : changed.isEmpty() ? ", no change" : ", changed " + Listing.of(changed, SHOWN_FIELDS);
+                : change.fields.isEmpty() ? ", no change" : ", changed " + Listing.of(change.fields, SHOWN_FIELDS);
         return String.format(Locale.ROOT, "%6.2fs %s: %d%s", millis / 1000.0, request(), code, effect);
     }
 }

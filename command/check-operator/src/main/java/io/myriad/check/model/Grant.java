@@ -37,6 +37,11 @@ public record Grant(String group, String resource, String verb, String namespace
         return grants;
     }
 
+    /** Returns this permission for the whole cluster. */
+    public Grant everywhere() {
+        return new Grant(group, resource, verb, "");
+    }
+
     public boolean covers(Grant needed) {
         return matches(group, needed.group) && matches(resource, needed.resource) && matches(verb, needed.verb)
                 && (namespace.isEmpty() || namespace.equals(needed.namespace));

@@ -26,6 +26,12 @@ public record ObjectKey(String group, String resource, String namespace, String 
         return new ObjectKey(group, resource, namespace, newName);
     }
 
+    /** Returns this key without the number that a {@link Snapshot} appends to the prefix of a generated name. */
+    public ObjectKey unnumbered() {
+        int star = name.lastIndexOf('*');
+        return star < 0 ? this : named(name.substring(0, star + 1));
+    }
+
     @Override
     public int compareTo(ObjectKey other) {
         return ORDER.compare(this, other);

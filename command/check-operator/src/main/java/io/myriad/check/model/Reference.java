@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The states that clean runs have reached after one step. What differs between them is ignored in comparisons. */
-public record Reference(List<Snapshot> states) {
+public record Reference(List<Snapshot> states, SecretValues secrets) {
     private static final int SHOWN_CHARACTERS = 60;
 
     /**
@@ -30,11 +30,9 @@ public record Reference(List<Snapshot> states) {
                 .map(key -> key.named("")).collect(Collectors.toCollection(TreeSet::new));
         List<Difference> differences = new ArrayList<>();
         for (ObjectKey collection : randomlyNamed) {
-            long expected = count(states.getFirst(), collection);
-            if (!varies(clean -> count(clean, collection)) && count(state, collection) != expected) {
-                differences.add(new Difference(collection.toString(),
-                        collection + ": " + Listing.count(count(state, collection), "object") + " instead of "
-                                + expected));
+            if (!varies(clean -> clean.count(collection))
+                    && state.count(collection) != states.getFirst().count(collection)) {
+                differences.add(otherCount(state, collection));
             }
         }
         for (ObjectKey key : keys) {
@@ -44,15 +42,27 @@ public record Reference(List<Snapshot> states) {
             if (always && expected != null && actual != null) {
                 Fields.differing(expected, actual).stream().filter(path -> !varies(clean -> value(clean, key, path)))
                         .forEach(path -> differences.add(new Difference(key + " " + path,
-                                key + ": " + path + " is " + show(actual.get(path)) + " instead of "
-                                        + show(expected.get(path)))));
+                                key.unnumbered() + ": " + path + contrast(actual.get(path), expected.get(path)))));
             } else if (always || !randomlyNamed.contains(key.named(""))) {
-                differences.add(always
-                        ? new Difference(key.toString(), key + " is missing")
-                        : new Difference(key.named("") + " surplus", key + " exists, unlike in a clean run"));
+                differences.add(missingOrSurplus(state, key));
             }
         }
-        return differences;
+        return differences.stream().distinct().toList();
+    }
+
+    private Difference missingOrSurplus(Snapshot state, ObjectKey key) {
+        if (!key.unnumbered().equals(key)) {
+            return otherCount(state, key.unnumbered());
+        }
+        return state.objects().containsKey(key)
+                ? new Difference(key.named("") + " surplus", key + " exists, unlike in a clean run")
+                : new Difference(key.toString(), key + " is missing");
+    }
+
+    private Difference otherCount(Snapshot state, ObjectKey group) {
+        return new Difference(group.toString(),
+                group + ": " + Listing.count(state.count(group), "object") + " instead of "
+                        + states.getFirst().count(group));
     }
 
     private boolean varies(Function<Snapshot, Object> property) {
@@ -63,14 +73,16 @@ public record Reference(List<Snapshot> states) {
         return Optional.ofNullable(state.objects().get(key)).map(fields -> fields.get(path));
     }
 
-    private static long count(Snapshot state, ObjectKey collection) {
-        return state.objects().keySet().stream().filter(key -> key.named("").equals(collection)).count();
+    private String contrast(@Nullable String actual, @Nullable String expected) {
+        return show(actual).equals(show(expected))
+                ? " has another value"
+                : " is " + show(actual) + " instead of " + show(expected);
     }
 
-    private static String show(@Nullable String value) {
-        return value == null
-                ? "unset"
-                : '"' + (value.length() > SHOWN_CHARACTERS ? value.substring(0, SHOWN_CHARACTERS) + "..." : value)
-                        + '"';
+    private String show(@Nullable String value) {
+        if (value == null) {
+            return "unset";
+        }
+        return value.startsWith(Snapshot.HASHED) ? "set" : '"' + secrets.quote(value, SHOWN_CHARACTERS) + '"';
     }
 }

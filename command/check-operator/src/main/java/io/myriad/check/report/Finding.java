@@ -9,7 +9,9 @@ import io.myriad.check.model.Fault;
  *
  * @param subject identifies it across runs
  * @param details further lines of the description
- * @param requests the operator's requests that led to it
+ * @param requests the operator's requests that led to it, with the server's messages
+ * @param log the operator's output at that time
  * @param fault the fault that causes it, or {@link Fault#NONE}
  */
-public record Finding(String subject, String message, List<String> details, List<String> requests, Fault fault) {}
+public record Finding(String subject, String message, List<String> details, List<String> requests, List<String> log,
+        Fault fault) {}

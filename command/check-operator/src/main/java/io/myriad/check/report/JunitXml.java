@@ -61,7 +61,9 @@ final class JunitXml {
             xml.writeAttribute("type", result.verdict().text());
             xml.writeAttribute("message",
                     ControlCharacters
-                            .escape(failed ? result.findings().getFirst().message() : result.unknowns().getFirst()));
+                            .escape(failed
+                                    ? result.findings().getFirst().message()
+                                    : result.unknowns().getFirst().message()));
         }
         xml.writeCharacters(
                 ControlCharacters.escapeWithinLines(

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import io.myriad.check.launch.Check;
 import io.myriad.check.launch.CheckRequest;
+import io.myriad.check.launch.Unknown;
 import io.myriad.check.model.Fault;
 import io.myriad.terminal.Json;
 import io.myriad.terminal.Verdict;
@@ -13,9 +14,16 @@ import io.myriad.terminal.Verdict;
 /**
  * The results of the selected checks.
  *
+ * @param tried what the runs have covered, as a phrase
  * @param notes remarks on the installation
  */
-public record Report(List<Result> results, List<String> notes, CheckRequest.ReplayCommands replayCommands) {
+public record Report(List<Result> results, String tried, List<String> notes,
+        CheckRequest.ReplayCommands replayCommands) {
+    /** Returns one line with what was tried, and what no check can see. */
+    String scope() {
+        return "Tried: " + tried + ". Cannot see: other samples, the programs in pods, external systems, slow leaks.";
+    }
+
     public Verdict verdict() {
         return results.stream().map(Result::verdict).max(Comparator.naturalOrder()).orElse(Verdict.INCONCLUSIVE);
     }
@@ -41,18 +49,27 @@ public record Report(List<Result> results, List<String> notes, CheckRequest.Repl
         };
     }
 
-    private record FindingJson(String message, List<String> details, List<String> requests, String replay) {}
+    private record FindingJson(String message, List<String> details, List<String> requests, List<String> log,
+            String replay) {}
 
     private record CheckJson(Check name, Verdict verdict, String covered, List<FindingJson> findings,
-            List<String> unknowns,
+            List<String> unknowns, List<String> assumable, List<String> assumed,
             List<String> notes) {}
 
-    private record ReportJson(Verdict verdict, List<CheckJson> checks, List<Check> skipped, List<String> notes) {}
+    private record ReportJson(Verdict verdict, String scope, List<CheckJson> checks, List<Check> skipped,
+            List<String> notes) {}
 
     private ReportJson asJson() {
-        return new ReportJson(verdict(), results.stream().map(result -> new CheckJson(result.check(), result.verdict(),
+        return new ReportJson(verdict(), scope(), results.stream().map(result -> new CheckJson(result.check(),
+                result.verdict(),
                 result.covered(), result.findings().stream().map(finding -> new FindingJson(finding.message(),
-                        finding.details(), finding.requests(), replay(result, finding))).toList(),
-                result.unknowns(), result.notes())).toList(), skipped(), notes);
+                        finding.details(), finding.requests(), finding.log(), replay(result, finding))).toList(),
+                messages(result.unknowns()),
+                result.unknowns().stream().flatMap(unknown -> unknown.assumption().stream()).distinct().toList(),
+                messages(result.assumed()), result.notes())).toList(), skipped(), notes);
+    }
+
+    private static List<String> messages(List<Unknown> unknowns) {
+        return unknowns.stream().map(Unknown::message).toList();
     }
 }

@@ -20,6 +20,7 @@ final class ReportText {
             lines.add("");
         }
         report.notes().forEach(note -> lines.add("Note: " + note));
+        lines.add(report.scope());
         lines.add(conclusion(report));
         return lines.stream().map(ControlCharacters::escapeWithinLines).collect(Collectors.joining("\n", "", "\n"));
     }
@@ -29,18 +30,26 @@ final class ReportText {
         for (Finding finding : result.findings()) {
             lines.add("Finding: " + finding.message());
             finding.details().forEach(detail -> lines.add("  " + detail));
-            if (!finding.requests().isEmpty()) {
-                lines.add("  Requests:");
-                finding.requests().forEach(request -> lines.add("  " + request));
-            }
+            addSection("Requests:", finding.requests(), lines);
+            addSection("Operator's log:", finding.log(), lines);
             lines.add("  Replay: " + report.replay(result, finding));
         }
-        result.unknowns().forEach(unknown -> lines.add("Unknown: " + unknown));
+        result.unknowns().forEach(unknown -> lines.add("Unknown: " + unknown.message()
+                + unknown.assumption().map(value -> " (to accept: --assume " + value + ")").orElse("")));
+        result.assumed().forEach(unknown -> lines.add("Assumed: " + unknown.message()));
         result.notes().forEach(note -> lines.add("Note: " + note));
         return lines.stream().flatMap(String::lines).toList();
     }
 
+    private static void addSection(String title, List<String> content, List<String> lines) {
+        if (!content.isEmpty()) {
+            lines.add("  " + title);
+            content.forEach(line -> lines.add("  " + line));
+        }
+    }
+
     private static String conclusion(Report report) {
+        long assumed = report.results().stream().flatMap(result -> result.assumed().stream()).distinct().count();
         long findings = report.results().stream().mapToLong(result -> result.findings().size()).sum();
         long inconclusive = report.results().stream().filter(result -> result.verdict() == Verdict.INCONCLUSIVE)
                 .count();
@@ -48,6 +57,7 @@ final class ReportText {
                 + (findings == 0 ? "No finding" : Listing.count(findings, "finding"))
                 + " in " + Listing.count(report.results().size(), "check")
                 + (inconclusive == 0 ? "" : "; " + inconclusive + " inconclusive")
+                + (assumed == 0 ? "" : "; " + Listing.count(assumed, "unknown") + " assumed")
                 + (report.skipped().isEmpty() ? "" : "; " + report.skipped().size() + " skipped") + ".";
     }
 }

@@ -3,6 +3,7 @@ package io.myriad.check.report;
 import java.util.List;
 
 import io.myriad.check.launch.Check;
+import io.myriad.check.launch.Unknown;
 import io.myriad.terminal.Verdict;
 
 /**
@@ -10,12 +11,11 @@ import io.myriad.terminal.Verdict;
  *
  * @param covered what was run, as a sentence
  * @param unknowns what keeps the check from passing, although it is no certain bug
+ * @param assumed the unknowns that the user has accepted
  * @param notes what does not change the verdict
  */
-public record Result(Check check, String covered, List<Finding> findings, List<String> unknowns, List<String> notes) {
-    public static Result notRun(Check check, String reason) {
-        return new Result(check, "Not run.", List.of(), List.of(reason), List.of());
-    }
+public record Result(Check check, String covered, List<Finding> findings, List<Unknown> unknowns, List<Unknown> assumed,
+        List<String> notes) {
 
     public Verdict verdict() {
         return !findings.isEmpty() ? Verdict.PROBLEMS : unknowns.isEmpty() ? Verdict.SAFE : Verdict.INCONCLUSIVE;

@@ -18,6 +18,7 @@ final class CallLog {
     /** Beyond this number, only a request with a new action or status code is kept. */
     static final int MAX_CALLS = 200_000;
     static final int MAX_DISTINCT = 20_000;
+    private static final int MAX_MESSAGE_CHARACTERS = 16 << 10;
 
     private final long startNanos = System.nanoTime();
     private final List<ApiCall> calls = new ArrayList<>();
@@ -25,6 +26,7 @@ final class CallLog {
     private final Set<String> kindsSinceStart = new HashSet<>();
     private final Set<ObjectKey> written = new HashSet<>();
     private final Map<ObjectKey, Integer> writesInStep = new HashMap<>();
+    private final Map<String, String> messages = new HashMap<>();
     private int mostWritesInStep;
     private int step;
     private boolean truncated;
@@ -54,8 +56,9 @@ final class CallLog {
     }
 
     synchronized ApiCall add(String verb, ObjectKey object, String subresource, String selector, int code,
-            Set<ApiCall.Trait> traits, @Nullable List<String> changed) {
-        ApiCall call = new ApiCall(millis(), step, verb, object, subresource, selector, code, traits, changed);
+            String message, Set<ApiCall.Trait> traits, ApiCall.@Nullable Change change) {
+        ApiCall call = new ApiCall(millis(), step, verb, object, subresource, selector, code, shared(message), traits,
+                change);
         if ((outcomes.size() < MAX_DISTINCT && outcomes.add(call.action() + code)) || calls.size() < MAX_CALLS) {
             calls.add(call);
         } else {
@@ -73,6 +76,18 @@ final class CallLog {
             }
         }
         return call;
+    }
+
+    /** Keeps one copy of a message, since retries repeat it. */
+    private String shared(String message) {
+        String text = message.substring(0, Math.min(message.length(), MAX_MESSAGE_CHARACTERS));
+        return messages.size() < MAX_DISTINCT
+                ? messages.computeIfAbsent(text, _ -> text)
+                : messages.getOrDefault(text, "");
+    }
+
+    synchronized int step() {
+        return step;
     }
 
     synchronized boolean hasRequestsOfProcess() {

@@ -60,6 +60,12 @@ final class ClusterObjects {
         return new ObjectKey(path.resource().group(), path.resource().resource(), path.namespace(), path.name());
     }
 
+    /** Returns the path of an object that has been read. */
+    ApiPath pathOf(ObjectKey key) {
+        return ApiPath.of(Objects.requireNonNull(resources.get(key.groupResource()))).in(key.namespace())
+                .named(key.name());
+    }
+
     /** Takes the present objects as those that each run begins with. */
     void takeBaseline() {
         discover();
@@ -94,6 +100,9 @@ final class ClusterObjects {
         try {
             return client.list(ApiPath.of(name), RELATED, 0, "").items().stream().map(object -> {
                 ApiPath path = ApiPath.of(name).in(object.namespace()).named(object.name());
+                if (resource.equals("secrets")) {
+                    traffic.secrets.add(object.tree());
+                }
                 return new Stored(keyOf(path), path, object);
             });
         } catch (StatusException e) {
@@ -151,9 +160,12 @@ final class ClusterObjects {
         Await.until("the objects of the previous run are not deleted", () -> {
             List<Stored> surplus = changed(Set.of());
             surplus.forEach(this::forceDelete);
+            // A deleted namespace has to be restored before its objects.
             return surplus.isEmpty()
-                    && written.stream().map(baseline::get).filter(Objects::nonNull).allMatch(this::restore);
+                    && written.stream().sorted(Comparator.comparing(ObjectKey::namespace)).map(baseline::get)
+                            .filter(Objects::nonNull).allMatch(this::restore);
         });
+
     }
 
     private void forceDelete(Stored stored) {
@@ -169,9 +181,13 @@ final class ClusterObjects {
         }
     }
 
-    /** Returns false if the object has changed in the meantime. */
+    /** Returns false if the object has changed in the meantime, or is a terminating namespace. */
     private boolean restore(Stored original) {
         ObjectNode current = client.find(original.path);
+        if (current != null && original.key.groupResource().equals("namespaces")
+                && current.path("metadata").has("deletionTimestamp")) {
+            return false;
+        }
         ObjectNode object = original.object.copy();
         ObjectNode metadata = object.withObjectProperty("metadata");
         metadata.remove(List.of("uid", "resourceVersion"));

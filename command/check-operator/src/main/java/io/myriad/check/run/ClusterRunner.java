@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -46,6 +47,8 @@ public final class ClusterRunner implements Runner {
     private final Supplier<OperatorContainer> container;
     private final List<String> skipped = new ArrayList<>();
     private List<Manifest> admissionWebhooks = List.of();
+    private List<String> namespaces = List.of();
+    private List<Manifest> installed = List.of();
     private Set<ObjectKey> written = Set.of();
 
     /** Creates a runner whose operator gets the directory {@code home}, which is emptied before each start. */
@@ -70,6 +73,8 @@ public final class ClusterRunner implements Runner {
 
     /** Applies the manifests, and creates the namespaces that they or the samples only name. */
     public void install(List<Manifest> sampleDocuments) throws IOException {
+        sampleDocuments.stream().filter(sample -> sample.kind().equals("Secret"))
+                .forEach(secret -> traffic.secrets.add(secret.object()));
         List<Manifest> manifests = new ArrayList<>(installation.manifests());
         sampleDocuments.stream().filter(Samples::isPrerequisite).forEach(manifests::add);
         Set<String> definedGroups = manifests.stream().filter(manifest -> manifest.kind().equals(Manifest.DEFINITION))
@@ -93,7 +98,7 @@ public final class ClusterRunner implements Runner {
             manifests.removeIf(manifest -> WebhookManifests.webhooks(manifest).findAny().isPresent());
             redirected.stream().filter(manifest -> !WebhookManifests.isConfiguration(manifest)).forEach(manifests::add);
         }
-        List<String> namespaces = Stream.concat(Stream.of(installation.namespace(), installation.defaultNamespace()),
+        namespaces = Stream.concat(Stream.of(installation.namespace(), installation.defaultNamespace()),
                 Stream.concat(manifests.stream(), sampleDocuments.stream()).map(Manifest::namespace))
                 .filter(name -> !name.isEmpty()).distinct().toList();
         Manifest account = new Manifest("its binding",
@@ -102,6 +107,11 @@ public final class ClusterRunner implements Runner {
         manifests.addFirst(account);
         namespaces.forEach(
                 name -> manifests.addFirst(new Manifest("its name", Manifest.newObject("v1", "Namespace", name))));
+        installed = manifests;
+        applyAsBaseline(manifests);
+    }
+
+    private void applyAsBaseline(List<Manifest> manifests) {
         new Installer(cluster.client()).apply(manifests, installation.defaultNamespace());
         namespaces.forEach(cluster.namespaces()::awaitUsable);
         takeBaseline();
@@ -131,13 +141,29 @@ public final class ClusterRunner implements Runner {
     }
 
     /** Starts the operator with new files, as a restarted container has. */
-    OperatorProcess startOperator() throws IOException {
-        return OperatorProcess.start(container.get().prepare());
+    OperatorProcess startOperator(Consumer<String> log) throws IOException {
+        return OperatorProcess.start(container.get().prepare(), log);
+    }
+
+    /** Undoes the last run. If that has deleted a namespace, the manifests in it are installed again. */
+    private void revert() {
+        objects.revert(written);
+        Set<String> deleted = written.stream().filter(key -> key.groupResource().equals("namespaces"))
+                .map(ObjectKey::name)
+                .filter(namespaces::contains).collect(Collectors.toSet());
+        written = Set.of();
+        if (!deleted.isEmpty()) {
+            Installer installer = new Installer(cluster.client());
+            applyAsBaseline(installed.stream()
+                    .filter(manifest -> deleted
+                            .contains(installer.path(manifest, installation.defaultNamespace()).namespace()))
+                    .toList());
+        }
     }
 
     @Override
     public Run run(Plan plan) throws IOException, InterruptedException {
-        objects.revert(written);
+        revert();
         if (!admissionWebhooks.isEmpty()) {
             new Installer(cluster.client()).apply(admissionWebhooks, "");
         }
@@ -151,7 +177,7 @@ public final class ClusterRunner implements Runner {
 
     @Override
     public void addUnrelatedObjects(Progress.Step progress) throws IOException, InterruptedException {
-        objects.revert(written);
+        revert();
         UnrelatedObjects.create(cluster, progress);
         takeBaseline();
     }

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.databind.node.ArrayNode;
 
 import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.check.model.Fault;
@@ -30,6 +31,7 @@ final class Injector implements Recording.Listener {
     private final AtomicInteger conditionalWrites = new AtomicInteger();
     private final Deque<Undo> undo = new ArrayDeque<>();
     private volatile boolean holding;
+    private volatile String failure = "";
 
     /** The run into which the fault goes. */
     interface Target {
@@ -90,6 +92,11 @@ final class Injector implements Recording.Listener {
         }
     }
 
+    /** Returns the server's reason for rejecting the last attempt to inject the fault, or empty. */
+    String failure() {
+        return failure;
+    }
+
     /** Causes a real conflict, with its watch event. Only the managed fields change, which no operator copies. */
     private void touch(ApiPath object) {
         ArrayNode patch = JsonNodes.FACTORY.arrayNode();
@@ -101,7 +108,11 @@ final class Injector implements Recording.Listener {
             client.patch(object, PatchType.JSON, patch);
             target.injected();
         } catch (StatusException e) {
-            // The object is gone, or a webhook protects it. The run then counts as one without a fault.
+            // The next write gets the conflict instead.
+            conditionalWrites.decrementAndGet();
+            if (e.status().reason() != StatusReason.NOT_FOUND) {
+                failure = e.status().message();
+            }
         }
     }
 

@@ -4,11 +4,16 @@ import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.myriad.check.model.SecretValues;
 import io.myriad.local.process.ProcessIdentity;
 import io.myriad.throwaway.Await;
 
@@ -16,24 +21,32 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** The operator's command with its descendants. They end when this process does, however that happens. */
 final class OperatorProcess {
-    private static final int OUTPUT_BYTES = 16 << 10;
+    private static final int MAX_LINE_CHARACTERS = 64 << 10;
+    private static final int SHOWN_CHARACTERS = 1000;
     private static final int SHOWN_LINES = 20;
     private static final Duration EXIT_LIMIT = Duration.ofSeconds(10);
+    /** Finding descendants reads every process of the machine, so measurements do that at growing intervals up to this one. */
+    private static final Duration MAX_SCAN_INTERVAL = Duration.ofSeconds(4);
     /** Kills a process and its group when the standard input ends. */
     private static final String WATCHDOG = "trap '' INT HUP TERM; read -r _; kill -s KILL -- \"-$0\" \"$0\"";
 
     private final Process process;
     private final Process watchdog;
     private final Thread reader;
-    private final StringBuilder output = new StringBuilder();
+    private final Deque<String> lastLines = new ArrayDeque<>();
+    private final StringBuilder incompleteLine = new StringBuilder();
+    private final long startNanos = System.nanoTime();
+    private long nextScanNanos = startNanos;
+    private List<ProcessHandle> measured = List.of();
 
-    private OperatorProcess(Process process, Process watchdog) {
+    private OperatorProcess(Process process, Process watchdog, Consumer<String> log) {
         this.process = process;
         this.watchdog = watchdog;
-        this.reader = Thread.ofPlatform().daemon().name("operator-output").unstarted(this::readOutput);
+        this.reader = Thread.ofPlatform().daemon().name("operator-output").unstarted(() -> readOutput(log));
     }
 
-    static OperatorProcess start(Launch launch) throws IOException {
+    /** Starts the command, and passes each line of its standard output and error to {@code log}. */
+    static OperatorProcess start(Launch launch, Consumer<String> log) throws IOException {
         // In a process group of its own, children are found even if their parent has exited. macOS has no setsid.
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c",
                 "if command -v setsid > /dev/null; then exec setsid \"$@\"; fi; exec \"$@\"", "sh"));
@@ -46,7 +59,8 @@ final class OperatorProcess {
         try {
             OperatorProcess started = new OperatorProcess(process,
                     new ProcessBuilder("/bin/sh", "-c", WATCHDOG, Long.toString(process.pid()))
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectErrorStream(true).start());
+                            .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectErrorStream(true).start(),
+                    log);
             started.reader.start();
             return started;
         } catch (IOException e) {
@@ -55,51 +69,68 @@ final class OperatorProcess {
         }
     }
 
-    private void readOutput() {
-        char[] buffer = new char[OUTPUT_BYTES];
+    private void readOutput(Consumer<String> log) {
         try (BufferedReader in = process.inputReader(UTF_8)) {
-            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                synchronized (output) {
-                    output.append(buffer, 0, count).delete(0, Math.max(0, output.length() - OUTPUT_BYTES));
-                }
+            for (int next = in.read(); next >= 0; next = in.read()) {
+                append((char) next).ifPresent(log);
             }
+            append('\n').ifPresent(log);
         } catch (IOException e) {
             // Killing the process closes its output.
         }
     }
 
-    boolean isAlive() { return process.isAlive(); }
-
-    /** Returns the end of the standard output and error. */
-    List<String> output() {
-        synchronized (output) {
-            return output.toString().lines().filter(line -> !line.isBlank()).toList();
+    /** Returns the line that this character completes. */
+    private synchronized Optional<String> append(char character) {
+        if (character != '\n') {
+            if (incompleteLine.length() < MAX_LINE_CHARACTERS) {
+                incompleteLine.append(character);
+            }
+            return Optional.empty();
         }
+        Optional<String> line = Optional.of(incompleteLine.toString().stripTrailing()).filter(text -> !text.isEmpty());
+        incompleteLine.setLength(0);
+        line.ifPresent(lastLines::add);
+        if (lastLines.size() > SHOWN_LINES) {
+            lastLines.removeFirst();
+        }
+        return line;
     }
 
+    boolean isAlive() { return process.isAlive(); }
+
     /** Returns a sentence that introduces the last lines of the output, and those lines. */
-    String describeOutput() {
-        List<String> lines = output();
+    synchronized String describeOutput(SecretValues secrets) {
+        List<String> lines = Stream.concat(lastLines.stream(), incompleteLine.toString().lines()).toList();
         return lines.isEmpty()
                 ? "It printed nothing."
-                : lines.stream().skip(Math.max(0, lines.size() - SHOWN_LINES))
+                : lines.stream().map(line -> secrets.quote(line, SHOWN_CHARACTERS))
                         .collect(Collectors.joining("\n  ", "Its last output:\n  ", ""));
     }
 
     /** Describes a process that has exited by itself. */
-    String describeExit() throws InterruptedException {
+    String describeExit(SecretValues secrets) throws InterruptedException {
         reader.join(Duration.ofSeconds(1));
-        return "the operator exited with code " + process.exitValue() + ". " + describeOutput();
+        return "the operator exited with code " + process.exitValue() + ". " + describeOutput(secrets);
     }
 
-    long residentBytes() {
-        return tree().stream().flatMap(each -> ProcessIdentity.of(each.pid()).stream())
-                .mapToLong(each -> each.residentBytes().orElse(0)).sum();
+    long memoryBytes() {
+        return measuredTree().stream().flatMap(each -> ProcessIdentity.of(each.pid()).stream())
+                .mapToLong(each -> each.anonymousBytes().orElse(0)).sum();
     }
 
     Duration cpuTime() {
-        return tree().stream().flatMap(each -> each.info().totalCpuDuration().stream()).reduce(Duration.ZERO,
+        return measuredTree().stream().flatMap(each -> each.info().totalCpuDuration().stream()).reduce(Duration.ZERO,
                 Duration::plus);
+    }
+
+    private List<ProcessHandle> measuredTree() {
+        long now = System.nanoTime();
+        if (now - nextScanNanos >= 0) {
+            measured = tree();
+            nextScanNanos = now + Math.min(now - startNanos, MAX_SCAN_INTERVAL.toNanos());
+        }
+        return measured;
     }
 
     private List<ProcessHandle> tree() {
@@ -119,6 +150,7 @@ final class OperatorProcess {
         List<ProcessIdentity> killed = kill();
         watchdog.getOutputStream().close();
         watchdog.waitFor(EXIT_LIMIT);
+        process.waitFor(EXIT_LIMIT);
         Await.until("the operator still runs", () -> killed.stream().noneMatch(ProcessIdentity::isAlive));
     }
 }

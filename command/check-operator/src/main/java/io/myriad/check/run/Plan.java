@@ -3,40 +3,80 @@ package io.myriad.check.run;
 import java.time.Duration;
 import java.util.List;
 
-import io.myriad.check.input.Samples;
 import io.myriad.check.model.Fault;
-import io.myriad.check.model.Reference;
+import io.myriad.check.model.Run;
 import io.myriad.throwaway.Manifest;
 
 /**
  * What one run does.
  *
  * @param revisions what each step after the start applies
- * @param deleted the samples that a last step deletes; none for a run without that step
+ * @param deletion what a last step deletes
  * @param quietPeriod the time without writes after which a step has settled
- * @param expected the states of clean runs for each step, or none. A step ends as soon as it reaches its state, and
- *        the run ends after a step that does not
+ * @param patient whether a step with outstanding work also waits for a late retry
  * @param measuring whether the run only measures requests and memory. A step then also waits until the operator's processes
  *        are idle, since filling a cache causes no writes, and the fields that a write changes are not recorded
  */
-public record Plan(List<List<Manifest>> revisions, List<Manifest> deleted, Duration quietPeriod, Fault fault,
-        List<Reference> expected, boolean measuring) {
-    /** Creates, revises and deletes the samples. */
-    public static Plan clean(Samples samples, Duration quietPeriod) {
-        return new Plan(samples.revisions(), samples.objects(), quietPeriod, Fault.NONE, List.of(), false);
+public record Plan(List<List<Manifest>> revisions, Deletion deletion, Duration quietPeriod, Fault fault, Goal goal,
+        boolean patient, boolean measuring) {
+
+    /** What the last step deletes, and in which order. */
+    public enum Deletion {
+        NONE(""),
+        /** The last one first, and configuration such as Secrets when the others are gone. */
+        REVERSE("the samples were deleted"),
+        /** One by one, so that an object is gone before those that depend on it. */
+        FILE_ORDER("the samples were deleted in the order of their files"),
+        /** With their namespaces. Samples are created elsewhere if their namespace cannot be deleted. */
+        NAMESPACE("the samples' namespace was deleted"),
+        /** Not the samples, but the objects that the operator has created for them. */
+        CHILDREN("the samples' children were deleted");
+
+        private final String title;
+
+        Deletion(String title) {
+            this.title = title;
+        }
+
+        public String title() {
+            return title;
+        }
     }
 
-    /** Only creates the objects. */
-    public static Plan creating(List<Manifest> objects, Duration quietPeriod) {
-        return new Plan(List.of(objects), List.of(), quietPeriod, Fault.NONE, List.of(), true);
+    /** Decides how long a step waits. */
+    public interface Goal {
+        /** Judges a run as if its current step ended now. */
+        Status assess(Run soFar);
     }
 
-    /** Creates the objects and deletes them again. */
-    public static Plan creatingAndDeleting(List<Manifest> objects, Duration quietPeriod) {
-        return new Plan(List.of(objects), objects, quietPeriod, Fault.NONE, List.of(), true);
+    /** How far a step is from its goal. */
+    public enum Status {
+        /** The state is the expected one, so the step need not wait for the quiet period. */
+        REACHED,
+        /** No particular state is expected. */
+        OPEN,
+        /** Work is outstanding, which a retry may complete. */
+        OUTSTANDING,
+        /** Work is outstanding, and the run ends after this step unless a retry completes it. */
+        DEVIATING
     }
 
-    public Plan with(Fault newFault, List<Reference> newExpected) {
-        return new Plan(revisions, deleted, quietPeriod, newFault, newExpected, measuring);
+    /** Returns a run without a fault. */
+    public static Plan of(List<List<Manifest>> revisions, Deletion deletion, Duration quietPeriod, Goal goal) {
+        return new Plan(revisions, deletion, quietPeriod, Fault.NONE, goal, true, false);
+    }
+
+    /** Returns a run that only measures requests and memory. */
+    public static Plan measuring(List<Manifest> objects, Deletion deletion, Duration quietPeriod) {
+        return new Plan(List.of(objects), deletion, quietPeriod, Fault.NONE, _ -> Status.OPEN, false, true);
+    }
+
+    public Plan with(Fault newFault) {
+        return new Plan(revisions, deletion, quietPeriod, newFault, goal, patient, measuring);
+    }
+
+    /** Returns this plan without the wait for late retries, to repeat what a patient run has shown. */
+    public Plan impatient() {
+        return new Plan(revisions, deletion, quietPeriod, fault, goal, false, measuring);
     }
 }

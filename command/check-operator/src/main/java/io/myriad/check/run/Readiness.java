@@ -18,7 +18,26 @@ final class Readiness {
     private static final Pattern UNFINISHED = Pattern
             .compile("(?i).*(pending|creating|initiali[sz]ing|provisioning|starting|waiting|not.?ready|fail|error).*");
 
+    private static final Pattern FINISHED = Pattern
+            .compile("(?i)ready|running|available|active|healthy|succeeded|completed?|synced");
+
     private Readiness() {}
+
+    /** Whether a custom resource says that it is ready. */
+    static boolean reportsReady(Snapshot.Item sample) {
+        JsonNode status = sample.object().path("status");
+        Stream<JsonNode> conditions = status.path("conditions").valueStream()
+                .filter(condition -> condition.path("status").stringValue("").equals("True"))
+                .map(condition -> condition.path("type"));
+        return status.path("ready").booleanValue(false)
+                || Stream.concat(conditions, Stream.of("phase", "state").map(status::path))
+                        .anyMatch(text -> FINISHED.matcher(text.stringValue("")).matches());
+    }
+
+    /** Whether a pod is being deleted, and its node has not confirmed that it has stopped. */
+    static boolean isInGracePeriod(ObjectNode pod) {
+        return pod.path("metadata").path("deletionGracePeriodSeconds").asLong(0) > 0;
+    }
 
     /** Returns why a custom resource is not ready; empty if it is, or does not say. */
     static Optional<String> ofSample(Snapshot.Item sample) {
@@ -28,12 +47,12 @@ final class Readiness {
         return Stream.concat(failedConditions(status), phases).findFirst().map(cause -> sample.key() + cause);
     }
 
-    /** Returns why a pod is not ready; empty if it is, or has terminated. */
+    /** Returns why a pod is not ready; empty if it is, or is terminating or has terminated. */
     static Optional<String> ofPod(ObjectNode pod) {
         JsonNode status = pod.path("status");
         String phase = status.path("phase").stringValue("");
         ApiObject object = ApiObject.of(pod);
-        return phase.equals("Succeeded") || phase.equals("Failed")
+        return phase.equals("Succeeded") || phase.equals("Failed") || isInGracePeriod(pod)
                 ? Optional.empty()
                 : failedConditions(status).findFirst()
                         .or(() -> Optional.of(" is " + phase).filter(_ -> !phase.equals("Running")))

@@ -17,10 +17,14 @@ import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.check.model.ApiCall;
 import io.myriad.check.model.ApiCall.Trait;
+import io.myriad.check.model.Contact;
 import io.myriad.check.model.Fields;
 import io.myriad.check.model.Grant;
+import io.myriad.check.model.LogLine;
 import io.myriad.check.model.ObjectKey;
+import io.myriad.check.model.SecretValues;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
@@ -28,7 +32,7 @@ import io.myriad.control.client.TransportException;
 
 /** Records the operator's requests during one run, and passes its writes to the run's fault. Thread-safe. */
 final class Recording {
-    private static final int MAX_CONTACTS = 10;
+    private static final int MAX_CONTACTS = 100;
     private static final String LEADER_ANNOTATION = "control-plane.alpha.kubernetes.io/leader";
     private static final Set<String> INCIDENTAL_GROUPS = Set.of("authentication.k8s.io", "authorization.k8s.io");
     private static final int MAX_REQUIRED_GRANTS = 10_000;
@@ -36,13 +40,16 @@ final class Recording {
 
     final Transfers transfers = new Transfers();
     final CallLog log = new CallLog();
+    final OperatorLog output = new OperatorLog();
+    private final SecretValues secrets;
     private final ApiClient client;
     private final String operator;
     private final boolean readsChanges;
     private final Map<HttpCall, Exchange> inFlight = new ConcurrentHashMap<>();
     private final Set<ApiPath> locks = ConcurrentHashMap.newKeySet();
-    private final Set<String> contacts = new LinkedHashSet<>();
+    private final Set<Contact> contacts = new LinkedHashSet<>();
     private final Set<Grant> required = ConcurrentHashMap.newKeySet();
+    private final Set<Grant> ownerGrants = ConcurrentHashMap.newKeySet();
     private final Listener listener;
 
     /** Is called on the thread of a write, and may block it. */
@@ -58,7 +65,8 @@ final class Recording {
      * @param operator the user name of the operator's ServiceAccount
      * @param readsChanges whether to read each object before and after a write, to know what has changed
      */
-    Recording(ApiClient client, String operator, boolean readsChanges, Listener listener) {
+    Recording(ApiClient client, SecretValues secrets, String operator, boolean readsChanges, Listener listener) {
+        this.secrets = secrets;
         this.client = client;
         this.operator = operator;
         this.readsChanges = readsChanges;
@@ -74,13 +82,20 @@ final class Recording {
         return Set.copyOf(locks);
     }
 
-    synchronized void contacted(String how) {
+    void printed(String line) {
+        output.add(new LogLine(log.millis(), line));
+        Contact.logged(log.step(), line).ifPresent(this::contacted);
+    }
+
+    synchronized void contacted(Contact contact) {
         if (contacts.size() < MAX_CONTACTS) {
-            contacts.add(how);
+            contacts.add(contact);
+        } else if (!contacts.contains(contact)) {
+            log.truncate();
         }
     }
 
-    synchronized List<String> contacts() {
+    synchronized List<Contact> contacts() {
         return List.copyOf(contacts);
     }
 
@@ -105,16 +120,30 @@ final class Recording {
 
     /** Records a permission that a write requires in addition to its own verb. */
     void required(Authorizer.Attributes permission, boolean allowed) {
+        if (allowed) {
+            addGrant(permission, required);
+        } else if (permission.user().name().equals(operator)) {
+            log.add(permission.verb(),
+                    new ObjectKey(permission.group(), permission.resource(), permission.namespace(), permission.name()),
+                    permission.subresource(), "", 403, "", Set.of(Trait.DENIED), null);
+        }
+    }
+
+    /** Records a permission that only clusters with OwnerReferencesPermissionEnforcement require. */
+    void requiredForOwner(Authorizer.Attributes permission, boolean allowed) {
+        addGrant(permission, required);
+        if (!allowed) {
+            addGrant(permission, ownerGrants);
+        }
+    }
+
+    private void addGrant(Authorizer.Attributes permission, Set<Grant> grants) {
         // A wildcard is only tried in place of an owner's kind that is not served.
         if (!permission.user().name().equals(operator) || permission.resource().equals("*")) {
             return;
         }
-        ObjectKey object = new ObjectKey(permission.group(), permission.resource(), permission.namespace(),
-                permission.name());
-        if (!allowed) {
-            log.add(permission.verb(), object, permission.subresource(), "", 403, Set.of(Trait.DENIED), null);
-        } else if (required.size() < MAX_REQUIRED_GRANTS) {
-            required.add(new Grant(permission.group(), permission.resource()
+        if (grants.size() < MAX_REQUIRED_GRANTS) {
+            grants.add(new Grant(permission.group(), permission.resource()
                     + (permission.subresource().isEmpty() ? "" : "/" + permission.subresource()), permission.verb(),
                     permission.namespace()));
         } else {
@@ -122,7 +151,11 @@ final class Recording {
         }
     }
 
-    /** Returns the granted permissions that the operator's writes have required so far. */
+    Set<Grant> missingOwnerGrants() {
+        return Set.copyOf(ownerGrants);
+    }
+
+    /** Returns the further permissions that the operator's writes have required so far. */
     Set<Grant> requiredGrants() {
         return Set.copyOf(required);
     }
@@ -158,7 +191,7 @@ final class Recording {
         void authorized() {
             authorized = true;
             if (INTO_PODS.contains(info.subresource())) {
-                contacted(info.subresource() + " to " + keyOf(info));
+                contacted(new Contact(log.step(), info.name(), info.subresource() + " to " + keyOf(info)));
             }
             boolean updates = info.verb().equals("update") || info.verb().equals("patch");
             if (!updates && !info.verb().equals("create")) {
@@ -214,10 +247,14 @@ final class Recording {
             }
             ObjectNode old = code / 100 == 2 ? before : null;
             ObjectNode now = old == null ? null : read();
-            List<String> changed = old == null || now == null ? null : Fields.differing(Fields.of(old), Fields.of(now));
+            ApiCall.Change change = old == null || now == null
+                    ? null
+                    : ApiCall.Change.between(Fields.of(old), Fields.of(now));
+            if (info.resource().equals("secrets") && call.body().length > 0) {
+                secrets.add(now == null ? objectIn(call) : now);
+            }
             if (log.add(info.verb(), keyOf(info).named(path.name()), info.subresource(), Transfers.selectorOf(call),
-                    code,
-                    traits, changed).isEffective()) {
+                    code, call.failure(), traits, change).isEffective()) {
                 listener.afterEffectiveWrite();
             }
         }

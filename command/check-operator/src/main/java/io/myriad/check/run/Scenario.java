@@ -2,72 +2,71 @@ package io.myriad.check.run;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.myriad.api.StatusException;
-import io.myriad.check.model.Grant;
+import io.myriad.check.input.Samples;
+import io.myriad.check.model.Fault;
 import io.myriad.check.model.ObjectKey;
 import io.myriad.check.model.Run;
-import io.myriad.check.model.Snapshot;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
-import io.myriad.control.client.DeleteOptions;
 import io.myriad.terminal.UserError;
+import io.myriad.throwaway.Await;
 import io.myriad.throwaway.Installer;
 import io.myriad.throwaway.Manifest;
 
 /** One run: starts the operator, applies the samples and their revisions, deletes them, and waits after each step. */
 final class Scenario {
     static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-    /** A step whose state is the expected one ends after this time without writes, or after a longer one if disturbed. */
-    private static final Duration BRIEF = Duration.ofMillis(300);
-    private static final Duration AFTER_DISTURBANCE = Duration.ofSeconds(1);
+    private static final Duration BRIEF = Duration.ofMillis(Settling.BRIEF_MILLIS);
+    /** The time in which an operator reacts to a fault or to a deletion, even if the state is already the expected one. */
+    private static final Duration REACTION = Duration.ofSeconds(1);
     /** A longer time between two polls is not counted as quiet. */
-    private static final Duration STALL = Duration.ofMillis(1500);
+    private static final Duration STALL = Duration.ofMillis(2500);
     private static final Duration IDLE = Duration.ofSeconds(1);
     private static final Duration HOLD_MIN = Duration.ofMillis(700);
     private static final Duration HOLD_MAX = Duration.ofSeconds(3);
-    /** After this many writes to one object, and one quiet period, a step does not wait for its time limit. */
-    private static final int ENDLESS_WRITES = 100;
-    /** Finalizers may need such samples, so they are deleted after the others are gone. */
-    private static final Set<String> CONFIGURATION = Set.of("Secret", "ConfigMap", "ServiceAccount", "Role",
-            "RoleBinding",
-            "ClusterRole", "ClusterRoleBinding");
 
     private final ClusterRunner runner;
     private final Plan plan;
     private final ApiClient client;
+    private final RunObserver observer;
     private final SupervisedOperator operator;
     private final CallLog log;
-    private final Set<ObjectKey> samples = new HashSet<>();
+    /** In the order of creation. */
+    private final Map<ObjectKey, ApiPath> samples = new LinkedHashMap<>();
     private final List<Run.Step> steps = new ArrayList<>();
-    /** The groups of samples whose deletion has not begun. */
-    private final Deque<List<ApiPath>> deletions = new ArrayDeque<>();
-    private final Set<String> gaps = new LinkedHashSet<>();
-    private List<ApiPath> deleting = List.of();
-    private long stepNanos;
+    private @Nullable SampleDeletion deletion;
+    /** When the samples were last changed. */
+    private long changeNanos;
+
+    /** The current step as if it ended now. */
+    private record Reading(Run.Step step, Settling.State state) {}
 
     Scenario(ClusterRunner runner, Plan plan) {
         this.runner = runner;
         this.plan = plan;
         this.client = runner.cluster.client();
-        this.operator = new SupervisedOperator(runner, plan);
+        this.observer = new RunObserver(runner, plan);
+        this.operator = observer.operator;
         this.log = operator.recording.log;
     }
 
     /** Returns the samples, and the objects that the operator has written. */
     Set<ObjectKey> written() {
-        return Stream.concat(samples.stream(), log.written().stream()).collect(Collectors.toSet());
+        return observer.written();
     }
 
     Run run() throws IOException, InterruptedException {
@@ -83,91 +82,84 @@ final class Scenario {
             runner.traffic.recordTo(null);
             operator.injector.afterRun();
         }
-        Transfers transfers = operator.recording.transfers;
-        Map<Run.Transfer, Long> bytes = transfers.bytes();
-        if (log.isTruncated() || transfers.isTruncated()) {
-            gaps.add("the operator exceeded the limits of the recording: " + CallLog.MAX_CALLS + " requests, or "
-                    + CallLog.MAX_DISTINCT + " objects written");
-        }
-        return new Run(List.copyOf(steps), log.calls(), bytes, transfers.takeChanging(),
-                operator.faultMillis(),
-                operator.recording.contacts(), List.copyOf(gaps), exit);
+        return observer.run(steps, exit);
     }
 
     private void takeSteps() throws IOException, InterruptedException, SupervisedOperator.Exited {
         operator.start();
-        end(Run.Action.START, "the operator has started", true);
-        operator.recording.transfers.takeChanging();
+        steps.add(observer.step(Run.Action.START, "the operator has started", true, runner.objects.newPods()));
+        operator.recording.transfers.forgetChanges();
         for (List<Manifest> revision : plan.revisions()) {
-            begin();
-            apply(revision);
-            end(Run.Action.APPLY,
-                    steps.size() == 1 ? "the samples were created" : "revision " + steps.size() + " was applied",
-                    settle(false));
-            if (deviates()) {
+            begin(() -> apply(revision));
+            String title = steps.size() == 1 ? "the samples were created" : "revision " + steps.size() + " was applied";
+            if (settle(Run.Action.APPLY, title) == Plan.Status.DEVIATING) {
                 return;
             }
         }
-        if (!plan.deleted().isEmpty()) {
-            begin();
-            Installer installer = new Installer(client);
-            for (boolean configuration : List.of(false, true)) {
-                deletions.add(plan.deleted().reversed().stream()
-                        .filter(sample -> CONFIGURATION.contains(sample.kind()) == configuration)
-                        .map(sample -> installer.path(sample, runner.installation.defaultNamespace())).toList());
-            }
-            end(Run.Action.DELETE, "the samples were deleted", settle(true));
+        List<ApiPath> created = plan.deletion() == Plan.Deletion.CHILDREN
+                ? observer.run(steps, "").children().stream().map(runner.objects::pathOf).toList()
+                : List.copyOf(samples.values());
+        // Cluster-scoped samples have no namespace to be deleted with.
+        if (plan.deletion() == Plan.Deletion.NONE || (plan.deletion() == Plan.Deletion.NAMESPACE
+                && created.stream().allMatch(sample -> sample.namespace().isEmpty()))) {
+            return;
         }
+        SampleDeletion.groups(plan.deletion(), created).stream().flatMap(List::stream).map(ClusterObjects::keyOf)
+                .forEach(observer.samples::add);
+        deletion = new SampleDeletion(client, runner.traffic.watches, plan.deletion(), created);
+        begin(this::continueDeletion);
+        settle(Run.Action.DELETE, plan.deletion().title());
     }
 
-    private void begin() {
+    /** Begins a step with a change of the samples. */
+    private void begin(Runnable change) throws IOException, InterruptedException, SupervisedOperator.Exited {
         log.beginStep(steps.size());
+        operator.resetPeak();
         operator.injector.beforeStep();
-        stepNanos = System.nanoTime();
+        changeNanos = System.nanoTime();
+        if (plan.fault().equals(Fault.at(Fault.Kind.DOWN, steps.size()))
+                || (deletion != null && plan.fault().equals(Fault.DOWN_CHILDREN))) {
+            changeWhileDown(change);
+        } else {
+            despiteWebhooks(change);
+        }
+        changeNanos = System.nanoTime();
     }
 
-    private Duration elapsed() {
-        return since(stepNanos);
+    private void changeWhileDown(Runnable change) throws IOException, InterruptedException, SupervisedOperator.Exited {
+        operator.injected();
+        if (runner.webhookPort > 0) {
+            // Its webhooks have to admit the change, so it is killed afterwards, before it gets any event.
+            runner.traffic.watches.hold(_ -> true);
+            despiteWebhooks(change);
+            operator.stop();
+        } else {
+            operator.stop();
+            change.run();
+        }
+        Await.until("the cluster keeps changing",
+                () -> exceeds(runner.traffic.clusterQuiet(), BRIEF) || exceeds(since(changeNanos), HOLD_MAX));
+        operator.supervise();
     }
 
-    private static Duration since(long nanos) {
-        return Duration.ofNanos(System.nanoTime() - nanos);
-    }
-
-    private void end(Run.Action action, String title, boolean settled) {
-        List<Snapshot.Item> items = managed();
-        List<String> unready = Stream
-                .concat(items.stream().filter(item -> item.custom() && samples.contains(item.key()))
-                        .flatMap(item -> Readiness.ofSample(item).stream()), unreadyPods())
-                .toList();
-        Set<ObjectKey> written = log.written();
-        Stream<Grant> delegated = items.stream()
-                .filter(item -> item.key().group().equals(Grant.RBAC_GROUP) && written.contains(item.key()))
-                .flatMap(item -> Grant.of(item.object(), item.key().namespace()).stream());
-        operator.readOutput();
-        steps.add(new Run.Step(action, title, settled, log.millis(), Snapshot.of(items), unready,
-                Stream.concat(delegated, operator.recording.requiredGrants().stream()).toList(),
-                operator.takePeakBytes()));
-    }
-
-    private boolean deviates() {
-        return !plan.expected().isEmpty()
-                && !plan.expected().get(steps.size() - 1).differences(steps.getLast().state()).isEmpty();
-    }
-
-    private List<Snapshot.Item> managed() {
-        return runner.objects.managed(written(), operator.recording.locks());
-    }
-
-    private Stream<String> unreadyPods() {
-        return runner.objects.newPods().stream().flatMap(pod -> Readiness.ofPod(pod).stream());
-    }
-
-    private void apply(List<Manifest> revision) throws IOException, InterruptedException, SupervisedOperator.Exited {
+    private void apply(List<Manifest> revision) {
         Installer installer = new Installer(client);
         String namespace = runner.installation.defaultNamespace();
-        revision.forEach(sample -> samples.add(ClusterObjects.keyOf(installer.path(sample, namespace))));
-        despiteWebhooks(() -> installer.apply(revision, namespace));
+        List<Manifest> placed = plan.deletion() == Plan.Deletion.NAMESPACE
+                ? SampleNamespaces.deletable(revision, sample -> installer.path(sample, namespace).namespace(),
+                        runner.installation.namespace())
+                : revision;
+        for (Manifest sample : placed) {
+            if (Samples.isPrerequisite(sample)) {
+                installer.apply(List.of(sample), namespace);
+                runner.cluster.namespaces().awaitUsable(sample.name());
+            } else {
+                ApiPath path = installer.path(sample, namespace);
+                samples.put(ClusterObjects.keyOf(path), path);
+            }
+        }
+        observer.samples.addAll(samples.keySet());
+        installer.apply(placed, namespace);
     }
 
     /** Repeats requests that fail because the operator, and with it its webhook server, is restarting. */
@@ -179,7 +171,7 @@ final class Scenario {
                 return;
             } catch (UserError | StatusException e) {
                 if (!String.valueOf(e.getMessage()).matches("(?s).*(failed calling|conversion) webhook.*")
-                        || exceeds(elapsed(), runner.limits.step())) {
+                        || exceeds(since(changeNanos), runner.limits.step())) {
                     throw e;
                 }
             }
@@ -189,81 +181,101 @@ final class Scenario {
     }
 
     private void continueDeletion() {
-        while (!deletions.isEmpty() && deleting.stream().allMatch(path -> client.find(path) == null)) {
-            deletions.getFirst().forEach(path -> Installer
-                    .unlessDeleted(() -> client.delete(path, DeleteOptions.DEFAULT.withPropagation("Background"))));
-            deleting = deletions.removeFirst();
-            stepNanos = System.nanoTime();
+        while (deletion != null && deletion.advance(since(changeNanos),
+                exceeds(runner.traffic.clusterQuiet(), BRIEF) && exceeds(since(changeNanos), BRIEF))) {
+            changeNanos = System.nanoTime();
         }
     }
 
-    /** Waits until the step is complete. Returns false if the operator does not stop writing. */
-    private boolean settle(boolean deletes) throws IOException, InterruptedException, SupervisedOperator.Exited {
-        Duration limit = runner.limits.step();
-        stepNanos = System.nanoTime();
-        long pollNanos = stepNanos;
-        long busyNanos = stepNanos;
+    /** Waits until the step is complete, and records it. */
+    private Plan.Status settle(Run.Action action, String title)
+            throws IOException, InterruptedException, SupervisedOperator.Exited {
+        Settling settling = new Settling(plan, runner.limits);
+        long settlingNanos = changeNanos;
+        long pollNanos = changeNanos;
+        long stalledNanos = changeNanos;
         while (true) {
             operator.supervise();
             despiteWebhooks(this::continueDeletion);
+            if (settlingNanos != changeNanos) {
+                settling = new Settling(plan, runner.limits);
+                settlingNanos = changeNanos;
+            }
             // The operator cannot react while its events are delayed, or while the machine stalls.
             if (runner.traffic.watches.hasDelayedEvents() || exceeds(since(pollNanos), STALL)) {
-                busyNanos = System.nanoTime();
+                stalledNanos = System.nanoTime();
             }
             pollNanos = System.nanoTime();
-            Duration quiet = Collections
-                    .min(List.of(log.sinceWrite(), elapsed(), since(busyNanos), operator.sinceDisturbance(),
-                            runner.traffic.clusterQuiet()));
+            Duration quiet = Collections.min(List.of(log.sinceWrite(), since(changeNanos), since(stalledNanos),
+                    operator.sinceDisturbance(), runner.traffic.clusterQuiet()));
             if (operator.injector.isHolding()) {
-                if (exceeds(elapsed(), HOLD_MAX) || exceeds(quiet, HOLD_MIN)) {
+                if (exceeds(since(changeNanos), HOLD_MAX) || exceeds(quiet, HOLD_MIN)) {
                     operator.injector.release();
                 }
-            } else if (keepsWriting()) {
-                return false;
-            } else if (exceeds(elapsed(), limit.plus(plan.quietPeriod()))) {
-                if (!exceeds(quiet, plan.quietPeriod()) || isBusy()) {
-                    gaps.add("a step reached the limit of --wait, while " + activity());
+            } else if (deletion == null || !deletion.hasScheduledAction()) {
+                Optional<Reading> last = poll(settling, action, title, quiet);
+                if (last.isPresent()) {
+                    steps.add(last.get().step);
+                    return last.get().state.status();
                 }
-                return true;
-            } else if (exceeds(quiet, BRIEF) && !isBusy()) {
-                if (isComplete(quiet, deletes)) {
-                    return true;
-                }
-                Thread.sleep(BRIEF);
             }
-            Thread.sleep(POLL_INTERVAL);
+            Thread.sleep(exceeds(quiet, HOLD_MAX) ? IDLE : exceeds(quiet, BRIEF) ? BRIEF : POLL_INTERVAL);
         }
     }
 
-    private String activity() {
-        if (!exceeds(runner.traffic.clusterQuiet(), plan.quietPeriod())) {
-            return "the cluster was still changing " + runner.traffic.lastClusterWrite();
+    /** Returns the reading with which the step ends; empty if it continues. */
+    private Optional<Reading> poll(Settling settling, Run.Action action, String title, Duration quiet) {
+        long now = since(changeNanos).toMillis();
+        Settling.Activity activity = new Settling.Activity(now, now - log.sinceWrite().toMillis(),
+                now - quiet.toMillis(),
+                isBusy(), log.mostWritesInStep());
+        SingletonSupplier<Reading> reading = SingletonSupplier.of(() -> read(action, title, true, quiet));
+        return switch (settling.decide(activity, () -> reading.obtain().state)) {
+            case WAIT -> Optional.empty();
+            case SETTLED -> Optional.of(reading.obtain());
+            case KEEPS_WRITING -> Optional.of(read(action, title, false, quiet));
+            case TIMED_OUT -> {
+                observer.gaps.add(describeTimeout(reading.obtain().state, now));
+                yield Optional.of(reading.obtain());
+            }
+        };
+    }
+
+    private Reading read(Run.Action action, String title, boolean settled, Duration quiet) {
+        List<ObjectNode> pods = runner.objects.newPods();
+        Run.Step step = observer.step(action, title, settled, pods);
+        Plan.Status status = plan.goal()
+                .assess(observer.run(Stream.concat(steps.stream(), Stream.of(step)).toList(), ""));
+        return new Reading(step,
+                new Settling.State(status == Plan.Status.REACHED && !hasReacted(quiet) ? Plan.Status.OPEN : status,
+                        pods.stream().anyMatch(pod -> Readiness.ofPod(pod).isPresent()),
+                        pods.stream().anyMatch(Readiness::isInGracePeriod)));
+    }
+
+    private boolean hasReacted(Duration quiet) {
+        return plan.fault().equals(Fault.NONE)
+                ? exceeds(quiet, REACTION)
+                : operator.hasReconnected() && exceeds(operator.sinceDisturbance(), REACTION)
+                        && exceeds(operator.recording.transfers.sinceWatchOpened(), BRIEF);
+    }
+
+    private String describeTimeout(Settling.State state, long millis) {
+        if (state.hasTerminatingPods() && millis > Settling.MAX_GRACE_MILLIS) {
+            return "a pod was still in its grace period after " + Settling.MAX_GRACE_MILLIS / 1000 + " s";
         }
-        return isBusy()
+        String limit = "a step reached the limit of --wait, while ";
+        if (!exceeds(runner.traffic.clusterQuiet(), plan.quietPeriod())) {
+            return limit + "the cluster was still changing " + runner.traffic.lastClusterWrite();
+        }
+        return limit + (isBusy()
                 ? "the operator was still busy"
-                : "the operator was delayed by a fault or an overloaded machine";
+                : "the operator was delayed by a fault or an overloaded machine");
     }
 
     private boolean isBusy() { return plan.measuring() && !exceeds(operator.sinceBusy(), IDLE); }
 
-    private boolean keepsWriting() {
-        return exceeds(elapsed().minus(log.sinceWrite()), runner.limits.step())
-                || (log.mostWritesInStep() >= ENDLESS_WRITES
-                        && exceeds(elapsed(), plan.quietPeriod()) && !exceeds(log.sinceWrite(), BRIEF));
-    }
-
-    private boolean isComplete(Duration quiet, boolean deletes) {
-        // A pod that becomes ready can make the operator write again.
-        if (exceeds(quiet, plan.quietPeriod())) {
-            return unreadyPods().findAny().isEmpty();
-        }
-        if (!plan.expected().isEmpty()) {
-            return operator.hasReconnected() && exceeds(operator.sinceDisturbance(), AFTER_DISTURBANCE)
-                    && exceeds(operator.recording.transfers.sinceWatchOpened(), BRIEF)
-                    && plan.expected().get(steps.size()).differences(Snapshot.of(managed())).isEmpty();
-        }
-        return deletes && exceeds(quiet, AFTER_DISTURBANCE)
-                && steps.getFirst().state().objects().keySet().containsAll(Snapshot.of(managed()).added());
+    private static Duration since(long nanos) {
+        return Duration.ofNanos(System.nanoTime() - nanos);
     }
 
     private static boolean exceeds(Duration duration, Duration limit) {

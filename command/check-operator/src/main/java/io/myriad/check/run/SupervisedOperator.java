@@ -3,11 +3,13 @@ package io.myriad.check.run;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.check.model.Run;
+import io.myriad.check.model.SecretValues;
+import io.myriad.check.model.Snapshot;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.throwaway.Installer;
 
@@ -20,20 +22,19 @@ final class SupervisedOperator implements Injector.Target {
     /** Processes are busy while they use more than this share of a core. */
     private static final double BUSY_SHARE = 0.1;
     private static final Duration OUTAGE_POLL = Duration.ofMillis(20);
-    /** What clients of databases and other protocols log when they cannot reach an application. */
-    private static final Pattern CONNECTION_FAILURE = Pattern
-            .compile("(?i)(dial (tcp|udp)|no such host|UnknownHostException"
-                    + "|NoRouteToHost|ConnectException|connect(ion)? (refused|timed out)|network is unreachable)(?!.*(127\\.0\\.0\\.1|localhost)).{0,100}");
 
     final Recording recording;
     final Injector injector;
     private final ClusterRunner runner;
+    private final Supplier<Snapshot> state;
+    private final SecretValues secrets;
     private volatile @Nullable OperatorProcess process;
     private volatile long faultMillis = -1;
     /** Lies in the future during an outage. */
     private volatile long disturbedNanos = System.nanoTime();
     private volatile int expectedWatches;
     private int restarts;
+    private Run.@Nullable Restart firstRestart;
     private long peakBytes;
     private long measuredNanos = System.nanoTime();
     private long busyNanos = measuredNanos;
@@ -48,10 +49,12 @@ final class SupervisedOperator implements Injector.Target {
         }
     }
 
-    SupervisedOperator(ClusterRunner runner, Plan plan) {
+    SupervisedOperator(ClusterRunner runner, Plan plan, Supplier<Snapshot> state) {
+        this.state = state;
+        this.secrets = runner.traffic.secrets;
         this.runner = runner;
         this.injector = new Injector(plan.fault(), runner.traffic, runner.cluster.client(), this);
-        this.recording = new Recording(runner.cluster.client(), runner.installation.user(), !plan.measuring(),
+        this.recording = new Recording(runner.cluster.client(), secrets, runner.installation.user(), !plan.measuring(),
                 injector);
     }
 
@@ -59,7 +62,7 @@ final class SupervisedOperator implements Injector.Target {
     void start() throws IOException, InterruptedException, Exited {
         recording.transfers.forgetWatches();
         recording.log.processStarts();
-        OperatorProcess started = runner.startOperator();
+        OperatorProcess started = runner.startOperator(recording::printed);
         process = started;
         long deadlineNanos = System.nanoTime() + runner.limits.step().toNanos();
         while (started.isAlive() && !hasStarted()) {
@@ -83,13 +86,14 @@ final class SupervisedOperator implements Injector.Target {
     private void requireUsable(OperatorProcess started) throws Exited {
         String within = " within " + runner.limits.step().toSeconds() + " s; ";
         if (!recording.log.hasRequestsOfProcess()) {
-            throw new Exited("the operator sent no request" + within + "it must use the kubeconfig in $KUBECONFIG. "
-                    + started.describeOutput());
+            throw new Exited("the operator sent no request" + within
+                    + "it must use the kubeconfig in $KUBECONFIG, and a slow start needs a longer --wait. "
+                    + started.describeOutput(secrets));
         }
         if (runner.webhookPort > 0 && !runner.isWebhookPortOpen()) {
             throw new Exited("the operator did not serve its webhooks on port " + runner.webhookPort + within
                     + "its certificate is in $WEBHOOK_CERT_DIR, and --webhook-port names another port. "
-                    + started.describeOutput());
+                    + started.describeOutput(secrets));
         }
     }
 
@@ -101,9 +105,12 @@ final class SupervisedOperator implements Injector.Target {
             return;
         }
         if (faultMillis < 0 || ++restarts > MAX_RESTARTS) {
-            throw new Exited(current.describeExit());
+            throw new Exited(current.describeExit(secrets));
         }
         current.stop();
+        if (firstRestart == null) {
+            firstRestart = new Run.Restart(recording.log.step(), state.get());
+        }
         while (sinceDisturbance().isNegative()) {
             Thread.sleep(OUTAGE_POLL);
         }
@@ -116,7 +123,7 @@ final class SupervisedOperator implements Injector.Target {
     private void measure(OperatorProcess current) {
         long now = System.nanoTime();
         if (now - measuredNanos > MEASUREMENT_INTERVAL.toNanos()) {
-            peakBytes = Math.max(peakBytes, current.residentBytes());
+            peakBytes = Math.max(peakBytes, current.memoryBytes());
             Duration before = cpuTime;
             cpuTime = current.cpuTime();
             if (cpuTime.minus(before).toNanos() > BUSY_SHARE * (now - measuredNanos)) {
@@ -131,18 +138,13 @@ final class SupervisedOperator implements Injector.Target {
         return Duration.ofNanos(measuredNanos - busyNanos);
     }
 
-    /** Returns the highest memory usage since the last call. */
-    long takePeakBytes() {
-        long peak = Math.max(peakBytes, Objects.requireNonNull(process).residentBytes());
-        peakBytes = 0;
-        return peak;
+    /** Returns the highest memory usage since {@link #resetPeak}. */
+    long peakBytes() {
+        return Math.max(peakBytes, Objects.requireNonNull(process).memoryBytes());
     }
 
-    /** Records the last failure to connect that the operator has logged. */
-    void readOutput() {
-        Objects.requireNonNull(process).output().reversed().stream().map(CONNECTION_FAILURE::matcher)
-                .filter(Matcher::find)
-                .findFirst().ifPresent(found -> recording.contacted("a connection that it logs as: " + found.group()));
+    void resetPeak() {
+        peakBytes = 0;
     }
 
     /** Returns the time since the last start or fault has ended. */
@@ -155,8 +157,8 @@ final class SupervisedOperator implements Injector.Target {
         return recording.transfers.openWatches() >= expectedWatches;
     }
 
-    long faultMillis() {
-        return faultMillis;
+    Run.Injection injection() {
+        return new Run.Injection(faultMillis, injector.failure(), firstRestart);
     }
 
     @Override

@@ -14,7 +14,9 @@ import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.apiserver.storage.WatchCursor;
+import io.myriad.check.model.Contact;
 import io.myriad.check.model.ObjectKey;
+import io.myriad.check.model.SecretValues;
 import io.myriad.throwaway.OpenWatches;
 import io.myriad.throwaway.Outages;
 
@@ -26,6 +28,7 @@ public final class Traffic implements RequestInterceptor {
 
     final OpenWatches watches = new OpenWatches();
     final Outages outages = new Outages();
+    public final SecretValues secrets = new SecretValues();
     /** The resources that any client has written to, with their groups. */
     final Set<String> writtenResources = ConcurrentHashMap.newKeySet();
     private volatile long clusterWriteNanos = System.nanoTime();
@@ -40,7 +43,7 @@ public final class Traffic implements RequestInterceptor {
     void contacted(String host) {
         Recording current = recording;
         if (current != null) {
-            current.contacted("an HTTP request to " + host);
+            current.contacted(Contact.byHttp(current.log.step(), host));
         }
     }
 
@@ -72,7 +75,9 @@ public final class Traffic implements RequestInterceptor {
         if (info.isResource() && !call.method().equals("GET")) {
             ObjectKey key = Recording.keyOf(info);
             writtenResources.add(key.groupResource());
-            if (call.isInProcess() && !INCIDENTAL.contains(info.resource())) {
+            // The namespace controller repeats its deletecollection for as long as a finalizer stays.
+            if (call.isInProcess() && !INCIDENTAL.contains(info.resource())
+                    && !info.verb().equals("deletecollection")) {
                 clusterWriteNanos = System.nanoTime();
                 clusterWrite = key;
             }
@@ -84,18 +89,37 @@ public final class Traffic implements RequestInterceptor {
     }
 
     @Override
-    public void required(Authorizer.Attributes permission, boolean allowed) {
+    public boolean allowsWrite(Authorizer.Attributes permission, boolean granted) {
         Recording current = recording;
         if (current != null) {
-            current.required(permission, allowed);
+            current.required(permission, granted);
         }
+        return granted;
+    }
+
+    /** Kubernetes leaves this plugin off by default, so it only reports what it would reject. */
+    @Override
+    public boolean allowsOwnerReference(Authorizer.Attributes permission, boolean granted) {
+        Recording current = recording;
+        if (current != null) {
+            current.requiredForOwner(permission, granted);
+        }
+        return true;
     }
 
     @Override
     public WatchCursor watching(HttpCall call, RequestInfo info, WatchCursor cursor, Runnable onReady) {
         Recording current = recording;
-        return current == null || call.isInProcess()
-                ? cursor
-                : current.transfers.count(call, info, watches.add(info, cursor, onReady));
+        if (current == null || call.isInProcess()) {
+            return cursor;
+        }
+        String version = call.query().text("resourceVersion");
+        boolean resumes = version.matches("[1-9]\\d{0,17}")
+                && !call.query().text("sendInitialEvents").equalsIgnoreCase("true");
+        if (resumes && watches.isCompacted(info, Long.parseLong(version))) {
+            call.failure("then an error event: 410, too old resource version " + version);
+            return watches.refuse(info, cursor);
+        }
+        return current.transfers.count(call, info, watches.add(info, cursor, onReady));
     }
 }

@@ -2,7 +2,6 @@ package io.myriad.check.run;
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,7 +28,8 @@ final class Transfers {
     /** A list knows its size only after the status has been sent. */
     private final Map<HttpCall, Run.Transfer> pendingLists = new HashMap<>();
     private final Set<String> changing = new TreeSet<>();
-    private final Set<WatchCursor> open = new HashSet<>();
+    /** The resource of each open watch. */
+    private final Map<WatchCursor, String> open = new HashMap<>();
     private boolean truncated;
     private long watchOpenedNanos = System.nanoTime();
 
@@ -76,7 +76,7 @@ final class Transfers {
     /** Returns a cursor that counts the events of another. */
     synchronized WatchCursor count(HttpCall call, RequestInfo info, WatchCursor cursor) {
         Run.Transfer key = keyOf(call, info);
-        open.add(cursor);
+        open.put(cursor, key.collection().groupResource());
         watchOpenedNanos = System.nanoTime();
         return new WatchCursor() {
             @Override
@@ -109,6 +109,10 @@ final class Transfers {
         return open.size();
     }
 
+    synchronized Set<String> watchedResources() {
+        return Set.copyOf(open.values());
+    }
+
     /** Stops counting the open watches, whose connections are about to break. */
     synchronized void forgetWatches() {
         open.clear();
@@ -118,11 +122,13 @@ final class Transfers {
         return Duration.ofNanos(System.nanoTime() - watchOpenedNanos);
     }
 
-    /** Returns the resources whose watches have delivered objects since the last call. */
-    synchronized Set<String> takeChanging() {
-        Set<String> taken = new TreeSet<>(changing);
+    /** Returns the resources whose watches have delivered objects since {@link #forgetChanges}. */
+    synchronized Set<String> changingResources() {
+        return Set.copyOf(changing);
+    }
+
+    synchronized void forgetChanges() {
         changing.clear();
-        return taken;
     }
 
     /** Whether a list or watch exceeded the limits, and was not counted. */

@@ -51,7 +51,10 @@ public final class UnrelatedObjects {
             });
         } catch (StatusException e) {
             throw new UserError("cannot create the unrelated objects: " + e.getMessage()
-                    + "; remove the policy that rejects them from the manifests, or skip the check 'scales'", e);
+                    + (e.status().code() >= 500
+                            ? "; the machine may be overloaded"
+                            : "; remove the policy that rejects them from the manifests"),
+                    e);
         }
         Await.until("the unrelated pods do not run", () -> client
                 .list(ApiPath.of(Resources.PODS), new Selection(LABEL, "status.phase=Pending", true), 1, "").items()

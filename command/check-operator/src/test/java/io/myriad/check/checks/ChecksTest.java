@@ -19,12 +19,15 @@ import io.myriad.api.tree.JsonNodes;
 import io.myriad.check.Yaml;
 import io.myriad.check.input.Installation;
 import io.myriad.check.input.Samples;
+import io.myriad.check.launch.Assumptions;
 import io.myriad.check.launch.Check;
 import io.myriad.check.launch.CheckRequest;
+import io.myriad.check.launch.Unknown;
 import io.myriad.check.model.ApiCall;
 import io.myriad.check.model.Fault;
 import io.myriad.check.model.ObjectKey;
 import io.myriad.check.model.Run;
+import io.myriad.check.model.SecretValues;
 import io.myriad.check.report.Finding;
 import io.myriad.check.report.Result;
 import io.myriad.check.run.Plan;
@@ -45,7 +48,7 @@ class ChecksTest {
     private boolean large;
 
     private static ApiCall write(int code, ApiCall.Trait... traits) {
-        return new ApiCall(1, 1, "update", BOOKS, "", "", code, Set.of(traits), null);
+        return new ApiCall(1, 1, "update", BOOKS, "", "", code, "", Set.of(traits), null);
     }
 
     private static Run run(Plan plan, int size, ApiCall... calls) {
@@ -54,10 +57,11 @@ class ChecksTest {
 
     private static Run run(Plan plan, int size, boolean settled, List<String> gaps, ApiCall... calls) {
         Function<Run.Action, Run.Step> step = action -> new Run.Step(action, "a step", settled, 0,
-                action == Run.Action.APPLY ? Yaml.snapshot(SHOP.formatted(size)) : Yaml.snapshot(), List.of(),
-                List.of(), 0);
+                action == Run.Action.APPLY ? Yaml.snapshot(SHOP.formatted(size)) : Yaml.snapshot(), false, List.of(),
+                List.of(), Set.of(), 0);
         return new Run(Stream.of(Run.Action.values()).map(step).toList(), List.of(calls), Map.of(), Set.of(),
-                plan.fault().equals(Fault.NONE) ? -1 : 1, List.of(), gaps, "");
+                new Run.Injection(plan.fault().equals(Fault.NONE) ? -1 : 1, "", null), List.of(), Set.of(), gaps, "",
+                List.of(), new SecretValues());
     }
 
     private Result check(Check check, int maxFaults, Function<Plan, Run> operator) throws Exception {
@@ -76,6 +80,7 @@ class ChecksTest {
         PrintStream discarded = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
         Runs runs = new Runs(runner, Samples.of(Yaml.manifests(SHOP.formatted(0))),
                 new CheckRequest.Limits(Duration.ofSeconds(1), Duration.ofSeconds(1), maxFaults),
+                new Assumptions(List.of()),
                 new Progress(new Terminal(discarded, discarded, false, false)));
         return new Checks(runs,
                 new Installation(List.of(), "default", "default", "operator", JsonNodes.FACTORY.missingNode()))
@@ -92,7 +97,9 @@ class ChecksTest {
                 plan -> run(plan, plan.fault().equals(Fault.NONE) ? 1 : 2, write(200), write(200)));
 
         assertThat(result.findings()).singleElement().extracting(Finding::fault).hasToString("crash:1");
-        assertThat(result.notes()).containsExactly("the same happens when the operator is killed after its write 2");
+        assertThat(result.notes()).containsExactly("the same happens when the operator is killed after its write 2",
+                "the same happens when the operator is down during step 1",
+                "stopped after 3 deviations; 1 fault not tried");
     }
 
     @Test
@@ -109,7 +116,7 @@ class ChecksTest {
         assertThat(check(Check.SURVIVES_CRASHES, 9, plan -> run(plan, (int) plan.quietPeriod().toSeconds(), write(200)))
                 .verdict())
                 .isEqualTo(Verdict.SAFE);
-        assertThat(faultyRuns()).as("the interrupted run is repeated").isEqualTo(2);
+        assertThat(faultyRuns()).as("the interrupted run is repeated").isEqualTo(4);
     }
 
     @Test
@@ -117,14 +124,15 @@ class ChecksTest {
         Result result = check(Check.SURVIVES_CRASHES, 2,
                 plan -> run(plan, 1, write(200), write(200), write(409), write(200), write(200)));
 
-        assertThat(plans).map(plan -> plan.fault().toString()).endsWith("crash:1", "crash:3");
-        assertThat(result.unknowns()).containsExactly("only 2 of 4 faults were chosen; raise --max-faults");
+        assertThat(plans).map(plan -> plan.fault().toString()).endsWith("crash:1", "crash:4");
+        assertThat(result.unknowns()).map(Unknown::message)
+                .containsExactly("only 2 of 6 faults were chosen; raise --max-faults");
     }
 
     @Test
     void conflictsAreNumberedForEachResource() throws Exception {
         Set<ApiCall.Trait> conditional = Set.of(ApiCall.Trait.CONDITIONAL);
-        ApiCall status = new ApiCall(1, 1, "update", BOOKS, "status", "", 200, conditional, null);
+        ApiCall status = new ApiCall(1, 1, "update", BOOKS, "status", "", 200, "", conditional, null);
         check(Check.SURVIVES_STALE_CACHE, 9,
                 plan -> run(plan, 1, status, status, write(200, ApiCall.Trait.CONDITIONAL)));
 
@@ -150,7 +158,7 @@ class ChecksTest {
         Result result = check(check, 1, plan -> run(plan, 1, true, List.of("a gap"), write(200)));
 
         assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-        assertThat(result.unknowns()).contains("a gap");
+        assertThat(result.unknowns()).map(Unknown::message).contains("a gap");
     }
 
     @Test
@@ -167,7 +175,7 @@ class ChecksTest {
         Result result = check(Check.SCALES, 1, plan -> {
             ObjectKey collection = new ObjectKey("", "kind" + plans.size(), "default", "");
             Stream<ApiCall> lists = Stream
-                    .generate(() -> new ApiCall(1, 2, "list", collection, "", "", 200, Set.of(), null));
+                    .generate(() -> new ApiCall(1, 2, "list", collection, "", "", 200, "", Set.of(), null));
             return run(plan, 1,
                     Stream.concat(Stream.of(write(200)), lists.limit(large ? 200 : 0)).toArray(ApiCall[]::new));
         });
@@ -179,7 +187,8 @@ class ChecksTest {
     @Test
     void writesThatContinueInTheLargeClusterAreUnknown() throws Exception {
         assertThat(check(Check.SCALES, 1, plan -> run(plan, 1, !large, List.of(), write(200))).unknowns())
-                .singleElement().asString().startsWith("in the large cluster: the operator keeps writing");
+                .map(Unknown::message).singleElement().asString()
+                .startsWith("in the large cluster: the operator keeps writing");
     }
 
     @ParameterizedTest

@@ -13,6 +13,7 @@ class FaultTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             crash:3                             | when the operator is killed after its write 3
+            down:2                              | when the operator is down during step 2
             conflict:4                          | when the operator's update 4 meets a conflict
             conflict:shops.example.com/status:2 | when the operator's update 2 of shops.example.com/status meets a conflict
             delay:deployments.apps              | when the events of deployments.apps arrive late

@@ -20,7 +20,8 @@ class ReferenceTest {
     }
 
     private static List<String> differences(Snapshot state, Snapshot... clean) {
-        return new Reference(List.of(clean)).differences(state).stream().map(Reference.Difference::text).toList();
+        return new Reference(List.of(clean), new SecretValues()).differences(state).stream()
+                .map(Reference.Difference::text).toList();
     }
 
     @ParameterizedTest
@@ -60,8 +61,8 @@ class ReferenceTest {
 
         assertThat(differences(Yaml.snapshot(other), clean)).isEmpty();
         assertThat(differences(Yaml.snapshot(other, secret("name: s-klmno, generateName: s-", "x")), clean))
-                .containsExactly("secrets/s-*2 exists, unlike in a clean run");
-        assertThat(differences(Yaml.snapshot(), clean)).containsExactly("secrets/s-*1 is missing");
+                .containsExactly("secrets/s-*: 2 objects instead of 1");
+        assertThat(differences(Yaml.snapshot(), clean)).containsExactly("secrets/s-*: 0 objects instead of 1");
     }
 
     @Test

@@ -21,6 +21,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.api.version.KubernetesVersion;
+import io.myriad.check.launch.Assumptions;
 import io.myriad.check.launch.Check;
 import io.myriad.check.launch.CheckRequest;
 import io.myriad.check.launch.CheckResponse;
@@ -53,6 +54,7 @@ public final class CheckOperatorCommand implements Action {
     private static final String SAMPLE = "--sample";
     private static final String ONLY = "--only";
     private static final String SKIP = "--skip";
+    private static final String ASSUME = "--assume";
     private static final String REPLAY = "--replay";
     private static final String WRITE_RBAC = "--write-rbac";
     private static final String SERVICE_ACCOUNT = "--service-account";
@@ -86,6 +88,8 @@ public final class CheckOperatorCommand implements Action {
                         "objects for the operator; a later document for the same object is a revision"))
                 .addOption(repeated(ONLY, "CHECK", "run only this check: " + String.join(", ", Check.names())))
                 .addOption(repeated(SKIP, "CHECK", "leave out this check"))
+                .addOption(repeated(ASSUME, "KIND[=NAME]",
+                        "accept an unknown, or all of a kind: " + String.join(", ", Assumptions.kinds())))
                 .addOption(text(REPLAY, "FAULT", "inject only this fault from a report, such as crash:3"))
                 .addOption(OptionSpec.builder(WRITE_RBAC).type(Path.class).paramLabel("FILE")
                         .description("write roles with the permissions that the operator used").build())
@@ -99,7 +103,8 @@ public final class CheckOperatorCommand implements Action {
                 .addOption(text(QUIET_PERIOD, "DURATION",
                         "the time without writes that ends a step (" + limits.quietPeriod().toSeconds() + "s)"))
                 .addOption(text(WAIT, "DURATION",
-                        "the time limit of the operator's start and of each step (" + limits.step().toSeconds() + "s)"))
+                        "the time limit of the operator's start and of each step, and the wait for a retry ("
+                                + limits.step().toSeconds() + "s)"))
                 .addOption(text(MAX_FAULTS, "N",
                         "the most faults that each of the last two checks injects (" + limits.faults() + ")"))
                 .addOption(OptionSpec.builder("-o", Arguments.OUTPUT).type(String.class)
@@ -161,6 +166,7 @@ public final class CheckOperatorCommand implements Action {
                 new CheckRequest.Limits(duration(arguments, QUIET_PERIOD, limits.quietPeriod()),
                         duration(arguments, WAIT, limits.step()),
                         number(arguments, MAX_FAULTS, limits.faults(), MOST_FAULTS)),
+                new Assumptions(arguments.matchedOptionValue(ASSUME, List.of())),
                 output, new CheckRequest.ReplayCommands(replayCommand(arguments, ONLY, command),
                         replayCommand(arguments, REPLAY, command)));
     }
@@ -207,7 +213,7 @@ public final class CheckOperatorCommand implements Action {
         List<String> words = new ArrayList<>(List.of("myriad", "check", "operator"));
         for (String flag : List.of(MANIFESTS, VALUES, SET, RELEASE, SAMPLE, SERVICE_ACCOUNT, NAMESPACE,
                 Setting.KUBERNETES_VERSION.flag(),
-                WEBHOOK_PORT, QUIET_PERIOD, WAIT)) {
+                WEBHOOK_PORT, QUIET_PERIOD, WAIT, ASSUME)) {
             if (arguments.hasMatchedOption(flag)) {
                 arguments.matchedOption(flag).stringValues()
                         .forEach(value -> words.addAll(List.of(flag, quoted(value))));
@@ -227,7 +233,9 @@ public final class CheckOperatorCommand implements Action {
     private static CheckResponse check(CheckRequest request, ClusterDirectory directory, Session session)
             throws IOException, InterruptedException {
         request.write(directory);
-        List<String> command = new ArrayList<>(session.java().get().ofOperatorCheck(session.terminal().interactive()));
+        boolean small = !request.checks().contains(Check.SCALES) || !request.replay().isEmpty();
+        List<String> command = new ArrayList<>(
+                session.java().get().ofOperatorCheck(session.terminal().interactive(), small));
         command.add(directory.root().toString());
         Process program = new ProcessBuilder(command).inheritIO().redirectOutput(directory.log("check").toFile())
                 .start();

@@ -236,9 +236,11 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
      * Returns the command line of the program behind {@code check operator}, without arguments.
      *
      * @param interactive whether its stderr is a terminal with cursor control
+     * @param small whether its cluster stays small
      */
-    public List<String> ofOperatorCheck(boolean interactive) {
-        return ofImport("check-operator.jar", "io.myriad.check.CheckOperator", interactive, SECOND_COMPILER);
+    public List<String> ofOperatorCheck(boolean interactive, boolean small) {
+        return ofImport("check-operator.jar", "io.myriad.check.CheckOperator", interactive,
+                small ? FIRST_COMPILER : SECOND_COMPILER);
     }
 
     private List<String> ofImport(String jar, String mainClass, boolean interactive, List<String> compiler) {

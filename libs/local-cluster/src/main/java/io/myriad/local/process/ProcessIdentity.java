@@ -101,6 +101,12 @@ public record ProcessIdentity(long pid, String birth) {
         return memory("status", "VmRSS:");
     }
 
+    /** Like {@link #residentBytes}, but on Linux without mapped files, which the kernel can evict at a memory limit. */
+    public OptionalLong anonymousBytes() {
+        OptionalLong anonymous = memory("status", "RssAnon:");
+        return anonymous.isPresent() ? anonymous : residentBytes();
+    }
+
     /**
      * Like {@link #residentBytes}, but on Linux a page that several processes map is divided among them, so that the
      * figures of processes can be added.

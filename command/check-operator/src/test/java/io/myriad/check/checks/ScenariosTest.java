@@ -1,0 +1,191 @@
+package io.myriad.check.checks;
+
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import io.myriad.check.Yaml;
+import io.myriad.check.input.Installation;
+import io.myriad.check.input.Samples;
+import io.myriad.check.launch.Assumptions;
+import io.myriad.check.launch.Check;
+import io.myriad.check.launch.CheckRequest;
+import io.myriad.check.model.Fault;
+import io.myriad.check.model.Run;
+import io.myriad.check.report.Finding;
+import io.myriad.check.report.Report;
+import io.myriad.check.report.Result;
+import io.myriad.check.run.Plan;
+import io.myriad.check.run.Runner;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.Terminal;
+import io.myriad.terminal.Verdict;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The runs that each check chooses, and what it concludes from them. */
+class ScenariosTest {
+    private static final String GUARDED = "{apiVersion: example.com/v1, kind: Shop, metadata: {name: books, finalizers: [example.com/a]}}";
+    private static final String STUCK = GUARDED.replace("finalizers", "deletionTimestamp: now, finalizers");
+    private static final String MANIFESTS = """
+            {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: a},
+             rules: [{apiGroups: [""], resources: [shops/status, pods], verbs: [update]}]}
+            ---
+            {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: a}, roleRef: {kind: ClusterRole, name: a},
+             subjects: [{kind: ServiceAccount, name: default}]}
+            ---
+            {apiVersion: apps/v1, kind: Deployment, metadata: {name: a},
+             spec: {template: {spec: {containers: [{name: a, resources: {limits: {memory: 10Mi}}}]}}}}
+            """;
+
+    private final List<Plan> plans = new ArrayList<>();
+
+    private Result check(Check check, Function<Plan, Script> operator, String... assumed) throws Exception {
+        Runner runner = new Runner() {
+            @Override
+            public Run run(Plan plan) {
+                plans.add(plan);
+                return operator.apply(plan).run();
+            }
+
+            @Override
+            public void addUnrelatedObjects(Progress.Step progress) {}
+        };
+        PrintStream discarded = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
+        Samples samples = Samples.of(
+                Yaml.manifests(String.join("\n---\n", Script.object("Secret", "parent"), Script.SHOP, Script.SHOP)));
+        return new Checks(new Runs(runner, samples, CheckRequest.Limits.DEFAULT, new Assumptions(List.of(assumed)),
+                new Progress(new Terminal(discarded, discarded, false, false))),
+                Installation.of(Yaml.manifests(MANIFESTS), "system", ""))
+                .run(Set.of(check), Fault.NONE).getFirst();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REVERSE", "FILE_ORDER", "NAMESPACE"})
+    void aHangInAnyOrderIsAFinding(Plan.Deletion order) throws Exception {
+        Result result = check(Check.CLEANS_UP, plan -> plan.deletion() == order
+                ? new Script().writes().applied(GUARDED).deleted(STUCK)
+                : new Script().writes().applied(GUARDED).deleted());
+
+        assertThat(result.findings()).singleElement().extracting(Finding::message).asString()
+                .contains("keeps the finalizer example.com/a");
+        assertThat(plans).filteredOn(plan -> plan.deletion() == order).hasSize(2);
+    }
+
+    @Test
+    void anExitAfterTheParentIsGoneIsAFinding() throws Exception {
+        assertThat(check(Check.CLEANS_UP, plan -> plan.deletion() == Plan.Deletion.FILE_ORDER
+                ? new Script().writes().applied().with(script -> script.exit = "panic")
+                : new Script().writes().applied().deleted()).findings()).flatMap(Finding::details)
+                .containsExactly("panic");
+    }
+
+    @Test
+    void aNamespaceThatTheOperatorIgnoresDoesNotCountAsTried() throws Exception {
+        Result result = check(Check.CLEANS_UP, plan -> plan.deletion() == Plan.Deletion.NAMESPACE
+                ? new Script().applied(Script.SHOP).deleted()
+                : new Script().writes().applied(GUARDED).deleted());
+
+        assertThat(result.covered()).doesNotContain("namespace");
+        assertThat(result.notes()).singleElement().asString().contains("was not tested");
+    }
+
+    @Test
+    void aPodInItsGracePeriodIsNotLeftBehind() throws Exception {
+        assertThat(check(Check.CLEANS_UP,
+                _ -> new Script().writes().applied().deleted(Script.object("Pod", "a, deletionTimestamp: now")))
+                .verdict()).isEqualTo(Verdict.SAFE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ConfigMap, false, PROBLEMS", "ConfigMap, true, SAFE", "PersistentVolumeClaim, false, SAFE",
+            "ControllerRevision, false, SAFE"})
+    void aChildThatTheLastRevisionDoesNotCreateIsObsolete(String kind, boolean deletedLate, Verdict verdict)
+            throws Exception {
+        String child = Script.object(kind, "old");
+
+        assertThat(check(Check.CLEANS_UP, plan -> switch (plan.deletion()) {
+            case REVERSE -> new Script().writes().applied(child).applied(child).deleted();
+            case NONE -> new Script().writes().applied(child).applied(deletedLate ? Script.SHOP : child);
+            default -> new Script().writes().applied(Script.SHOP).deleted();
+        }).verdict()).isEqualTo(verdict);
+    }
+
+    @Test
+    void aChildWithARandomNameIsNotObsolete() {
+        String child = Script.object("ConfigMap", "abc");
+
+        assertThat(Remains.obsolete(new Script().applied(child).applied(child).run(),
+                Yaml.snapshot(Script.object("ConfigMap", "xyz")))).isEmpty();
+    }
+
+    @Test
+    void memoryAboveTheLimitIsAFindingEvenIfItGrowsLinearly() throws Exception {
+        assertThat(check(Check.SCALES,
+                plan -> new Script().writes()
+                        .with(script -> script.bytes = (long) plan.revisions().getFirst().size() << 20).applied())
+                .findings()).map(Finding::message)
+                .containsExactly("the operator's memory exceeds its limit of 10 MiB with 21 samples");
+    }
+
+    @Test
+    void aRuleThatIsUsedThroughAnotherRoleIsNotCalledUnused() throws Exception {
+        assertThat(check(Check.PERMISSIONS, _ -> new Script().writes().applied()).notes())
+                .containsExactly("granted, but not used for these samples: pods (update)");
+    }
+
+    /** An operator that sends its second write only in runs without a fault. */
+    private static Function<Plan, Script> skipping(String secondWrite) {
+        return plan -> {
+            Script script = new Script().writes();
+            if (plan.fault().equals(Fault.NONE)) {
+                return script.calls(secondWrite).applied();
+            }
+            return (plan.fault().write() == 1 ? script.faulty() : script).applied();
+        };
+    }
+
+    @Test
+    void oneFaultWithoutEffectMakesTheCheckInconclusive() throws Exception {
+        Result result = check(Check.SURVIVES_CRASHES, skipping("1 create pods/a 201"));
+
+        assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(
+                new Report(List.of(result), "this", List.of(), new CheckRequest.ReplayCommands("", "")).format("text"))
+                .containsSubsequence("2 of 3 faults took effect", "--assume untried=crash:2",
+                        "Tried: this. Cannot see: ");
+        assertThat(check(Check.SURVIVES_CRASHES, skipping("1 create pods/a 201"), "untried=crash:2").verdict())
+                .isEqualTo(Verdict.SAFE);
+    }
+
+    @Test
+    void aFaultMovesToTheLastWriteIfUpdatesWereMerged() throws Exception {
+        Result result = check(Check.SURVIVES_CRASHES, skipping("1 update shops/books/status 200"));
+
+        assertThat(result.verdict()).isEqualTo(Verdict.SAFE);
+        assertThat(plans).map(plan -> plan.fault().toString()).endsWith("crash:1", "crash:2", "crash:1", "down:1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, SAFE", "true, false, PROBLEMS", "false, false, SAFE"})
+    void aChildThatIsRecreatedWhileUpMustBeRecreatedAfterADowntime(boolean whileUp, boolean afterDowntime,
+            Verdict verdict) throws Exception {
+        String child = Script.object("Pod", "a");
+
+        assertThat(check(Check.SURVIVES_CRASHES, plan -> {
+            Script script = new Script().faulty().calls("1 create pods/a 201").applied(child);
+            boolean recreates = plan.deletion() == Plan.Deletion.CHILDREN
+                    && (plan.fault().equals(Fault.NONE) ? whileUp : afterDowntime);
+            return recreates ? script.deleted(child) : script.deleted();
+        }).verdict()).isEqualTo(verdict);
+    }
+}
