@@ -1,0 +1,12 @@
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: operator}
+rules:
+- {apiGroups: [reports.example.com], resources: [widgets, widgets/status], verbs: [get, list, watch, update]}
+- {apiGroups: [""], resources: [services], verbs: [get, list, watch, create, update, delete]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: operator}
+subjects: [{kind: ServiceAccount, name: operator, namespace: operator-system}]
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: operator}

@@ -1,0 +1,9 @@
+apiVersion: reports.example.com/v1
+kind: Widget
+metadata: {name: one}
+spec: {size: 2}
+---
+apiVersion: reports.example.com/v1
+kind: Widget
+metadata: {name: one}
+spec: {size: 1}
