@@ -116,3 +116,10 @@ def manifest_releases(results: str) -> Outcome:
     summary = json.loads(results) if results else {"goals": {}, "results": {}}
     counts = collections.Counter(result["outcome"] for result in summary["results"].values())
     return dataclasses.replace(tally(summary["goals"].items()), figures={outcome: {"value": count} for outcome, count in counts.items()})
+
+
+def operator_reports(results: str) -> Outcome:
+    """Each goal counts as a test. Each bug is a figure, named after its public report."""
+    summary = json.loads(results) if results else {"goals": {}, "results": {}}
+    return dataclasses.replace(tally(summary["goals"].items()), figures={
+        result["report"]: {key: result[key] for key in ("group", "first_attempt", "bug", "twin")} for result in summary["results"].values()})

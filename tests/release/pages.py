@@ -44,6 +44,29 @@ def details(record: Record, exceptions: Exceptions) -> list[str]:
             *listed("Accepted exceptions:", reasons)]
 
 
+def operator_reports(attempts: list[Attempt]) -> list[str]:
+    """Shows the last attempt."""
+    if not attempts:
+        return [figures.NO_RUN]
+    reports = attempts[-1].outcome.figures
+    circumstances = figures.circumstances(attempts, "`tests/upstream/operator-reports/run`")
+    if not reports:
+        return ["The last run has no results.", *circumstances]
+
+    def rate(key: str, value: str, *groups: str) -> str:
+        values = [report[key] for report in reports.values() if report["group"] in groups]
+        return f"{values.count(value)} of {len(values)}"
+
+    return [f"Of public bug reports that were chosen before any was tried, **the first attempt found {rate('first_attempt', 'found', 'further')}**.",
+            f"This version, for which they were no longer new, finds {rate('bug', 'found', 'further')}, and {rate('bug', 'found', 'known')} "
+            "that the checks were designed for.",
+            f"With the bug corrected, {rate('twin', 'safe', 'known', 'further')} operators are `safe`.",
+            "The reports are model-labelled, and [their logic was rebuilt](../tests/upstream/operator-reports/README.md) in small operators, with",
+            "samples that reach it. The original operators were not run.",
+            *listed("Not found:", [f"[{name}](https://github.com/{name})" for name, report in reports.items() if report["bug"] != "found"]),
+            *circumstances]
+
+
 def generated(root: Path, record: Record, exceptions: Exceptions) -> dict[Path, str]:
     """Returns the text that each page must have."""
     def of(part: str) -> list[Attempt]:
@@ -54,6 +77,7 @@ def generated(root: Path, record: Record, exceptions: Exceptions) -> dict[Path, 
                 "docs/check-manifests.md": [[*figures.manifest_failures(of("manifests-failures")), "",
                                              *figures.manifest_releases(of("manifests-releases")), "",
                                              *figures.manifest_times(of("bench-manifests"))]],
+                "docs/check-operator.md": [operator_reports(of("operator-reports"))],
                 "docs/origin.md": [figures.loads(of("bench-techniques"), TWO_PROCESSES, "heartbeat"),
                                    figures.loads(of("bench-techniques"), TWO_PROCESSES, "bookmarks"),
                                    figures.loads(of("bench-production"), figures.ONE_PROCESS, "describe"),

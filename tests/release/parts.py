@@ -238,6 +238,11 @@ def manifests_benchmark(work: Workspace) -> Outcome:
     return read(work.run("tests/benchmarks/manifests", "--output", "json"), outputs.bench)
 
 
+def operator_reports(work: Workspace) -> Outcome:
+    finished = work.run("tests/upstream/operator-reports/run", "--jobs", "6", "--out", work.directory)
+    return outputs.confirmed(outputs.operator_reports(work.text("results.json")), finished.exit_code)
+
+
 SUITES = {
     "conformance-simulated": simulated_conformance("Kubernetes' conformance tests on simulated nodes"),
     **{f"conformance-{release.rpartition('.')[0]}": simulated_conformance(f"conformance tests of Kubernetes {release} on simulated nodes", release)
@@ -295,6 +300,7 @@ BENCHMARKS = {
                                manifests("releases", outputs.manifest_releases)),
     "bench-manifests": Part("`check manifests` with 20 and 1,000 objects", ("kubectl", "helm"), COMMAND.plus("tests/benchmarks/manifests"),
                             manifests_benchmark),
+    "operator-reports": Part("goals of `check operator` for public bug reports", (), COMMAND.plus(*upstream("operator-reports")), operator_reports),
     "clusterloader": Part(f"ClusterLoader2's load test with {CLUSTERLOADER_NODES:,} nodes", ("kubectl",), COMMAND.plus(*upstream("clusterloader")),
                           clusterloader),
 }
