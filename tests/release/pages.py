@@ -3,6 +3,7 @@ import re
 from pathlib import Path
 
 import figures
+import public_operators
 from parts import SUITES
 from record import RECORD, Attempt, Exceptions, Record, ReleaseError, passed_when_repeated
 
@@ -77,7 +78,9 @@ def generated(root: Path, record: Record, exceptions: Exceptions) -> dict[Path, 
                 "docs/check-manifests.md": [[*figures.manifest_failures(of("manifests-failures")), "",
                                              *figures.manifest_releases(of("manifests-releases")), "",
                                              *figures.manifest_times(of("bench-manifests"))]],
-                "docs/check-operator.md": [operator_reports(of("operator-reports"))],
+                "docs/check-operator.md": [operator_reports(of("operator-reports")),
+                                           figures.table(of("operators-public"), *public_operators.VERDICT_TABLE),
+                                           figures.table(of("bench-operator"), *public_operators.TIME_TABLE)],
                 "docs/origin.md": [figures.loads(of("bench-techniques"), TWO_PROCESSES, "heartbeat"),
                                    figures.loads(of("bench-techniques"), TWO_PROCESSES, "bookmarks"),
                                    figures.loads(of("bench-production"), figures.ONE_PROCESS, "describe"),

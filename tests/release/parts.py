@@ -7,6 +7,7 @@ from pathlib import Path
 
 import maven
 import outputs
+import public_operators
 from inputs import Inputs
 from inventory import SUREFIRE_CLASSES, Selection
 from record import Outcome, ReleaseError
@@ -50,7 +51,9 @@ EXPORTED = Inputs(("all-in-one", "libs/local-cluster"), (*LAUNCHER, "command/cli
 STORE = Inputs(("store-service", "libs/local-cluster"), (*EXPORTED.paths, "all-in-one"))
 CONFORMANCE = COMMAND.plus(*upstream("conformance", "real_nodes.py"))
 COMPARER = EXPORTED.plus(*upstream("compare", "oracle", "accepted-differences.txt", "start.sh"))
-MANIFESTS = COMMAND.plus(*upstream("manifests", "manifest-cases", "manifests_cases.py", "manifests_linters.py", "what_if_control_plane.py"))
+CHECKS = COMMAND.plus(*upstream("check_command.py", "what_if_control_plane.py"))
+MANIFESTS = CHECKS.plus(*upstream("manifests", "manifest-cases", "manifests_cases.py", "manifests_linters.py"))
+OPERATORS = CHECKS.plus(*upstream("operators", "operator-cases", "operators_cases.py"))
 HOST = upstream("host.sh", "start.sh", "registry.py", "csi-driver.go")
 # What Myriad's own tests use outside their modules, and what runs them.
 JUNIT = (*LAUNCHER, *HOST, "helm", "docker", "docker-compose.yml", ".dockerignore", "observability", "tests/benchmarks", ".ci/with-docker",
@@ -300,7 +303,10 @@ BENCHMARKS = {
                                manifests("releases", outputs.manifest_releases)),
     "bench-manifests": Part("`check manifests` with 20 and 1,000 objects", ("kubectl", "helm"), COMMAND.plus("tests/benchmarks/manifests"),
                             manifests_benchmark),
-    "operator-reports": Part("goals of `check operator` for public bug reports", (), COMMAND.plus(*upstream("operator-reports")), operator_reports),
+    "operator-reports": Part("goals of `check operator` for public bug reports", (), CHECKS.plus(*upstream("operator-reports")), operator_reports),
+    "operators-public": Part("verdicts of `check operator` for public operators", public_operators.PEERS, OPERATORS.plus("examples"),
+                             public_operators.verdicts),
+    "bench-operator": Part("`check operator` with the Prometheus Operator", ("prometheus-operator",), OPERATORS, public_operators.times),
     "clusterloader": Part(f"ClusterLoader2's load test with {CLUSTERLOADER_NODES:,} nodes", ("kubectl",), COMMAND.plus(*upstream("clusterloader")),
                           clusterloader),
 }

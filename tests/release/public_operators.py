@@ -8,7 +8,6 @@ from workspace import Workspace
 
 SCRIPT = "tests/upstream/operators"
 PEERS = ("helm", "sealed-secrets", "kubeseal", "trust-manager", "reloader", "kopf", "jobset", "prometheus-operator")
-PATHS = (SCRIPT, "tests/upstream/operators_cases.py", "tests/upstream/operator-cases", "tests/upstream/what_if_control_plane.py")
 JOBS = 3
 
 
