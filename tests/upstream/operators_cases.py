@@ -25,12 +25,14 @@ class Operator:
     prepare: writes what it generates to a directory, and returns the arguments
     peers: what build.sh must build for it
     version: the variable of build.sh that has its version
+    checks: the only checks that it can complete; empty for all
     """
 
     name: str
     prepare: Callable[[Path], Arguments]
     peers: tuple[str, ...] = ()
     version: str = ""
+    checks: str = ""
 
     def title(self) -> str:
         return self.name.format(*re.findall(rf"(?m)^{self.version}=(\S+)", CASES.with_name("build.sh").read_text()))
@@ -133,7 +135,7 @@ OPERATORS = {
     "sealed-secrets": Operator("Sealed Secrets {}", sealed_secrets, ("helm", "sealed-secrets", "kubeseal"), "SEALED_SECRETS"),
     "trust-manager": Operator("trust-manager {}", trust_manager, ("helm", "trust-manager"), "TRUST_MANAGER"),
     "reloader": Operator("Reloader {}", reloader, ("helm", "reloader"), "RELOADER"),
-    "kopf": Operator("kopf {}, example `02-children`", kopf, ("kopf",), "KOPF"),
+    "kopf": Operator("kopf {}, example `02-children`; only `permissions`", kopf, ("kopf",), "KOPF", "permissions"),
     "kopf-with-status": Operator("kopf {}, example `02-children`, permitted to patch the status", kopf_with_status, ("kopf",), "KOPF"),
     "jobset": Operator("JobSet {}", jobset, ("helm", "jobset"), "JOBSET"),
     "prometheus-operator": Operator("Prometheus Operator {}", prometheus_operator, ("prometheus-operator",), "PROMETHEUS_OPERATOR"),
