@@ -100,9 +100,9 @@ final class CleansUp {
 
     private boolean hasDeletedNamespace(Run run) {
         if (!Remains.usesFinalizers(run)) {
-            evidence.notes
-                    .add("the deletion of a namespace was not tested: that of the samples cannot be deleted or holds"
-                            + " the operator, which adds no finalizer in another one");
+            evidence.unknowns.add(Unknown.Kind.UNTRIED.about("namespace",
+                    "the deletion of a namespace was not tested: that of the samples cannot be deleted or holds"
+                            + " the operator, which adds no finalizer in another one"));
             return false;
         }
         return run.endsWithDeletion() || !run.exit().isEmpty();

@@ -52,10 +52,11 @@ final class Growth {
         if (limitBytes.isEmpty() || run.peakBytes() <= limitBytes.getAsLong()) {
             return List.of();
         }
+        List<String> details = new ArrayList<>();
+        run.steps().forEach(step -> details.add(mebibytes(step.peakBytes()) + " after " + step.title()));
+        details.add("the limit is not enforced here, so a runtime that adapts to it needs a setting such as -Xmx");
         return List.of(Excerpts.suspicion(run, "limit", "the operator's memory exceeds its limit of "
-                + mebibytes(limitBytes.getAsLong()) + " " + circumstances,
-                run.steps().stream().map(step -> mebibytes(step.peakBytes()) + " after " + step.title()).toList(),
-                List.of()));
+                + mebibytes(limitBytes.getAsLong()) + " " + circumstances, details, List.of()));
     }
 
     /** Compares the memory in a small cluster, and among unrelated objects. */

@@ -96,7 +96,7 @@ class ScenariosTest {
                 : new Script().writes().applied(GUARDED).deleted());
 
         assertThat(result.covered()).doesNotContain("namespace");
-        assertThat(result.notes()).singleElement().asString().contains("was not tested");
+        assertThat(result.unknowns()).singleElement().asString().contains("was not tested");
     }
 
     @Test
