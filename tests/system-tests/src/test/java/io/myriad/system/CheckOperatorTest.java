@@ -137,7 +137,7 @@ class CheckOperatorTest {
             retries-late,waits-for-its-application                     | --replay=outage:2 | Assumed: the operator may need a server
             """)
     void raisesNoFalseAlarm(String habits, String selection, String remark) {
-        assertThat(report(0, habits, selection, SHORT_WAIT, "--assume=servers=books.default.svc")).contains(remark);
+        assertThat(report(0, habits, selection, "--assume=servers=books.default.svc")).contains(remark);
     }
 
     @Test

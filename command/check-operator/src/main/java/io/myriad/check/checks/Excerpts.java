@@ -2,9 +2,11 @@ package io.myriad.check.checks;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -24,6 +26,8 @@ final class Excerpts {
     private static final int SHOWN_REQUESTS = 8;
     private static final int WRITES_BEFORE_FAULT = 4;
     private static final int SHOWN_LINES = 5;
+    /** Further repetitions of a request would displace the other requests. */
+    private static final int SHOWN_REPETITIONS = 3;
     /** An operator logs a request shortly before or after its response. */
     private static final long LOG_MARGIN_MILLIS = 1000;
     private static final Pattern ERROR = Pattern.compile("(?i)error|fail|exception|panic|forbidden|warn|^[EWF]\\d{4} ");
@@ -62,12 +66,13 @@ final class Excerpts {
         lines.add(timed(millis, "[" + fault + "]"));
         Predicate<ApiCall> relevant = call -> call.isWrite()
                 || (fault.kind() == Fault.Kind.EXPIRE && call.resource().equals(fault.resource()));
-        Set<String> seen = new HashSet<>();
+        Map<String, Integer> seen = new HashMap<>();
         lines.addAll(requests(run,
                 run.calls().stream().filter(call -> call.millis() > millis && call.millis() <= endMillis)
                         .filter(relevant)
-                        .filter(call -> call.isEffective() || seen.add(call.request() + call.code()))
-                        .limit(2 * SHOWN_REQUESTS).toList()));
+                        .filter(call -> seen.merge(call.request() + call.code(), 1,
+                                Integer::sum) <= (call.isEffective() ? SHOWN_REPETITIONS : 1))
+                        .limit(3 * SHOWN_REQUESTS).toList()));
         return new Finding(fault.toString(), problem + " " + fault.description(), details, lines,
                 log(run, millis, endMillis), fault);
     }

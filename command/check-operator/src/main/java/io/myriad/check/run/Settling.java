@@ -10,8 +10,10 @@ final class Settling {
     static final long BRIEF_MILLIS = 300;
     /** The longest wait for pods in their grace period. */
     static final long MAX_GRACE_MILLIS = 300_000;
-    /** After this many writes to one object, and one quiet period, a step does not wait for its time limit. */
+    /** After this many writes to one object, and one quiet period, a step without outstanding work ends. */
     private static final int ENDLESS_WRITES = 100;
+    /** How often the state is read while the step is not quiet. */
+    private static final long PROBE_MILLIS = 1000;
 
     private final long quietPeriod;
     private final long limit;
@@ -20,6 +22,9 @@ final class Settling {
     private long limitStart;
     /** When the first complete quiet period began; -1 if there was none. */
     private long pauseStart = -1;
+    private long lastProbe;
+    /** Whether a probe has seen outstanding work. */
+    private boolean outstanding;
 
     enum Decision {
         WAIT,
@@ -50,6 +55,9 @@ final class Settling {
 
     Decision decide(Activity activity, Supplier<State> reader) {
         long quiet = activity.now - activity.lastActivity;
+        if (quiet <= quietPeriod && activity.now > quietPeriod && activity.now - lastProbe >= PROBE_MILLIS) {
+            probe(activity.now, reader.get());
+        }
         if (keepsWriting(activity)) {
             return Decision.KEEPS_WRITING;
         }
@@ -65,8 +73,17 @@ final class Settling {
         return activity.now - limitStart > limit + quietPeriod ? Decision.TIMED_OUT : Decision.WAIT;
     }
 
+    /** An operator may retry throughout a grace period, as it does in a namespace that waits for its pods. */
+    private void probe(long now, State state) {
+        lastProbe = now;
+        outstanding |= state.status == Plan.Status.OUTSTANDING || state.status == Plan.Status.DEVIATING;
+        if (outstanding && state.hasTerminatingPods && now <= MAX_GRACE_MILLIS) {
+            limitStart = now;
+        }
+    }
+
     private boolean keepsWriting(Activity activity) {
-        return activity.lastWrite - limitStart > limit || (activity.mostWrites >= ENDLESS_WRITES
+        return activity.lastWrite - limitStart > limit || (!outstanding && activity.mostWrites >= ENDLESS_WRITES
                 && activity.now > quietPeriod && activity.now - activity.lastWrite <= BRIEF_MILLIS);
     }
 

@@ -19,6 +19,7 @@ class SettlingTest {
     private IntPredicate terminating = _ -> false;
     private IntFunction<Plan.Status> status = _ -> Plan.Status.OPEN;
     private boolean unreadyPods;
+    private int mostWrites = 1;
 
     private String outcome() {
         Settling settling = new Settling(plan, CheckRequest.Limits.DEFAULT);
@@ -29,7 +30,8 @@ class SettlingTest {
             lastWrite = writes.test(second) ? now : lastWrite;
             lastActivity = writes.or(clusterChanges).test(second) ? now : lastActivity;
             Settling.State state = new Settling.State(status.apply(second), unreadyPods, terminating.test(second));
-            Settling.Decision decision = settling.decide(new Settling.Activity(now, lastWrite, lastActivity, false, 1),
+            Settling.Decision decision = settling.decide(
+                    new Settling.Activity(now, lastWrite, lastActivity, false, mostWrites),
                     () -> state);
             if (decision != Settling.Decision.WAIT) {
                 return decision + " at " + second;
@@ -85,6 +87,16 @@ class SettlingTest {
         assertThat(outcome()).isEqualTo("SETTLED at 136");
         terminating = _ -> true;
         assertThat(outcome()).isEqualTo("TIMED_OUT at 301");
+    }
+
+    @Test
+    void rapidRetriesEndAStepEarlyOnlyIfNoWorkIsOutstanding() {
+        mostWrites = 1000;
+        writes = second -> second <= 130;
+        terminating = second -> second < 120;
+        assertThat(outcome()).isEqualTo("KEEPS_WRITING at 16");
+        status = second -> second <= 130 ? Plan.Status.OUTSTANDING : Plan.Status.REACHED;
+        assertThat(outcome()).isEqualTo("SETTLED at 131");
     }
 
     @Test
