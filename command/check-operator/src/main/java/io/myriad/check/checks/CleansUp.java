@@ -29,6 +29,11 @@ final class CleansUp {
     private final Set<String> reported = new HashSet<>();
     private @Nullable Run withoutSamples;
 
+    /** Judges a run in which the samples were created. */
+    private interface Evaluation {
+        void accept(Run run) throws IOException, InterruptedException;
+    }
+
     private CleansUp(Runs runs) throws IOException, InterruptedException {
         this.runs = runs;
         this.evidence = runs.evidence(Check.CLEANS_UP);
@@ -41,71 +46,88 @@ final class CleansUp {
 
     private Result check() throws IOException, InterruptedException {
         Run clean = runs.clean(false);
-        report(repetition -> remains(runs.clean(repetition)));
+        report(repetition -> remains(runs.clean(repetition)), obstacles);
         // What hangs in the most harmless order hangs in all others.
         if (!obstacles.stuck() && Remains.stuck(clean).isEmpty()) {
             if (runs.samples.objects().size() > 1 || runs.samples.revisions().size() > 1) {
-                attempt("file-order", "Creating the last revision directly, and deleting it in the order of the files",
-                        Plan.Deletion.FILE_ORDER);
+                deleteInFileOrder(clean);
             }
             if (Remains.usesFinalizers(clean)) {
-                attempt("namespace", "Deleting the samples with their namespace", Plan.Deletion.NAMESPACE);
+                deleteNamespace(clean);
             }
         }
         runs.tried.add(Listing.count(orders.size(), "order") + " of deletion");
         return evidence.result("The samples were deleted " + String.join(", ", orders) + ".");
     }
 
-    private void report(Evidence.Search search) throws IOException, InterruptedException {
+    /** What remains after a run that has not settled may yet be deleted, so it is no finding. */
+    private void report(Evidence.Search search, Obstacles ofRun) throws IOException, InterruptedException {
         List<Finding> confirmed = evidence.repeated(
                 repetition -> search.in(repetition).stream().filter(finding -> !reported.contains(finding.subject()))
                         .toList());
         confirmed.forEach(finding -> reported.add(finding.subject()));
-        evidence.add(confirmed, obstacles.blocked() || obstacles.has(Unknown.Kind.UNSETTLED));
+        evidence.add(confirmed,
+                obstacles.blocked() || obstacles.has(Unknown.Kind.UNSETTLED) || ofRun.has(Unknown.Kind.UNSETTLED));
     }
 
-    /** Creates the last revision directly, and deletes it in another order. */
-    private void attempt(String name, String title, Plan.Deletion order) throws IOException, InterruptedException {
-        Run clean = runs.clean(false);
-        Plan plan = Plan.of(List.of(runs.samples.latest()), order, runs.limits.quietPeriod(), Goals.besides(clean));
+    private void deleteInFileOrder(Run clean) throws IOException, InterruptedException {
+        Plan plan = lastRevision(clean, Plan.Deletion.FILE_ORDER);
+        attempt("file-order", "Creating the last revision directly, and deleting it in the order of the files", plan,
+                run -> {
+                    if (runs.samples.objects().size() > 1) {
+                        orders.add("in the order of their files");
+                    }
+                    reportDeletion(plan, run);
+                    findObsolete(clean, run.applied().getLast());
+                });
+    }
+
+    private void deleteNamespace(Run clean) throws IOException, InterruptedException {
+        Plan plan = lastRevision(clean, Plan.Deletion.NAMESPACE);
+        attempt("namespace", "Deleting the samples with their namespace", plan, run -> {
+            if (!Remains.usesFinalizers(run)) {
+                evidence.unknowns.add(Unknown.Kind.UNTRIED.about("namespace",
+                        "the deletion of a namespace was not tested: that of the samples cannot be deleted or holds"
+                                + " the operator, which adds no finalizer in another one"));
+            } else if (run.endsWithDeletion() || !run.exit().isEmpty()) {
+                orders.add("with their namespace");
+                reportDeletion(plan, run);
+            }
+        });
+    }
+
+    /** Returns a plan that creates the last revision directly, and deletes it. */
+    private Plan lastRevision(Run clean, Plan.Deletion order) {
+        return Plan.of(List.of(runs.samples.latest()), order, runs.limits.quietPeriod(), Goals.besides(clean));
+    }
+
+    /** Runs a plan and evaluates it. A run that fails becomes an unknown with this name. */
+    private void attempt(String name, String title, Plan plan, Evaluation evaluation)
+            throws IOException, InterruptedException {
         try {
             Run run = runs.progress.step(title, _ -> runs.run(plan));
             if (run.applied().isEmpty()) {
                 throw new UserError(run.exit());
             }
-            if (order == Plan.Deletion.NAMESPACE && !hasDeletedNamespace(run)) {
-                return;
-            }
-            if (!obstacles.any() && run.exit().isEmpty()) {
-                Obstacles.of(run, runs.assumptions).unknowns().stream()
-                        .filter(unknown -> unknown.kind() != Unknown.Kind.NO_RESULT)
-                        .forEach(unknown -> evidence.unknowns.add(unknown.in("in the run in which " + order.title())));
-            }
-            if (order == Plan.Deletion.NAMESPACE) {
-                orders.add("with their namespace");
-            } else if (runs.samples.objects().size() > 1) {
-                orders.add("in the order of their files");
-            }
-            report(repetition -> afterDeletion(
-                    repetition ? runs.progress.step("Repeating that", _ -> runs.run(plan.impatient())) : run, order));
-            if (order == Plan.Deletion.FILE_ORDER) {
-                findObsolete(clean, run.applied().getLast());
-            }
+            evaluation.accept(run);
         } catch (UserError | StatusException e) {
+            String cause = runs.clean(false).secrets().mask(String.valueOf(e.getMessage()));
             evidence.unknowns
                     .add(Unknown.Kind.UNTRIED.about(name, "a run in which the last revision was created directly and "
-                            + order.title() + " has failed: " + clean.secrets().mask(String.valueOf(e.getMessage()))));
+                            + plan.deletion().title() + " has failed: " + cause));
         }
     }
 
-    private boolean hasDeletedNamespace(Run run) {
-        if (!Remains.usesFinalizers(run)) {
-            evidence.unknowns.add(Unknown.Kind.UNTRIED.about("namespace",
-                    "the deletion of a namespace was not tested: that of the samples cannot be deleted or holds"
-                            + " the operator, which adds no finalizer in another one"));
-            return false;
+    private void reportDeletion(Plan plan, Run run) throws IOException, InterruptedException {
+        Plan.Deletion order = plan.deletion();
+        Obstacles ofRun = Obstacles.of(run, runs.assumptions);
+        if (!obstacles.any() && run.exit().isEmpty()) {
+            ofRun.unknowns().stream().filter(unknown -> unknown.kind() != Unknown.Kind.NO_RESULT)
+                    .forEach(unknown -> evidence.unknowns.add(unknown.in("in the run in which " + order.title())));
         }
-        return run.endsWithDeletion() || !run.exit().isEmpty();
+        report(repetition -> afterDeletion(
+                repetition ? runs.progress.step("Repeating that", _ -> runs.run(plan.impatient())) : run, order),
+                ofRun);
     }
 
     private List<Finding> afterDeletion(Run run, Plan.Deletion order) throws IOException, InterruptedException {

@@ -12,12 +12,13 @@ final class Settling {
     static final long MAX_GRACE_MILLIS = 300_000;
     /** After this many writes to one object, and one quiet period, a step without outstanding work ends. */
     private static final int ENDLESS_WRITES = 100;
-    /** How often the state is read while the step is not quiet. */
+    /** How often the state is read while the step is not quiet, except in runs that only measure. */
     private static final long PROBE_MILLIS = 1000;
 
     private final long quietPeriod;
     private final long limit;
     private final long patience;
+    private final boolean measuring;
     /** When the time limit began. A grace period and a late retry each begin it anew. */
     private long limitStart;
     /** When the first complete quiet period began; -1 if there was none. */
@@ -51,11 +52,13 @@ final class Settling {
         this.quietPeriod = plan.quietPeriod().toMillis();
         this.limit = limits.step().toMillis();
         this.patience = plan.patient() ? limit + limits.quietPeriod().toMillis() : 0;
+        this.measuring = plan.measuring();
     }
 
     Decision decide(Activity activity, Supplier<State> reader) {
         long quiet = activity.now - activity.lastActivity;
-        if (quiet <= quietPeriod && activity.now > quietPeriod && activity.now - lastProbe >= PROBE_MILLIS) {
+        if (!measuring && quiet <= quietPeriod && activity.now > quietPeriod
+                && activity.now - lastProbe >= PROBE_MILLIS) {
             probe(activity.now, reader.get());
         }
         if (keepsWriting(activity)) {

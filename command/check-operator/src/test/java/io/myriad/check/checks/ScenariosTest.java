@@ -81,6 +81,18 @@ class ScenariosTest {
         assertThat(plans).filteredOn(plan -> plan.deletion() == order).hasSize(2);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"REVERSE", "FILE_ORDER", "NAMESPACE"})
+    void aDeletionThatHasNotSettledIsNoFinding(Plan.Deletion order) throws Exception {
+        Result result = check(Check.CLEANS_UP, plan -> plan.deletion() == order
+                ? new Script().writes().applied(GUARDED).deleted(STUCK)
+                        .with(script -> script.gaps.add("a pod is terminating"))
+                : new Script().writes().applied(GUARDED).deleted());
+
+        assertThat(result.findings()).isEmpty();
+        assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    }
+
     @Test
     void anExitAfterTheParentIsGoneIsAFinding() throws Exception {
         assertThat(check(Check.CLEANS_UP, plan -> plan.deletion() == Plan.Deletion.FILE_ORDER

@@ -22,6 +22,7 @@ final class Script {
     final SecretValues secrets = new SecretValues();
     final List<Contact> contacts = new ArrayList<>();
     final List<LogLine> log = new ArrayList<>();
+    final List<String> gaps = new ArrayList<>();
     boolean ready;
     List<String> unready = List.of();
     Set<String> watched = Set.of("shops");
@@ -91,6 +92,6 @@ final class Script {
     }
 
     Run run() {
-        return new Run(steps, calls, Map.of(), Set.of(), injection, contacts, Set.of(), List.of(), exit, log, secrets);
+        return new Run(steps, calls, Map.of(), Set.of(), injection, contacts, Set.of(), gaps, exit, log, secrets);
     }
 }
