@@ -49,9 +49,9 @@ public record Dependencies(List<Need> assumed, List<Need> unresolved, List<Need>
                 .concat(current.stream().<JsonNode>map(Manifest::object),
                         SECRET_MAKERS.keySet().stream().flatMap(target::objects).map(ApiObject::tree))
                 .flatMap(object -> secretOf(object).stream()).collect(Collectors.toSet());
-        Set<String> old = open(previous, target).map(Need::target).collect(Collectors.toSet());
         // An object whose keys were needed before was needed itself.
-        open(previous, target).forEach(need -> old.add(need.object().toString()));
+        Set<String> old = open(previous, target).flatMap(need -> Stream.of(need.target(), need.object().toString()))
+                .collect(Collectors.toSet());
         Set<Key> unmade = removed.stream().flatMap(manifest -> secretOf(manifest.object()).stream())
                 .collect(Collectors.toSet());
         Dependencies all = new Dependencies(new ArrayList<>(), new ArrayList<>(),
