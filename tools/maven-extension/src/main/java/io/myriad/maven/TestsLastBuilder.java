@@ -15,6 +15,7 @@ import javax.inject.Inject;
 import javax.inject.Named;
 import javax.inject.Singleton;
 
+import org.apache.maven.execution.MavenExecutionRequest;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.lifecycle.internal.GoalTask;
 import org.apache.maven.lifecycle.internal.LifecycleModuleBuilder;
@@ -31,6 +32,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Builds all modules first, and then runs their tests regardless of the dependencies between them. In Maven's own
  * order, a module waits for the tests of all modules that it depends on.
+ *
+ * <p>Each module keeps its own JVM, since its tests need their own class path and working directory.
  */
 @Named("tests-last")
 @Singleton
@@ -117,9 +120,11 @@ public final class TestsLastBuilder implements Builder {
 
     /** Whether a module is in the reactor for its own sake, and not only as a dependency of one that {@code -pl} names. */
     private static boolean isRequested(MavenSession session, MavenProject module) {
+        boolean withDependents = !MavenExecutionRequest.REACTOR_MAKE_UPSTREAM
+                .equals(session.getRequest().getMakeBehavior());
         return session.getRequest().getSelectedProjects().isEmpty() || isSelected(session, module)
-                || session.getProjectDependencyGraph().getUpstreamProjects(module, true).stream()
-                        .anyMatch(upstream -> isSelected(session, upstream));
+                || (withDependents && session.getProjectDependencyGraph().getUpstreamProjects(module, true).stream()
+                        .anyMatch(upstream -> isSelected(session, upstream)));
     }
 
     /** Matches the forms of {@code -pl}: {@code [GROUP]:ARTIFACT}, a directory, or a POM. */

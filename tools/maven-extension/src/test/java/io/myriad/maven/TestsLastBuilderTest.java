@@ -59,7 +59,8 @@ final class TestsLastBuilderTest {
 
     @Test
     void dependenciesOfASelectedModuleAreBuiltButNotTested() throws Exception {
-        for (String selector : List.of("application/", ":application")) {
+        // With the parent, the library lies between two selected modules.
+        for (String selector : List.of("application/", ":application", ":parent,:application")) {
             Build build = maven("-pl", selector, "-am", "test");
 
             assertThat(build.exitCode()).as(build.log()).isZero();
