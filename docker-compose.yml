@@ -30,7 +30,7 @@ x-container: &container
 
 x-cli: &cli
   <<: *container
-  image: ${IMAGE_REGISTRY:-myriad}/cli:${IMAGE_TAG:-0.4.0}
+  image: ${IMAGE_REGISTRY:-myriad}/cli:${IMAGE_TAG:-0.5.0}
   network_mode: none
 
 # Prometheus reaches the management ports on the containers' network, with TLS and a client certificate.
@@ -54,7 +54,7 @@ x-health: &health
 x-store: &store
   <<: *service
   mem_limit: 1g
-  image: ${IMAGE_REGISTRY:-myriad}/store:${IMAGE_TAG:-0.4.0}
+  image: ${IMAGE_REGISTRY:-myriad}/store:${IMAGE_TAG:-0.5.0}
   command:
     - --data-dir=/var/lib/myriad
     - --listen-client-urls=https://0.0.0.0:2379
@@ -86,7 +86,7 @@ x-store: &store
 x-apiserver: &apiserver
   <<: *service
   mem_limit: 2g
-  image: ${IMAGE_REGISTRY:-myriad}/apiserver:${IMAGE_TAG:-0.4.0}
+  image: ${IMAGE_REGISTRY:-myriad}/apiserver:${IMAGE_TAG:-0.5.0}
   command:
     - --etcd-servers=https://store-1:2379,https://store-2:2379,https://store-3:2379
     - --emulated-version=${KUBERNETES_VERSION:-}
@@ -143,7 +143,7 @@ x-client: &client
 x-controller: &controller
   <<: *client
   volumes: ["keys-controller:/pki:ro"]
-  image: ${IMAGE_REGISTRY:-myriad}/controller:${IMAGE_TAG:-0.4.0}
+  image: ${IMAGE_REGISTRY:-myriad}/controller:${IMAGE_TAG:-0.5.0}
   command:
     - --kubeconfig=/pki/controller-manager.conf
     - --emulated-version=${KUBERNETES_VERSION:-}
@@ -173,7 +173,7 @@ x-controller: &controller
 x-scheduler: &scheduler
   <<: *client
   volumes: ["keys-scheduler:/pki:ro"]
-  image: ${IMAGE_REGISTRY:-myriad}/scheduler:${IMAGE_TAG:-0.4.0}
+  image: ${IMAGE_REGISTRY:-myriad}/scheduler:${IMAGE_TAG:-0.5.0}
   command:
     - --kubeconfig=/pki/scheduler.conf
     - --emulated-version=${KUBERNETES_VERSION:-}
@@ -314,7 +314,7 @@ services:
     volumes:
       - keys-hollow-nodes:/pki:ro
       - {type: bind, source: "${POOLS:-/dev/null}", target: /etc/myriad/pools.yaml, read_only: true, bind: {create_host_path: false}}
-    image: ${IMAGE_REGISTRY:-myriad}/hollow-nodes:${IMAGE_TAG:-0.4.0}
+    image: ${IMAGE_REGISTRY:-myriad}/hollow-nodes:${IMAGE_TAG:-0.5.0}
     build:
       <<: *build
       target: hollow-nodes
@@ -342,7 +342,7 @@ services:
     # Its management port stays on the container's loopback address.
     environment: {}
     volumes: ["keys-dashboard:/pki:ro"]
-    image: ${IMAGE_REGISTRY:-myriad}/dashboard:${IMAGE_TAG:-0.4.0}
+    image: ${IMAGE_REGISTRY:-myriad}/dashboard:${IMAGE_TAG:-0.5.0}
     build:
       <<: *build
       target: dashboard
