@@ -24,7 +24,13 @@ import io.myriad.api.patch.MergePatch;
 import io.myriad.api.patch.StrategicMergePatch;
 import io.myriad.apiserver.storage.StoredKind;
 
-/** Applies a patch of any of the four types to an object. */
+/**
+ * Applies a patch of any of the four types to an object.
+ *
+ * <p>Status patches of pods are the most expensive of the frequent writes, so they copy the stored spec without
+ * decoding it. The resulting managed fields are not cached: they contain the pod's IP address, and computing a key
+ * would take over half of the time that a cache could save.
+ */
 public final class Patcher {
     private static final String MANAGED_FIELDS = "managedFields";
     private static final String SPEC = "spec";

@@ -12,6 +12,8 @@ import io.myriad.api.value.Timestamps;
  * Shares decoding, defaults and managed fields among the pods that a controller creates from one template. Their
  * requests are equal, so the results differ only in the time that the managed fields record. Templates stay encoded, so
  * each object decodes and encodes only the parts that admission and validation need. Thread-safe.
+ *
+ * <p>The least recently used entry is evicted; eviction by frequency would keep the templates of finished rollouts.
  */
 final class TemplateCache {
     /** The limit holds at least 200 templates of production-sized pods, and 2,000 with a heap of 10 GiB. */

@@ -19,6 +19,8 @@ import io.myriad.api.codec.WireReader;
  * them. Thread-safe.
  *
  * <p>An object that is the last user of its base retains at most {@code 1 / OVERHEAD_DIVISOR} more than its size.
+ *
+ * <p>The metadata before the managed fields is kept in one piece, so that selectors can read labels directly.
  */
 public final class SharedBases {
     /** The minimum size of an object after its head. Below it, lists would lose more time than memory is saved. */

@@ -32,7 +32,11 @@ import io.myriad.control.client.Credentials;
 import io.myriad.flags.FlagValues;
 import io.myriad.flags.InvalidFlagException;
 
-/** Reads the Actuators of Myriad's services. With TLS it presents the certificate of the dashboard's kubeconfig. */
+/**
+ * Reads the Actuators of Myriad's services. With TLS it presents the certificate of the dashboard's kubeconfig.
+ *
+ * <p>It uses the JDK's HTTP client, since that of Reactor Netty needs Netty's QUIC classes, which the build excludes.
+ */
 public final class ActuatorProbe implements Probe {
     private static final Pattern TARGET = Pattern
             .compile("((store|apiserver|controller|scheduler|hollow-nodes)(?:-\\d+)?)=(https?://[^/]+:\\d+)/?");

@@ -18,6 +18,8 @@ import org.springframework.web.server.WebFilter;
 /**
  * The security filter chains of the page's port. They are not beans, which would apply to the Actuator's port.
  *
+ * <p>Spring Security's Boot starter is not used, since it would secure the Actuator's server instead of the page's.
+ *
  * @param policy the Content-Security-Policy
  */
 record PageSecurity(PageAddress address, Logins logins, String policy) {

@@ -19,6 +19,11 @@ import org.jspecify.annotations.Nullable;
  * a renewal since then.
  *
  * <p>Time is a parameter (nanoseconds of a monotonic clock). All methods lock this object; none blocks.
+ *
+ * <p>A new leader grants each lease its whole TTL again, unless the lease has a checkpoint, which a renewal must
+ * therefore reset. Checkpoints are tracked from their creation: otherwise, as in etcd, a renewal before their commit
+ * would find nothing to reset, and the lease would expire too early. Resetting on every renewal would cost a log entry
+ * each time.
  */
 public final class LeaseClock {
 

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link #load} and {@link #read} are thread-safe. {@link #evict} must be called by one thread at a time, while
  * compaction is paused ({@link MvccStore#pin}).
+ *
+ * <p>Values are evicted from their versions, since a separate cache would add a lookup to each read. They are found
+ * again by revision, because defragmentation moves pages.
  */
 final class ValueCache {
 

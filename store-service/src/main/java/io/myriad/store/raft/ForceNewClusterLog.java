@@ -24,6 +24,8 @@ import io.myriad.store.operation.Command;
  * Rewrites the log of a member for {@code --force-new-cluster}. It appends, in one write, the entries that make this
  * member the only one of its group. Before that write the log is unchanged; after it the member needs no other. All
  * existing entries are kept and become committed.
+ *
+ * <p>JRaft's {@code resetPeers} is not used, since its effect would not survive a restart.
  */
 public final class ForceNewClusterLog {
 

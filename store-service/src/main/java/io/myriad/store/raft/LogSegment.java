@@ -20,6 +20,8 @@ import io.myriad.store.disk.OwnerOnly;
  * stopped during the write. It was never acknowledged, so the log ends before it. As in etcd, a torn frame is
  * recognized by a sector that is still zero, because disks write whole sectors. Any other damage happened later, to
  * data that may have been acknowledged, and is an error.
+ *
+ * <p>The length has its own checksum, so that a damaged one cannot point into the trailing zeros.
  */
 final class LogSegment implements AutoCloseable {
 

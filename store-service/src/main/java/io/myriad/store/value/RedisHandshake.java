@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks made when the writing connection opens: that the server persists its data, that the key prefix belongs to
  * this member, and that no other connection writes for it.
+ *
+ * <p>The member's earlier connections are killed, since a late deletion in their buffers could remove a value that was
+ * written again. The key {@code myriad:owner:PREFIX} keeps a second data directory from using a prefix.
  */
 final class RedisHandshake implements RedisLink.Initializer {
 

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * it would resend commands that the caller has given up, in its own order.
  *
  * <p>Thread-safe; requests of several threads are pipelined.
+ *
+ * <p>The client is Lettuce, because Jedis writes to blocking sockets without a timeout.
  */
 final class RedisLink implements AutoCloseable {
 

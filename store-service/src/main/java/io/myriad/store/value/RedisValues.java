@@ -55,6 +55,9 @@ import io.myriad.certificates.TrustedAuthorities;
  * <p>Puts and deletes are sent in batches of {@link #BATCH_BYTES} or {@link #BATCH_COMMANDS}, and the caller waits for
  * each batch to be acknowledged, which bounds memory use. They use a separate connection, so reads never wait behind
  * them.
+ *
+ * <p>Members do not share values, because their checkpoints differ. Redis Cluster is not supported, because a
+ * checkpoint would have to wait for each shard.
  */
 public final class RedisValues implements ExternalValues {
 

@@ -23,6 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
  * The signing keys of an issuer, located by its discovery document. As in kube-apiserver, they are fetched again when
  * none of them verifies a token, unless the issuer's {@code Cache-Control} says that they are still fresh. Anyone can
  * send such tokens, so concurrent requests share a fetch, and fetches are spaced out. Thread-safe.
+ *
+ * <p>Tokens are not refused between two fetches, since that would reject valid ones after a key rotation.
  */
 final class IssuerKeys {
     private static final Duration MIN_FETCH_INTERVAL = Duration.ofMillis(250);

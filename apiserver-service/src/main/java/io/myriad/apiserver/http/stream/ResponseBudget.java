@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The memory for responses that clients have not read yet. A user has room while it holds no more than remains free:
  * one user half, two users a third each. The last response that finds room may exceed that share. Thread-safe.
+ *
+ * <p>An object or Status is charged with its size before it is encoded. A list holds 2 MiB and three items, or all
+ * items if they are converted to protobuf. A batch is charged for each result, and a proxied stream for up to eight
+ * chunks of 256 KiB. A watch is charged for one event, and only while its event loop has over 8 MiB unsent.
  */
 public final class ResponseBudget {
 

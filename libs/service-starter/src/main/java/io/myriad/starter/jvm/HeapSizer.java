@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  * <p>By itself, ZGC uses all of {@code -Xmx} before it collects. The soft limit follows the live set and the allocation
  * rate, so that the interval between collections is the same under any load. The collector exceeds it when necessary: a
  * limit that is too low costs CPU time, but never fails an allocation.
+ *
+ * <p>At rest, the interval is longer than the ten seconds between two Lease renewals, so that most objects die before a
+ * collection has to copy them. After a peak, one full collection is triggered, for which ZGC might otherwise wait half
+ * an hour.
  */
 public final class HeapSizer implements Runnable {
     /**

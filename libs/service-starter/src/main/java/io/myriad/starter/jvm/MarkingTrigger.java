@@ -14,6 +14,8 @@ import com.sun.management.HotSpotDiagnosticMXBean;
  *
  * <p>G1 resizes the heap at the end of marking, by ratios that ignore the young generation, and then confines that to the
  * free regions. The ratios are therefore set before each marking, so that the young generation keeps its size.
+ *
+ * <p>Fixed ratios would save a fifth of the memory, but double the number of collections.
  */
 final class MarkingTrigger implements Runnable {
     private static final long INTERVAL_MILLIS = 250;
