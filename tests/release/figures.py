@@ -1,5 +1,6 @@
 """Formats the recorded figures of the benchmarks as tables and headlines."""
 import math
+import re
 import textwrap
 from collections.abc import Callable, Iterable
 
@@ -25,7 +26,10 @@ REQUESTS = {
     "storm: state of all watches": "initial sync of 1,000 simultaneous watches",
     "storm: memory of the server": "memory afterwards; Myriad's includes the store, kube-apiserver's excludes etcd",
 }
-STORE_METRICS = {"RATE": "per second", "MEGABYTES_PER_SECOND": "MB/s", "SERVER_MICROS": "server CPU per request, µs", "P50_MILLIS": "p50, ms",
+# Figures that only help to interpret others. They are in the record, but not in the manual.
+DETAILS = re.compile(r".*: (size of .*|pods|objects|.*first tenth.*|kubectl create deployment, .*|Events, all pods ready|memory of the server"
+                     r"|disk space, after .*|.*, SIGTERM to .*|.*, log per heartbeat|.* against .*)")
+STORE_METRICS = {"RATE": "per second", "MEGABYTES_PER_SECOND": "MB/s", "SERVER_MICROS": "server CPU per request, µs",
                  "P99_MILLIS": "p99, ms", "MEMORY": "resident memory, MiB", "EXTRA_MEMORY": "peak memory growth, MiB",
                  "SECONDS": "seconds until reads are served"}
 SCHEDULER = {
@@ -109,9 +113,10 @@ def circumstances(attempts: list[Attempt], configuration: str) -> list[str]:
 
 
 def load_rows(loads: tuple[str, ...], *keys: str) -> Callable[[Figures], list[str]]:
-    """Returns a row for each figure of these loads of `myriad bench`. A number that one system does not report is left empty."""
+    """Returns a row for each main figure of these loads of `myriad bench`. A number that one system does not report is left empty."""
     def rows(figures: Figures) -> list[str]:
-        return [row(name.partition(": ")[2], *numbers(figure, *keys)) for name, figure in figures.items() if name.partition(": ")[0] in loads]
+        return [row(name.partition(": ")[2], *numbers(figure, *keys)) for name, figure in figures.items()
+                if name.partition(": ")[0] in loads and not DETAILS.fullmatch(name)]
 
     return rows
 

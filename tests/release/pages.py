@@ -59,7 +59,7 @@ def operator_reports(attempts: list[Attempt]) -> list[str]:
         return f"{values.count(value)} of {len(values)}"
 
     return [f"Of public bug reports that were chosen before any was tried, **the first attempt found {rate('first_attempt', 'found', 'further')}**.",
-            f"This version, for which they were no longer new, finds {rate('bug', 'found', 'further')}, and {rate('bug', 'found', 'known')} "
+            f"With rules that were added for its misses, this version finds {rate('bug', 'found', 'further')}, and {rate('bug', 'found', 'known')} "
             "that the checks were designed for.",
             f"With the bug corrected, {rate('twin', 'safe', 'known', 'further')} operators are `safe`.",
             "The reports are model-labelled, and [their logic was rebuilt](../tests/upstream/operator-reports/README.md) in small operators, with",
