@@ -71,6 +71,11 @@ final class Evidence {
         return result("Not run.");
     }
 
+    Result incomplete(String reason) {
+        unknowns.add(Unknown.Kind.NO_RESULT.of(reason));
+        return result("Not completed.");
+    }
+
     Result result(String covered) {
         if (findings.size() > MAX_FINDINGS) {
             notes.add(Listing.count(findings.size() - MAX_FINDINGS, "further finding") + " not shown");

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class Runs {
     private final Set<Grant> used = new HashSet<>();
     private final Map<String, ApiCall> denied = new HashMap<>();
 
+    private final Map<Check, Evidence> evidenceByCheck = new EnumMap<>(Check.class);
     private final Set<Grant> ownerGrants = new HashSet<>();
     private @Nullable Peak peak;
     private int count;
@@ -73,9 +75,9 @@ public final class Runs {
         return Obstacles.of(clean(false), assumptions);
     }
 
-    /** Returns new evidence for a check, with the obstacles as its first unknowns. */
+    /** Returns the evidence of a check, with the obstacles as its first unknowns. */
     Evidence evidence(Check check) throws IOException, InterruptedException {
-        Evidence evidence = new Evidence(check, assumptions);
+        Evidence evidence = evidenceByCheck.computeIfAbsent(check, _ -> new Evidence(check, assumptions));
         evidence.unknowns.addAll(obstacles().unknowns());
         return evidence;
     }

@@ -1,6 +1,7 @@
 package io.myriad.check.run;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.Base64;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -56,9 +57,20 @@ public final class UnrelatedObjects {
                             : "; remove the policy that rejects them from the manifests"),
                     e);
         }
-        Await.until("the unrelated pods do not run", () -> client
-                .list(ApiPath.of(Resources.PODS), new Selection(LABEL, "status.phase=Pending", true), 1, "").items()
-                .isEmpty());
+        Await.until("the unrelated pods do not run", () -> podsRun(client));
+    }
+
+    /** A list times out while the watch cache is behind the pods' status updates. */
+    private static boolean podsRun(ApiClient client) {
+        try {
+            return client.list(ApiPath.of(Resources.PODS), new Selection(LABEL, "status.phase=Pending", true), 1, "")
+                    .items().isEmpty();
+        } catch (StatusException e) {
+            if (e.status().code() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     private static void create(ApiClient client, int index) {

@@ -12,6 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
 import io.myriad.check.Yaml;
 import io.myriad.check.input.Installation;
 import io.myriad.check.input.Samples;
@@ -91,6 +94,20 @@ class ScenariosTest {
 
         assertThat(result.findings()).isEmpty();
         assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SCALES", "SURVIVES_CRASHES", "SURVIVES_STALE_CACHE"})
+    void aFailedRequestAfterTheFirstRunMakesOnlyItsCheckInconclusive(Check check) throws Exception {
+        Result result = check(check, _ -> {
+            if (plans.size() > 1) {
+                throw new StatusException(Status.of(StatusReason.TIMEOUT, "Too large resource version"));
+            }
+            return new Script().writes().applied(Script.SHOP).deleted();
+        });
+
+        assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(result.unknowns()).singleElement().asString().contains("Too large resource version");
     }
 
     @Test
