@@ -77,7 +77,7 @@ final class PackageTest {
             }
 
             Path released = root.resolve("." + HOME + "/.myriad/clusters/released");
-            ReleasedClusterTest.unpack("cluster-38ae2ed5.zip", released);
+            ReleasedCluster.unpack("cluster-38ae2ed5.zip", released);
             asRoot("chown -R ann: " + HOME);
             asUser("myriad start --name released");
             try (KubernetesClient client = client("myriad get kubeconfig --name released")) {

@@ -1,14 +1,10 @@
 package io.myriad.system;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.Config;
@@ -33,7 +29,7 @@ class ReleasedClusterTest {
     void startsWithAllThatWasInIt() throws Exception {
         MyriadCommand myriad = new MyriadCommand(home);
         Path directory = home.resolve("myriad/clusters").resolve(NAME);
-        unpack("cluster.zip", directory);
+        ReleasedCluster.unpack("cluster.zip", directory);
         Path state = directory.resolve("cluster.yaml");
         Files.writeString(state,
                 Files.readString(state).replaceAll("(?m)^kubeconfig: .*$",
@@ -68,21 +64,5 @@ class ReleasedClusterTest {
 
     private static void note(Map<String, String> uids, HasMetadata object) {
         uids.put(object.getKind(), object.getMetadata().getUid());
-    }
-
-    static void unpack(String archive, Path directory) throws IOException {
-        Files.createDirectories(directory);
-        try (InputStream file = Objects
-                .requireNonNull(ReleasedClusterTest.class.getResourceAsStream("/released/" + archive));
-                ZipInputStream zip = new ZipInputStream(file)) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                Path target = directory.resolve(entry.getName());
-                if (entry.isDirectory()) {
-                    Files.createDirectories(target);
-                } else {
-                    Files.copy(zip, target);
-                }
-            }
-        }
     }
 }
