@@ -28,7 +28,7 @@ REQUESTS = {
 }
 # Figures that only help to interpret others. They are in the record, but not in the manual.
 DETAILS = re.compile(r".*: (size of .*|pods|objects|.*first tenth.*|kubectl create deployment, .*|Events, all pods ready|memory of the server"
-                     r"|disk space, after .*|.*, SIGTERM to .*|.*, log per heartbeat|.* against .*)")
+                     r"|disk space, after .*|.*, SIGTERM to .*|.*, log per heartbeat|.* against .*|.*, while pods start)")
 STORE_METRICS = {"RATE": "per second", "MEGABYTES_PER_SECOND": "MB/s", "SERVER_MICROS": "server CPU per request, µs",
                  "P99_MILLIS": "p99, ms", "MEMORY": "resident memory, MiB", "EXTRA_MEMORY": "peak memory growth, MiB",
                  "SECONDS": "seconds until reads are served"}
@@ -238,6 +238,8 @@ def headline(part: str, attempts: list[Attempt]) -> str:
     rounds = {attempt.outcome.options.get("--rounds") for attempt in complete}
     remarks = [f"{len(attempts)} attempts{failed}"] if len(attempts) > 1 else []
     remarks += ["one round"] if rounds == {"1"} else []
+    not_ready = max((float(figure.get("value", 0)) for figure in collected(complete).get("rollout: most nodes NotReady", [])), default=0.0)
+    remarks += [f"up to {formatted(not_ready)} of the nodes became NotReady at a time"] if not_ready else []
     return f"- {sentence.format(*values)}" + (f"\n  ({'; '.join(remarks)})." if remarks else ".")
 
 

@@ -49,6 +49,14 @@ class ManualTest(unittest.TestCase):
         for failed, text in (([], "ready in 14 s:\n  15 times as fast"), (["exit code 2"], "no complete recorded run")):
             self.assertIn(text, figures.headline("bench-rollout", attempts(rollout(14.2, 15.43, *failed))))
 
+    def test_a_headline_reports_nodes_that_became_not_ready(self):
+        def headline(*counts):
+            outcomes = (Outcome(1, [], rollout(14.2, 15.43).figures | {"rollout: most nodes NotReady": {"value": count}}) for count in counts)
+            return figures.headline("bench-large", attempts(*outcomes))
+
+        self.assertIn("up to 366 of the nodes became NotReady", headline(366, 0))
+        self.assertNotIn("NotReady", headline(0))
+
     def test_figures_are_ranges_over_the_attempts(self):
         runs = attempts(rollout(17, 15.9), rollout(3, 70, "exit code 2"), rollout(26, 11.2))
         self.assertRegex(figures.headline("bench-rollout", runs), r"in 17 to 26 s:\n  11 to 16 times .* in 899 MiB .*\n.*3 attempts, of which 1 failed")
