@@ -228,11 +228,12 @@ HEADLINES = {
 
 
 def headline(part: str, attempts: list[Attempt]) -> str:
-    """States the figures of the attempts that were complete, provided that the last one was."""
+    """States the figures of the attempts that passed and that both compared systems finished, if these include the last one."""
     sentence, wanted = HEADLINES[part]
-    complete = [attempt for attempt in attempts if not attempt.outcome.failed]
+    complete = [attempt for attempt in attempts if not attempt.outcome.failed
+                and all(number([attempt.outcome.figures.get(name, {})], key) for name, key in wanted)]
     values = [number(collected(complete).get(name, []), key) for name, key in wanted]
-    if not all(values) or attempts[-1].outcome.failed:
+    if not complete or complete[-1] is not attempts[-1]:
         return f"- There is no complete recorded run of {BENCHMARKS[part].title}."
     failed = f", of which {len(attempts) - len(complete)} failed" if len(complete) < len(attempts) else ""
     rounds = {attempt.outcome.options.get("--rounds") for attempt in complete}

@@ -57,6 +57,11 @@ class ManualTest(unittest.TestCase):
         self.assertIn("up to 366 of the nodes became NotReady", headline(366, 0))
         self.assertNotIn("NotReady", headline(0))
 
+    def test_a_headline_omits_an_attempt_that_upstream_did_not_finish(self):
+        unfinished = Outcome(1, [], rollout(3, 70).figures | {"rollout: all pods ready": {"value": 3, "unit": "s"}})
+        self.assertRegex(figures.headline("bench-rollout", attempts(unfinished, rollout(17, 15.9))), r"(?s)in 17 s:.*2 attempts, of which 1 failed")
+        self.assertIn("no complete recorded run", figures.headline("bench-rollout", attempts(rollout(17, 15.9), unfinished)))
+
     def test_figures_are_ranges_over_the_attempts(self):
         runs = attempts(rollout(17, 15.9), rollout(3, 70, "exit code 2"), rollout(26, 11.2))
         self.assertRegex(figures.headline("bench-rollout", runs), r"in 17 to 26 s:\n  11 to 16 times .* in 899 MiB .*\n.*3 attempts, of which 1 failed")
