@@ -100,30 +100,46 @@ def table(attempts: list[Attempt], columns: tuple[str, ...], rows: Callable[[Fig
     return [row(*columns), "|---" * len(columns) + "|", *rows(collected(attempts)), *circumstances(attempts, configuration)]
 
 
+def options(attempt: Attempt) -> str:
+    return " ".join(f"{flag} {value}" for flag, value in attempt.outcome.options.items())
+
+
+def failure_summary(attempt: Attempt) -> str:
+    return "; ".join(textwrap.shorten(failure, FAILURE_WIDTH, placeholder=" ...") for failure in attempt.outcome.failed)
+
+
+def per_attempt(sentence: str, texts: list[str]) -> list[str]:
+    """Fills in a sentence with a subject and a text for each attempt whose text is not empty, or only once if all texts are equal."""
+    subjects = ({"This run" if len(texts) == 1 else "Each attempt": texts[0]} if len(set(texts)) == 1
+                else {f"Attempt {position}": text for position, text in enumerate(texts, 1)})
+    return [sentence.format(subject, text) for subject, text in subjects.items() if text]
+
+
 def circumstances(attempts: list[Attempt], configuration: str) -> list[str]:
     """Returns a paragraph with the code and the machines of some attempts, and the options and failures of each."""
-    lines = ["", f"Measured with {configuration}; version {tested(attempts)}, on {machines(attempts)}."]
-    for position, attempt in enumerate(attempts, 1):
-        subject = "This run" if len(attempts) == 1 else f"Attempt {position}"
-        if options := attempt.outcome.options:
-            lines.append(f"{subject} had `{' '.join(f'{flag} {value}' for flag, value in options.items())}`.")
-        if failed := attempt.outcome.failed:
-            lines.append(f"**{subject} failed:** {'; '.join(textwrap.shorten(failure, FAILURE_WIDTH, placeholder=' ...') for failure in failed)}.")
-    return lines
+    return ["", f"Measured with {configuration}; version {tested(attempts)}, on {machines(attempts)}.",
+            *per_attempt("{} had `{}`.", [options(attempt) for attempt in attempts]),
+            *per_attempt("**{} failed:** {}.", [failure_summary(attempt) for attempt in attempts])]
 
 
-def load_rows(loads: tuple[str, ...], *keys: str) -> Callable[[Figures], list[str]]:
+def quantity(name: str, attempts: list[Attempt]) -> str:
+    """Returns a figure's name without its load, and with the attempts that report it unless all do."""
+    positions = [str(position) for position, attempt in enumerate(attempts, 1) if name in attempt.outcome.figures]
+    return name.partition(": ")[2] + (f", in attempt {' and '.join(positions)}" if len(positions) < len(attempts) else "")
+
+
+def load_rows(attempts: list[Attempt], loads: tuple[str, ...], *keys: str) -> Callable[[Figures], list[str]]:
     """Returns a row for each main figure of these loads of `myriad bench`. A number that one system does not report is left empty."""
     def rows(figures: Figures) -> list[str]:
-        return [row(name.partition(": ")[2], *numbers(figure, *keys)) for name, figure in figures.items()
+        return [row(quantity(name, attempts), *numbers(figure, *keys)) for name, figure in figures.items()
                 if name.partition(": ")[0] in loads and not DETAILS.fullmatch(name)]
 
     return rows
 
 
 def rollout(attempts: list[Attempt]) -> list[str]:
-    return table(attempts, ("quantity", "Myriad", "real programs with KWOK", "ratio"), load_rows(("rollout",), "value", "upstream", "ratio"),
-                 ONE_PROCESS)
+    return table(attempts, ("quantity", "Myriad", "real programs with KWOK", "ratio"),
+                 load_rows(attempts, ("rollout",), "value", "upstream", "ratio"), ONE_PROCESS)
 
 
 def charted_rollout(attempts: list[Attempt]) -> list[str]:
@@ -134,11 +150,11 @@ def charted_rollout(attempts: list[Attempt]) -> list[str]:
 
 def loads(attempts: list[Attempt], configuration: str, *names: str) -> list[str]:
     """Returns the figures of some of a part's loads on Myriad alone."""
-    return table(attempts, ("quantity", "Myriad"), load_rows(names, "value"), configuration)
+    return table(attempts, ("quantity", "Myriad"), load_rows(attempts, names, "value"), configuration)
 
 
 def custom_resources(attempts: list[Attempt]) -> list[str]:
-    return table(attempts, ("quantity", "Myriad", "kube-apiserver", "ratio"), load_rows(("custom",), "value", "upstream", "ratio"),
+    return table(attempts, ("quantity", "Myriad", "kube-apiserver", "ratio"), load_rows(attempts, ("custom",), "value", "upstream", "ratio"),
                  "the API server and the store in one process")
 
 
@@ -199,7 +215,7 @@ def manifest_releases(attempts: list[Attempt]) -> list[str]:
 
 
 def manifest_times(attempts: list[Attempt]) -> list[str]:
-    return table(attempts, ("upgrade of", "median time"), load_rows(("manifests",), "value"), "`tests/benchmarks/manifests`")
+    return table(attempts, ("upgrade of", "median time"), load_rows(attempts, ("manifests",), "value"), "`tests/benchmarks/manifests`")
 
 
 HEADLINES = {
@@ -232,14 +248,15 @@ def headline(part: str, attempts: list[Attempt]) -> str:
     sentence, wanted = HEADLINES[part]
     complete = [attempt for attempt in attempts if not attempt.outcome.failed
                 and all(number([attempt.outcome.figures.get(name, {})], key) for name, key in wanted)]
-    values = [number(collected(complete).get(name, []), key) for name, key in wanted]
     if not complete or complete[-1] is not attempts[-1]:
         return f"- There is no complete recorded run of {BENCHMARKS[part].title}."
+    figures = collected(complete)
+    values = [number(figures.get(name, []), key) for name, key in wanted]
     failed = f", of which {len(attempts) - len(complete)} failed" if len(complete) < len(attempts) else ""
     rounds = {attempt.outcome.options.get("--rounds") for attempt in complete}
     remarks = [f"{len(attempts)} attempts{failed}"] if len(attempts) > 1 else []
     remarks += ["one round"] if rounds == {"1"} else []
-    not_ready = max((float(figure.get("value", 0)) for figure in collected(complete).get("rollout: most nodes NotReady", [])), default=0.0)
+    not_ready = max((float(figure.get("value", 0)) for figure in figures.get("rollout: most nodes NotReady", [])), default=0.0)
     remarks += [f"up to {formatted(not_ready)} of the nodes became NotReady at a time"] if not_ready else []
     return f"- {sentence.format(*values)}" + (f"\n  ({'; '.join(remarks)})." if remarks else ".")
 

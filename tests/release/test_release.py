@@ -78,7 +78,13 @@ class ManualTest(unittest.TestCase):
     def test_options_are_stated(self):
         runs = attempts(dataclasses.replace(rollout(14.2, 15.43), options={"--rounds": "1", "--settle": "30s"}))
         self.assertIn("This run had `--rounds 1 --settle 30s`.", figures.rollout(runs))
+        self.assertEqual([line for line in figures.rollout(runs * 2) if "--rounds" in line], ["Each attempt had `--rounds 1 --settle 30s`."])
+        self.assertEqual(figures.rollout(runs + attempts(rollout(17, 15.9)))[-1], "Attempt 1 had `--rounds 1 --settle 30s`.")
         self.assertIn("(one round)", figures.headline("bench-rollout", runs))
+
+    def test_a_figure_that_only_some_attempts_report_names_them(self):
+        failing = Outcome(1, [], rollout(3, 70).figures | {"rollout: failed requests": {"value": 0, "upstream": 1}})
+        self.assertIn("| failed requests, in attempt 1 | 0 | 1 |  |", figures.rollout(attempts(failing, rollout(17, 15.9))))
 
     def test_the_readme_names_a_commit_once_and_only_if_the_figures_share_it(self):
         runs = attempts(rollout(14.2, 15.43))
