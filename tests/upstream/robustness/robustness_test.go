@@ -3,6 +3,7 @@
 package robustness
 
 import (
+	"context"
 	"math/rand"
 	"os"
 	"os/exec"
@@ -12,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"go.uber.org/zap"
 	"go.uber.org/zap/zaptest"
 	"golang.org/x/sync/errgroup"
 
@@ -68,6 +70,9 @@ func run(t *testing.T, all []scenarios.TestScenario) {
 					t.Fatal(err)
 				}
 			}
+			if scenario.Failpoint == failpoint.BlackholeUntilSnapshot {
+				scenario.Failpoint = followerBlackhole{scenario.Failpoint}
+			}
 			// From these two numbers the tests compute how far a member must fall behind to need a snapshot. This store
 			// truncates its log only up to the previous snapshot, so it keeps up to twice as many entries as etcd.
 			server := &cluster.Cfg.ServerConfig
@@ -75,6 +80,19 @@ func run(t *testing.T, all []scenarios.TestScenario) {
 			t.Run(scenario.Failpoint.Name(), func(t *testing.T) { play(t, scenario, cluster) })
 		})
 	}
+}
+
+// followerBlackhole is BlackholeUntilSnapshot for a follower instead of a random member. The proxy drops only the connections to a
+// member's port. This store's leader connects to its followers, so it would never fall behind, and the failpoint would time out.
+type followerBlackhole struct {
+	failpoint.Failpoint
+}
+
+func (followerBlackhole) Inject(ctx context.Context, t *testing.T, _ *zap.Logger, cluster *e2e.EtcdProcessCluster, _ time.Time,
+	_ identity.Provider) ([]report.ClientReport, error) {
+	leader := cluster.WaitLeader(t)
+	followers := slices.Concat(cluster.Procs[:leader], cluster.Procs[leader+1:])
+	return nil, failpoint.Blackhole(ctx, t, followers[rand.Intn(len(followers))], cluster, true)
 }
 
 // discardProxyErrors reads the errors of the peer proxies. A proxy buffers 16 of them, and then stops accepting connections for
