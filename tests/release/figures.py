@@ -67,8 +67,10 @@ def number(figures: list[Figure], key: str) -> str:
     values = [value for figure in figures if math.isfinite(value := float(figure.get(key, math.nan)))]
     if not values:
         return ""
-    low, high = formatted(min(values)), formatted(max(values))
-    return f"{low if low == high else f'{low} to {high}'} {'' if key == 'ratio' else figures[0].get('unit', '')}".strip()
+    unit = "" if key == "ratio" else figures[0].get("unit", "")
+    # Percentages keep their decimals, because an availability of 99.5 % would otherwise read as 100 %.
+    low, high = (f"{value:g}" if unit == "%" else formatted(value) for value in (min(values), max(values)))
+    return f"{low if low == high else f'{low} to {high}'} {unit}".strip()
 
 
 def tested(attempts: list[Attempt], *, with_commit: bool = True) -> str:

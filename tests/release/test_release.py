@@ -102,6 +102,10 @@ class ManualTest(unittest.TestCase):
         self.assertEqual(lines[:3:2], ["| quantity | 70 pods per second | 35 pods per second | objective |", "| writes | 2.5 s | 0.72 s | 1 s |"])
         self.assertIn("**Attempt 1 failed:** writes: objective missed.", lines)
 
+    def test_percentages_are_not_rounded_up_to_100(self):
+        outcome = Outcome(1, [], {"availability": {"value": 99.87, "unit": "%", "limit": 99.5}}, options={"--pods-per-second": "35"})
+        self.assertEqual(figures.clusterloader(attempts(outcome))[2], "| availability | 99.87 % | 99.5 % |")
+
     def test_missed_failures_and_false_alarms_are_shown_although_the_goals_are_met(self):
         def summary(*results):
             return json.dumps({"goals": {"at most 1 missed": True, "at most 0 error": True}, "results": dict(enumerate(results))})
