@@ -43,7 +43,7 @@
     <module>dashboard-service</module>
     <module>command/importer</module>
     <module>command/what-if</module>
-    <module>libs/throwaway-cluster</module>
+    <module>throwaway-cluster</module>
     <module>command/check-operator</module>
     <module>command/bench</module>
     <module>command/cli</module>
@@ -79,6 +79,8 @@
     <exclude.clients>clients</exclude.clients>
     <exclude.operators>operators</exclude.operators>
     <excludedGroups>${exclude.peers} | ${exclude.long} | ${exclude.faults} | ${exclude.imports} | ${exclude.browser} | ${exclude.replicated} | ${exclude.packages} | ${exclude.containers} | ${exclude.examples} | ${exclude.clients} | ${exclude.operators}</excludedGroups>
+    <!-- With -Dtest, most modules have no matching class. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- Services set this to false, so that `-pl SERVICE -am spring-boot:run` passes over their libraries. -->
     <spring-boot.run.skip>true</spring-boot.run.skip>
     <!-- JVMs that share the test classes of the API server, whose tests take longest. -->
@@ -524,6 +526,23 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
+            <id>maven-version</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <!-- Also in the profiles that skip the other rules. -->
+              <skip>false</skip>
+              <rules>
+                <!-- Required by the protobuf plugin. -->
+                <requireMavenVersion>
+                  <version>3.9.6</version>
+                  <message>Maven ${maven.version} is too old: Myriad needs 3.9.6 or later. Run ./mvnw, which downloads one.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+          <execution>
             <id>unused-native-libraries</id>
             <goals>
               <goal>enforce</goal>
@@ -672,6 +691,41 @@
       <properties>
         <platform.architecture>arm64</platform.architecture>
       </properties>
+    </profile>
+    <!-- Active in each module of libs, since only those have this sibling. -->
+    <profile>
+      <id>library</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../api-machinery/pom.xml</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>libraries-need-no-service</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <bannedDependencies>
+                      <message>A module of libs must not depend on a service, not even in its tests. Move the code that needs one out of libs.</message>
+                      <excludes>
+                        <exclude>io.myriad:*-service</exclude>
+                      </excludes>
+                    </bannedDependencies>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- For a Maven that was not started by ./mvnw, such as an IDE's: compiles and tests with a JDK 25 nevertheless. -->
     <profile>

@@ -32,6 +32,13 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
+      <artifactId>leader-starter</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.myriad</groupId>
       <artifactId>fixtures</artifactId>
       <scope>test</scope>
     </dependency>

@@ -119,18 +119,29 @@
     </dependency>
     <dependency>
       <groupId>io.myriad</groupId>
-      <artifactId>store-service</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.myriad</groupId>
-      <artifactId>apiserver-service</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.myriad</groupId>
       <artifactId>fixtures</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- For HostClusterTest, which needs an API server and is therefore in all-in-one. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Other modules resolve this jar even with -Dmaven.test.skip. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -15,9 +15,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Members, clients and trouble, all drawn from a seed.
  *
  * <pre>
- * ./mvnw -pl store-service -am test -Dtest=SimulationTest -Dsurefire.failIfNoSpecifiedTests=false -Dmyriad.seeds=100000   # more seeds
- * … -Dmyriad.seed=N                                                                                                  # one seed
- * … -Dmyriad.seed=N -Dmyriad.seeds=1000                                                                              # those from N on
+ * ./mvnw -pl store-service -am test -Dtest=SimulationTest -Dmyriad.seeds=100000   # more seeds
+ * … -Dmyriad.seed=N                                                          # one seed
+ * … -Dmyriad.seed=N -Dmyriad.seeds=1000                                      # those from N on
  * </pre>
  */
 final class SimulationTest {
@@ -56,7 +56,7 @@ final class SimulationTest {
         } catch (IOException | RuntimeException | AssertionError e) {
             throw new AssertionError(
                     "seed " + seed + ": " + e.getMessage() + "\nagain: ./mvnw -pl store-service -am test"
-                            + " -Dtest=SimulationTest -Dsurefire.failIfNoSpecifiedTests=false -Dmyriad.seed=" + seed
+                            + " -Dtest=SimulationTest -Dmyriad.seed=" + seed
                             + "\nthe last that happened:\n" + run.simulation().lastEvents(),
                     e);
         } finally {

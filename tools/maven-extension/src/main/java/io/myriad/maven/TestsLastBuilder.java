@@ -15,7 +15,7 @@ import javax.inject.Inject;
 import javax.inject.Named;
 import javax.inject.Singleton;
 
-import org.apache.maven.execution.MavenExecutionRequest;
+import org.apache.maven.MavenExecutionException;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.lifecycle.internal.GoalTask;
 import org.apache.maven.lifecycle.internal.LifecycleModuleBuilder;
@@ -65,17 +65,15 @@ public final class TestsLastBuilder implements Builder {
             maven.build(session, context, builds, segments, status);
             return;
         }
-        List<MavenProject> withTests = session.getProjects().stream().filter(module -> tests(module).isPresent())
-                .toList();
-        withTests.forEach(module -> tests(module).ifPresent(execution -> execution.setPhase("none")));
+        List<MavenProject> tested = session.getProjects().stream().filter(module -> tests(module).isPresent())
+                .sorted(Comparator.comparingInt(TestsLastBuilder::priority).reversed()).toList();
+        tested.forEach(module -> tests(module).ifPresent(execution -> execution.setPhase("none")));
         maven.build(session, context, builds, segments, status);
         if (context.getResult().hasExceptions()) {
             LOG.error("No tests were run, because the build failed.");
             return;
         }
 
-        List<MavenProject> tested = withTests.stream().filter(module -> isRequested(session, module))
-                .sorted(Comparator.comparingInt(TestsLastBuilder::priority).reversed()).toList();
         Instant start = Instant.now();
         runTests(session, context, tested);
         TestSummary summary = new TestSummary(
@@ -83,8 +81,12 @@ public final class TestsLastBuilder implements Builder {
                         Path.of(module.getBuild().getDirectory(), "surefire-reports")).stream()).toList());
         summary.slowest().forEach(LOG::info);
         summary.failures().forEach(LOG::error);
-        if (tested.size() < withTests.size()) {
-            LOG.info("Not tested: the {} modules that --also-make added.", withTests.size() - tested.size());
+        // Surefire can check this only per module, and most modules have no matching class.
+        String pattern = session.getUserProperties().getProperty("test");
+        if (pattern != null && summary.reports().isEmpty()) {
+            context.getResult().addException(new MavenExecutionException(
+                    "No test matches -Dtest=" + pattern + ". Check the name, the modules and the profile of its tag.",
+                    session.getRequest().getPom()));
         }
     }
 
@@ -116,26 +118,5 @@ public final class TestsLastBuilder implements Builder {
 
     private static int priority(MavenProject module) {
         return Integer.parseInt(module.getProperties().getProperty(PRIORITY, "0"));
-    }
-
-    /** Whether a module is in the reactor for its own sake, and not only as a dependency of one that {@code -pl} names. */
-    private static boolean isRequested(MavenSession session, MavenProject module) {
-        boolean withDependents = !MavenExecutionRequest.REACTOR_MAKE_UPSTREAM
-                .equals(session.getRequest().getMakeBehavior());
-        return session.getRequest().getSelectedProjects().isEmpty() || isSelected(session, module)
-                || (withDependents && session.getProjectDependencyGraph().getUpstreamProjects(module, true).stream()
-                        .anyMatch(upstream -> isSelected(session, upstream)));
-    }
-
-    /** Matches the forms of {@code -pl}: {@code [GROUP]:ARTIFACT}, a directory, or a POM. */
-    private static boolean isSelected(MavenSession session, MavenProject module) {
-        Path directory = module.getBasedir().toPath().normalize();
-        return session.getRequest().getSelectedProjects().stream().anyMatch(selector -> {
-            if (selector.contains(":")) {
-                return selector.endsWith(":" + module.getArtifactId());
-            }
-            Path path = Path.of(session.getRequest().getBaseDirectory()).resolve(selector).normalize();
-            return path.equals(directory) || path.equals(directory.resolve("pom.xml"));
-        });
     }
 }

@@ -58,21 +58,19 @@ final class TestsLastBuilderTest {
     }
 
     @Test
-    void dependenciesOfASelectedModuleAreBuiltButNotTested() throws Exception {
-        // With the parent, the library lies between two selected modules.
-        for (String selector : List.of("application/", ":application", ":parent,:application")) {
-            Build build = maven("-pl", selector, "-am", "test");
-
-            assertThat(build.exitCode()).as(build.log()).isZero();
-            assertThat(build.log()).contains("ApplicationTest (application)", "Not tested: the 1 modules")
-                    .doesNotContain("LibraryTest");
-        }
+    void dependenciesOfASelectedModuleAreTestedAsByMavenItself() throws Exception {
+        assertThat(maven("-pl", "application", "-am", "test").log()).contains("ApplicationTest (application)",
+                "LibraryTest (library)");
     }
 
     @Test
-    void dependentsOfASelectedModuleAreTested() throws Exception {
-        assertThat(maven("-pl", "library", "-amd", "test").log()).contains("ApplicationTest (application)",
-                "LibraryTest (library)");
+    void aNameThatMatchesNoTestFailsTheBuild() throws Exception {
+        String lenient = "-Dsurefire.failIfNoSpecifiedTests=false";
+        Build misspelled = maven("test", lenient, "-Dtest=AplicationTest");
+
+        assertThat(misspelled.exitCode()).as(misspelled.log()).isOne();
+        assertThat(misspelled.log()).contains("No test matches -Dtest=AplicationTest");
+        assertThat(maven("test", lenient, "-Dtest=ApplicationTest").exitCode()).isZero();
     }
 
     @Test

@@ -5,7 +5,7 @@
     <groupId>io.myriad</groupId>
     <artifactId>myriad</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>throwaway-cluster</artifactId>
   <description>A temporary cluster in the caller's process, with manifests and faults</description>
