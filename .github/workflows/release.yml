@@ -1,4 +1,5 @@
 # Publishes the version of a tag; see docs/install.md. The GitHub release is created last, once everything else has succeeded.
+# dist/publish needs the history, to compare the tag with the commits that the release gate ran on.
 name: release
 
 on:
@@ -16,13 +17,13 @@ jobs:
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
-        with: {persist-credentials: false}
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+        with: {persist-credentials: false, fetch-depth: 0}
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
       - run: dist/publish --tag "$GITHUB_REF_NAME" --files target/downloads
       - run: dist/smoke-test target/downloads
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.runner }}
           path: target/downloads
@@ -36,9 +37,9 @@ jobs:
     env:
       REGISTRY: ${{ vars.REGISTRY }}
     steps:
-      - uses: actions/checkout@v5
-        with: {persist-credentials: false}
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+        with: {persist-credentials: false, fetch-depth: 0}
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
       # Helm uses Docker's credentials too.
       - run: printenv REGISTRY_PASSWORD | docker login --username "$REGISTRY_USERNAME" --password-stdin "${REGISTRY%%/*}"
@@ -56,9 +57,9 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with: {persist-credentials: false}
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with: {path: target/downloads, merge-multiple: true}
       - run: dist/github-release "$GITHUB_REF_NAME" target/downloads
         env:

@@ -1,15 +1,15 @@
-"""Formats the recorded figures of the benchmarks as tables and headlines."""
+"""Formats the figures of each benchmark's last attempt as tables and headlines."""
 import math
 import re
 import textwrap
 from collections.abc import Callable, Iterable
 
 from parts import BENCHMARKS, STORE_LOADS
-from record import Attempt, Figure, Record
+from record import Attempt, Figure, Measurement, Record
 
 ONE_PROCESS = "all services in one process"
-# The record has the whole text of a failure.
-FAILURE_WIDTH = 100
+# The record has the whole text of a remark.
+REMARK_WIDTH = 100
 REQUESTS = {
     "fill: writes": "writes, 64 at a time",
     "list: protobuf, p50": "list of all pods as protobuf, p50",
@@ -43,17 +43,7 @@ PAIRS = {"safe": "`safe`", "confirmed problems": "`problems`, and true", "false 
          "inconclusive": "`inconclusive`", "error": "none, because of an error"}
 NO_RUN = "There is no recorded run."
 
-
-Figures = dict[str, list[Figure]]
-"""Each figure's values in all attempts, by its name."""
-
-
-def collected(attempts: list[Attempt]) -> Figures:
-    figures: Figures = {}
-    for attempt in reversed(attempts):
-        for name, figure in attempt.outcome.figures.items():
-            figures.setdefault(name, []).append(figure)
-    return figures
+Figures = dict[str, Figure]
 
 
 def formatted(value: float) -> str:
@@ -62,21 +52,17 @@ def formatted(value: float) -> str:
     return f"{value:,.{digits}f}"
 
 
-def number(figures: list[Figure], key: str) -> str:
-    """Formats the range of one of a figure's numbers; empty if it is missing, or a ratio to zero."""
-    values = [value for figure in figures if math.isfinite(value := float(figure.get(key, math.nan)))]
-    if not values:
-        return ""
-    unit = "" if key == "ratio" else figures[0].get("unit", "")
+def number(figure: Figure, key: str) -> str:
+    """Formats one of a figure's numbers; empty if it is missing, or a ratio to zero."""
+    value = float(figure.get(key, math.nan))
+    unit = "" if key == "ratio" else figure.get("unit", "")
     # Percentages keep their decimals, because an availability of 99.5 % would otherwise read as 100 %.
-    low, high = (f"{value:g}" if unit == "%" else formatted(value) for value in (min(values), max(values)))
-    return f"{low if low == high else f'{low} to {high}'} {unit}".strip()
+    return f"{f'{value:g}' if unit == '%' else formatted(value)} {unit}".strip() if math.isfinite(value) else ""
 
 
 def tested(attempts: list[Attempt], *, with_commit: bool = True) -> str:
-    """Names the code of the last attempt. The others ran on the same, also if their commit is another."""
     commit = f", commit {attempts[-1].commit}" if with_commit else ""
-    return attempts[-1].version + commit + (f", {len(attempts)} attempts" if len(attempts) > 1 else "")
+    return attempts[-1].version + commit + (f", the last of {len(attempts)} attempts" if len(attempts) > 1 else "")
 
 
 def row(*cells: str) -> str:
@@ -92,94 +78,75 @@ def hardware(attempts: Iterable[Attempt]) -> list[str]:
     return ["", f"Hardware: {names}."] if (names := machines(attempts)) else []
 
 
-def numbers(figures: list[Figure], *keys: str) -> list[str]:
-    return [number(figures, key) for key in keys]
+def numbers(figure: Figure, *keys: str) -> list[str]:
+    return [number(figure, key) for key in keys]
 
 
 def table(attempts: list[Attempt], columns: tuple[str, ...], rows: Callable[[Figures], list[str]], configuration: str) -> list[str]:
     if not attempts:
         return [NO_RUN]
-    return [row(*columns), "|---" * len(columns) + "|", *rows(collected(attempts)), *circumstances(attempts, configuration)]
+    return [row(*columns), "|---" * len(columns) + "|", *rows(attempts[-1].outcome.figures), *circumstances(attempts, configuration)]
 
 
-def options(attempt: Attempt) -> str:
-    return " ".join(f"{flag} {value}" for flag, value in attempt.outcome.options.items())
-
-
-def failure_summary(attempt: Attempt) -> str:
-    return "; ".join(textwrap.shorten(failure, FAILURE_WIDTH, placeholder=" ...") for failure in attempt.outcome.failed)
-
-
-def per_attempt(sentence: str, texts: list[str]) -> list[str]:
-    """Fills in a sentence with a subject and a text for each attempt whose text is not empty, or only once if all texts are equal."""
-    subjects = ({"This run" if len(texts) == 1 else "Each attempt": texts[0]} if len(set(texts)) == 1
-                else {f"Attempt {position}": text for position, text in enumerate(texts, 1)})
-    return [sentence.format(subject, text) for subject, text in subjects.items() if text]
+def remarks(measurement: Measurement) -> list[str]:
+    return [textwrap.shorten(remark, REMARK_WIDTH, placeholder=" ...") for remark in measurement.remarks]
 
 
 def circumstances(attempts: list[Attempt], configuration: str) -> list[str]:
-    """Returns a paragraph with the code and the machines of some attempts, and the options and failures of each."""
-    return ["", f"Measured with {configuration}; version {tested(attempts)}, on {machines(attempts)}.",
-            *per_attempt("{} had `{}`.", [options(attempt) for attempt in attempts]),
-            *per_attempt("**{} failed:** {}.", [failure_summary(attempt) for attempt in attempts])]
+    """Returns a paragraph with the code, the machine, the options and the remarks of the last attempt."""
+    last = attempts[-1].outcome
+    sentences = {"This run had `{}`.": " ".join(f"{flag} {value}" for flag, value in last.options.items()),
+                 "Remarks: {}.": "; ".join(remarks(last)), "**This run did not finish:** {}.": last.error}
+    return ["", f"Measured with {configuration}; version {tested(attempts)}, on {attempts[-1].hardware}.",
+            *(sentence.format(text) for sentence, text in sentences.items() if text)]
 
 
-def quantity(name: str, attempts: list[Attempt]) -> str:
-    """Returns a figure's name without its load, and with the attempts that report it unless all do."""
-    positions = [str(position) for position, attempt in enumerate(attempts, 1) if name in attempt.outcome.figures]
-    return name.partition(": ")[2] + (f", in attempt {' and '.join(positions)}" if len(positions) < len(attempts) else "")
-
-
-def load_rows(attempts: list[Attempt], loads: tuple[str, ...], *keys: str) -> Callable[[Figures], list[str]]:
+def load_rows(loads: tuple[str, ...], *keys: str) -> Callable[[Figures], list[str]]:
     """Returns a row for each main figure of these loads of `myriad bench`. A number that one system does not report is left empty."""
     def rows(figures: Figures) -> list[str]:
-        return [row(quantity(name, attempts), *numbers(figure, *keys)) for name, figure in figures.items()
+        return [row(name.partition(": ")[2], *numbers(figure, *keys)) for name, figure in figures.items()
                 if name.partition(": ")[0] in loads and not DETAILS.fullmatch(name)]
 
     return rows
 
 
 def rollout(attempts: list[Attempt]) -> list[str]:
-    return table(attempts, ("quantity", "Myriad", "real programs with KWOK", "ratio"),
-                 load_rows(attempts, ("rollout",), "value", "upstream", "ratio"), ONE_PROCESS)
+    return table(attempts, ("quantity", "Myriad", "real programs with KWOK", "ratio"), load_rows(("rollout",), "value", "upstream", "ratio"), ONE_PROCESS)
 
 
 def charted_rollout(attempts: list[Attempt]) -> list[str]:
     """Only a run that has ended replaces the chart, which may otherwise show another load."""
-    drawn = attempts and not attempts[-1].outcome.failed
+    drawn = attempts and not attempts[-1].outcome.error
     return (["![Ready pods over time, with Myriad and with the real programs](rollout.svg)", ""] if drawn else []) + rollout(attempts)
 
 
 def loads(attempts: list[Attempt], configuration: str, *names: str) -> list[str]:
     """Returns the figures of some of a part's loads on Myriad alone."""
-    return table(attempts, ("quantity", "Myriad"), load_rows(attempts, names, "value"), configuration)
+    return table(attempts, ("quantity", "Myriad"), load_rows(names, "value"), configuration)
 
 
 def custom_resources(attempts: list[Attempt]) -> list[str]:
-    return table(attempts, ("quantity", "Myriad", "kube-apiserver", "ratio"), load_rows(attempts, ("custom",), "value", "upstream", "ratio"),
+    return table(attempts, ("quantity", "Myriad", "kube-apiserver", "ratio"), load_rows(("custom",), "value", "upstream", "ratio"),
                  "the API server and the store in one process")
 
 
 def scheduler(attempts: list[Attempt]) -> list[str]:
     def rows(figures: Figures) -> list[str]:
-        return [row(title, number(figures.get(name, []), "value")) for name, title in SCHEDULER.items()]
+        return [row(title, number(figures.get(name, {}), "value")) for name, title in SCHEDULER.items()]
 
     return table(attempts, ("pods", "processor time per pod"), rows, "10,000 nodes and one thread")
 
 
 def clusterloader(attempts: list[Attempt]) -> list[str]:
-    """Has a column for each attempt, because their rates may differ."""
     def rows(figures: Figures) -> list[str]:
-        return [row(name, *(number([attempt.outcome.figures.get(name, {})], "value") for attempt in attempts), number(figure, "limit"))
-                for name, figure in figures.items()]
+        return [row(name, *numbers(figure, "value", "limit")) for name, figure in figures.items()]
 
-    rates = (f"{attempt.outcome.options['--pods-per-second']} pods per second" for attempt in attempts)
-    return table(attempts, ("quantity", *rates, "objective"), rows, "separate services and nodes in Kubemark mode")
+    return table(attempts, ("quantity", "Myriad", "objective"), rows, "separate services and nodes in Kubemark mode")
 
 
 def requests(attempts: list[Attempt]) -> list[str]:
     def rows(figures: Figures) -> list[str]:
-        return [row(title, *numbers(figures.get(name, []), "value", "upstream", "ratio")) for name, title in REQUESTS.items()]
+        return [row(title, *numbers(figures.get(name, {}), "value", "upstream", "ratio")) for name, title in REQUESTS.items()]
 
     return table(attempts, ("quantity", "Myriad", "kube-apiserver", "ratio"), rows, "the API server and the store in one process")
 
@@ -196,28 +163,25 @@ def store(attempts: list[Attempt]) -> list[str]:
 
 
 def manifest_failures(attempts: list[Attempt]) -> list[str]:
-    """Shows the last attempt."""
-    def rows(_: Figures) -> list[str]:
-        failures = attempts[-1].outcome.figures
+    def rows(failures: Figures) -> list[str]:
         caught = {report: [one["outcome"] == "caught", *(linter in str(one["linters"]).split() for linter in LINTERS)]
                   for report, one in failures.items()}
         return [*(row(report, f"`{failures[report]['verdict']}`" if by[0] else "**missed**", *("caught" if one else "missed" for one in by[1:]))
                   for report, by in caught.items()),
                 row(f"caught, of {len(caught)}", *(str(sum(by[column] for by in caught.values())) for column in range(1 + len(LINTERS))))]
 
-    return table(attempts, ("failure", "Myriad", *LINTERS), rows, "`tests/upstream/manifests failures`")
+    return table(attempts, ("failure", "Myriad", *LINTERS), rows, "`tests/upstream/manifests/run failures`")
 
 
 def manifest_releases(attempts: list[Attempt]) -> list[str]:
-    def rows(_: Figures) -> list[str]:
-        return [row(title, number([attempt.outcome.figures.get(outcome, {"value": 0}) for attempt in attempts], "value"))
-                for outcome, title in PAIRS.items()]
+    def rows(figures: Figures) -> list[str]:
+        return [row(title, number(figures.get(outcome, {"value": 0}), "value")) for outcome, title in PAIRS.items()]
 
-    return table(attempts, ("verdict", "pairs of releases"), rows, "`tests/upstream/manifests releases`")
+    return table(attempts, ("verdict", "pairs of releases"), rows, "`tests/upstream/manifests/run releases`")
 
 
 def manifest_times(attempts: list[Attempt]) -> list[str]:
-    return table(attempts, ("upgrade of", "median time"), load_rows(attempts, ("manifests",), "value"), "`tests/benchmarks/manifests`")
+    return table(attempts, ("upgrade of", "median time"), load_rows(("manifests",), "value"), "`tests/benchmarks/manifests`")
 
 
 HEADLINES = {
@@ -246,21 +210,17 @@ HEADLINES = {
 
 
 def headline(part: str, attempts: list[Attempt]) -> str:
-    """States the figures of the attempts that passed and that both compared systems finished, if these include the last one."""
+    """States the figures of the last attempt, if both compared systems finished it."""
     sentence, wanted = HEADLINES[part]
-    complete = [attempt for attempt in attempts if not attempt.outcome.failed
-                and all(number([attempt.outcome.figures.get(name, {})], key) for name, key in wanted)]
-    if not complete or complete[-1] is not attempts[-1]:
+    last = attempts[-1].outcome if attempts else Measurement({})
+    values = [number(last.figures.get(name, {}), key) for name, key in wanted]
+    if last.error or not all(values):
         return f"- There is no complete recorded run of {BENCHMARKS[part].title}."
-    figures = collected(complete)
-    values = [number(figures.get(name, []), key) for name, key in wanted]
-    failed = f", of which {len(attempts) - len(complete)} failed" if len(complete) < len(attempts) else ""
-    rounds = {attempt.outcome.options.get("--rounds") for attempt in complete}
-    remarks = [f"{len(attempts)} attempts{failed}"] if len(attempts) > 1 else []
-    remarks += ["one round"] if rounds == {"1"} else []
-    not_ready = max((float(figure.get("value", 0)) for figure in figures.get("rollout: most nodes NotReady", [])), default=0.0)
-    remarks += [f"up to {formatted(not_ready)} of the nodes became NotReady at a time"] if not_ready else []
-    return f"- {sentence.format(*values)}" + (f"\n  ({'; '.join(remarks)})." if remarks else ".")
+    notes = ["one round"] if last.options.get("--rounds") == "1" else []
+    if not_ready := float(last.figures.get("rollout: most nodes NotReady", {}).get("value", 0)):
+        notes.append(f"up to {formatted(not_ready)} of the nodes became NotReady at a time")
+    notes += remarks(last)
+    return f"- {sentence.format(*values)}" + (f"\n  ({'; '.join(notes)})." if notes else ".")
 
 
 def provenance(parts: list[list[Attempt]]) -> list[str]:
@@ -270,7 +230,7 @@ def provenance(parts: list[list[Attempt]]) -> list[str]:
     versions = " and ".join(sorted({attempts[-1].version for attempts in parts}))
     commits = {attempts[-1].commit for attempts in parts}
     code = f"commit {commits.pop()}" if len(commits) == 1 else f"at {len(commits)} commits that the linked pages name"
-    return ["", f"Measured with version {versions}, {code}, on {machines(attempt for attempts in parts for attempt in attempts)}."]
+    return ["", f"Measured with version {versions}, {code}, on {machines(attempts[-1] for attempts in parts)}."]
 
 
 def headlines(record: Record) -> list[str]:

@@ -2,6 +2,7 @@
 import shutil
 from pathlib import Path
 
+import inventory
 import outputs
 import reports
 from inventory import Selection
@@ -20,7 +21,7 @@ def run(work: Workspace, selection: Selection, *arguments: str) -> Outcome:
     Runs the selected tests, apart from the classes that an interrupted run has finished. Their failures stand. A failure in a class
     that has to run again is noted as repeated. A selected test without a report has failed.
     """
-    tests, kept = selection.tests(work.root), work.directory / "reports"
+    tests, kept = selection.of(inventory.discover(work.root)), work.directory / "reports"
     unfinished = {case.top_level_class for case in reports.missing(tests, latest(kept))}
     finished = sorted({test.top_level_class for test in tests} - unfinished)
     directory = kept / f"{len(list(kept.glob('*'))):04}"
@@ -29,7 +30,7 @@ def run(work: Workspace, selection: Selection, *arguments: str) -> Outcome:
         report.unlink()
     try:
         exit_code = work.run(".ci/with-docker", "./mvnw", "--batch-mode", "--no-transfer-progress", "-Dmaven.test.failure.ignore",
-                             *selection.arguments(without=finished), *arguments, "verify").exit_code
+                             *selection.arguments(without=finished), *arguments, "verify").exit_code if unfinished else 0
     finally:
         for report in reports.files(work.root):
             shutil.copy(report, directory)

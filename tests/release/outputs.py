@@ -1,11 +1,12 @@
-"""Reads the outcome of each test suite from what it prints or writes."""
+"""Reads the outcome of each suite, and the figures of each benchmark, from what it prints or writes."""
 import collections
 import dataclasses
 import json
 import re
 from collections.abc import Iterable
 
-from record import Figure, Outcome
+import reports
+from record import Figure, Measurement, Outcome
 
 
 def tally(tests: Iterable[tuple[str, bool]]) -> Outcome:
@@ -21,10 +22,23 @@ def confirmed(outcome: Outcome, exit_code: int) -> Outcome:
     return dataclasses.replace(outcome, failed=[f"exit code {exit_code}" if exit_code else "no test ran"])
 
 
+def ended(measurement: Measurement, exit_code: int) -> Measurement:
+    """Notes that a benchmark did not finish if it has no figures, or an exit code that no remark explains."""
+    if measurement.figures and (exit_code == 0 or measurement.remarks):
+        return measurement
+    return dataclasses.replace(measurement, error=f"exit code {exit_code}" if exit_code else "no figures")
+
+
 def combined(outcomes: list[Outcome]) -> Outcome:
-    return Outcome(sum(outcome.passed for outcome in outcomes), [test for outcome in outcomes for test in outcome.failed],
-                   {name: figure for outcome in outcomes for name, figure in outcome.figures.items()},
-                   options={flag: value for outcome in outcomes for flag, value in outcome.options.items()})
+    return Outcome(sum(outcome.passed for outcome in outcomes), [test for outcome in outcomes for test in outcome.failed])
+
+
+def joined(first: Measurement, second: Measurement) -> Measurement:
+    return Measurement(first.figures | second.figures, first.remarks + second.remarks, first.error or second.error, first.options | second.options)
+
+
+def missed(goals: dict[str, bool]) -> list[str]:
+    return [f'"{goal}" missed its goal' for goal, met in goals.items() if not met]
 
 
 def rows(table: str) -> list[list[str]]:
@@ -64,6 +78,12 @@ def what_if(log: str) -> Outcome:
     return tally((f"{seed}: {verdict.lower()}", verdict.startswith("both")) for seed, verdict in verdicts)
 
 
+def ci(log: str) -> Outcome:
+    """Reads the count that ran.py prints, or else the failures of the Maven command at which .ci/run ended."""
+    count = re.search(r"(?m)^ran: all ([\d,]+) test methods", log)
+    return Outcome(int(count[1].replace(",", "")) if count else 0, sorted(reports.failures_in_log(log)))
+
+
 def go_test(log: str) -> Outcome:
     """Counts the innermost tests in the output of `go test -v`."""
     tests = re.findall(r"(?m)^\s*--- (PASS|FAIL|SKIP): (\S+)", log)
@@ -74,52 +94,48 @@ def rounded(values: dict[str, object], keys: Iterable[str]) -> Figure:
     return {key: round(value, 2) if isinstance(value := values[key], float | int) else str(value) for key in keys if key in values}
 
 
-def bench(report: str) -> Outcome:
-    """Reads the JSON of `myriad bench`. Each figure counts as a test, which fails if it misses its service level."""
+def bench(report: str) -> Measurement:
+    """Reads the JSON of `myriad bench`."""
     figures = {f"{figure['load']}: {figure['name']}": figure for figure in json.loads(report)["figures"]} if report else {}
-    counts = tally((name, figure.get("met", True)) for name, figure in figures.items())
-    return Outcome(counts.passed, counts.failed,
-                   {name: rounded(figure, ("value", "unit", "upstream", "ratio")) for name, figure in figures.items()})
+    return Measurement({name: rounded(figure, ("value", "unit", "upstream", "ratio")) for name, figure in figures.items()},
+                       missed({name: figure.get("met", True) for name, figure in figures.items()}))
 
 
-def store_benchmark(report: str) -> Outcome:
-    figures = {f"{load}: {name}": rounded(values, ("myriad", "etcd", "ratio"))
-               for load, metrics in (json.loads(report) if report else {}).items() for name, values in metrics.items()}
-    return Outcome(len(figures), [], figures)
+def store_benchmark(report: str) -> Measurement:
+    return Measurement({f"{load}: {name}": rounded(values, ("myriad", "etcd", "ratio"))
+                        for load, metrics in (json.loads(report) if report else {}).items() for name, values in metrics.items()})
 
 
-def scheduler_benchmark(log: str) -> Outcome:
+def scheduler_benchmark(log: str) -> Measurement:
     """Reads the lines that DecisionRateTest prints."""
-    figures: dict[str, Figure] = {f"{constraints} {arrival} {pods}": {"value": float(micros), "unit": "µs"} for constraints, arrival, pods, micros
-                                  in re.findall(r"(?m)^(\w+) +(\w+) +([\d,]+) pods: +([\d.]+) us of CPU", log)}
-    return Outcome(len(figures), [], figures)
+    return Measurement({f"{constraints} {arrival} {pods}": {"value": float(micros), "unit": "µs"} for constraints, arrival, pods, micros
+                        in re.findall(r"(?m)^(\w+) +(\w+) +([\d,]+) pods: +([\d.]+) us of CPU", log)})
 
 
-def clusterloader(report: str) -> Outcome:
-    """Each objective counts as a test. The script's failures include the objectives that were missed or not measured."""
+def clusterloader(report: str) -> Measurement:
+    """The script's failures include the objectives that were missed or not measured."""
     result = json.loads(report) if report else {"figures": [], "failures": []}
-    return Outcome(sum(figure["met"] for figure in result["figures"]), result["failures"],
-                   {figure["name"]: rounded(figure, ("value", "unit", "limit")) for figure in result["figures"] if figure["value"] is not None})
+    return Measurement({figure["name"]: rounded(figure, ("value", "unit", "limit")) for figure in result["figures"] if figure["value"] is not None},
+                       result["failures"])
 
 
-def manifest_failures(results: str) -> Outcome:
-    """Each goal counts as a test. Each failure is a figure, named after its public report."""
+def manifest_failures(results: str) -> Measurement:
+    """Each failure is a figure, named after its public report."""
     summary = json.loads(results) if results else {"goals": {}, "results": {}}
-    return dataclasses.replace(tally(summary["goals"].items()), figures={
-        result["report"] + (" (reconstructed)" if result["reconstructed"] else ""):
-            {"outcome": result["outcome"], "verdict": result["verdict"], "linters": " ".join(result["linters"])}
-        for result in summary["results"].values()})
+    return Measurement({result["report"] + (" (reconstructed)" if result["reconstructed"] else ""):
+                        {"outcome": result["outcome"], "verdict": result["verdict"], "linters": " ".join(result["linters"])}
+                        for result in summary["results"].values()}, missed(summary["goals"]))
 
 
-def manifest_releases(results: str) -> Outcome:
-    """Each goal counts as a test. The figures are the numbers of pairs by outcome."""
+def manifest_releases(results: str) -> Measurement:
+    """The figures are the numbers of pairs by outcome."""
     summary = json.loads(results) if results else {"goals": {}, "results": {}}
     counts = collections.Counter(result["outcome"] for result in summary["results"].values())
-    return dataclasses.replace(tally(summary["goals"].items()), figures={outcome: {"value": count} for outcome, count in counts.items()})
+    return Measurement({outcome: {"value": count} for outcome, count in counts.items()}, missed(summary["goals"]))
 
 
-def operator_reports(results: str) -> Outcome:
-    """Each goal counts as a test. Each bug is a figure, named after its public report."""
+def operator_reports(results: str) -> Measurement:
+    """Each bug is a figure, named after its public report."""
     summary = json.loads(results) if results else {"goals": {}, "results": {}}
-    return dataclasses.replace(tally(summary["goals"].items()), figures={
-        result["report"]: {key: result[key] for key in ("group", "first_attempt", "bug", "twin")} for result in summary["results"].values()})
+    return Measurement({result["report"]: {key: result[key] for key in ("group", "first_attempt", "bug", "twin")}
+                        for result in summary["results"].values()}, missed(summary["goals"]))

@@ -5,7 +5,7 @@ from pathlib import Path
 import figures
 import public_operators
 from parts import SUITES
-from record import RECORD, Attempt, Exceptions, Record, ReleaseError, passed_when_repeated
+from record import RECORD, Attempt, Exceptions, Record, ReleaseError
 
 BEGIN = f"<!-- Generated from {RECORD} by tests/release/run --pages. -->"
 END = "<!-- End of generated text. -->"
@@ -14,13 +14,18 @@ TWO_PROCESSES = "the API server and the store in separate processes"
 STANDBYS = "each service in its own process, and two controllers and two schedulers"
 
 
+def failed_earlier(attempts: list[Attempt]) -> set[str]:
+    """Returns the tests that failed on the version, but are not among the failures of its last attempt."""
+    return {test for attempt in attempts for test in attempt.outcome.failed + attempt.outcome.repeated} - set(attempts[-1].outcome.failed)
+
+
 def verdict(attempts: list[Attempt]) -> str:
     if not attempts:
         return "no recorded run"
-    passed, failed, repeated = attempts[-1].outcome.passed, len(attempts[-1].outcome.failed), len(passed_when_repeated(attempts))
+    passed, failed, earlier = attempts[-1].outcome.passed, len(attempts[-1].outcome.failed), len(failed_earlier(attempts))
     text = "1 passes" if passed == 1 else f"{passed:,} pass" if failed else f"all {passed:,} pass"
-    text += f", **{repeated:,} only when repeated**" if repeated else ""
-    return text + (f", **{failed:,} {'does' if failed == 1 else 'do'} not**" if failed else "")
+    text += f", **{failed:,} {'does' if failed == 1 else 'do'} not**" if failed else ""
+    return text + (f"; **{earlier:,} failed earlier**" if earlier else "")
 
 
 def listed(heading: str, items: list[str]) -> list[str]:
@@ -28,25 +33,24 @@ def listed(heading: str, items: list[str]) -> list[str]:
 
 
 def table(parts: tuple[str, ...], record: Record, *, with_commits: bool = False) -> list[str]:
-    repeated = [f"{SUITES[part].title}: {', '.join(f'`{test}`' for test in tests)}"
-                for part in parts if part in record and (tests := passed_when_repeated(record[part]))]
+    failed = [f"{SUITES[part].title}, at commit {attempt.commit}: {', '.join(f'`{test}`' for test in tests)}"
+              for part in parts for attempt in record.get(part, []) if (tests := attempt.outcome.failed + attempt.outcome.repeated)]
     return ["| suite | result | version |", "|---|---|---|",
             *(figures.row(SUITES[part].title, verdict(record.get(part, [])),
                           figures.tested(record[part], with_commit=with_commits) if part in record else "")
               for part in parts),
-            *listed("Passed only when repeated:", repeated)]
+            *listed("Tests that failed on these versions, by attempt:", failed)]
 
 
 def details(record: Record, exceptions: Exceptions) -> list[str]:
     suites = {part: attempts for part, attempts in record.items() if part in SUITES}
     reasons = [f"{SUITES[part].title}, `{test}`: {reason}" for part, attempts in suites.items()
                for test, reason in exceptions.get(part, {}).items() if test in attempts[-1].outcome.failed]
-    return [*table(tuple(SUITES), suites, with_commits=True), *figures.hardware(attempt for attempts in suites.values() for attempt in attempts),
+    return [*table(tuple(SUITES), suites, with_commits=True), *figures.hardware(attempts[-1] for attempts in suites.values()),
             *listed("Accepted exceptions:", reasons)]
 
 
 def operator_reports(attempts: list[Attempt]) -> list[str]:
-    """Shows the last attempt."""
     if not attempts:
         return [figures.NO_RUN]
     reports = attempts[-1].outcome.figures

@@ -1,6 +1,7 @@
 """The parts of the release tests, in the order in which they run."""
 import dataclasses
 import os
+import shutil
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -8,9 +9,8 @@ from pathlib import Path
 import maven
 import outputs
 import public_operators
-from inputs import Inputs
 from inventory import SUREFIRE_CLASSES, Selection
-from record import Outcome, ReleaseError
+from record import Measurement, Outcome, ReleaseError
 from workspace import Finished, Workspace
 
 PEERS = Path(os.environ.get("MYRIAD_PEERS", Path.home() / ".cache/myriad-peers"))
@@ -37,29 +37,8 @@ KUBECTL = ("--kubectl", str(PEERS / "bin/kubectl"))
 ROLLOUT_LIMITS = ("--timeout", "--settle", "--compaction")
 """The time limits of a rollout. Like `--rounds`, each can be set with a variable, such as BENCH_SETTLE."""
 CLUSTERLOADER_NODES = 2000
-
-
-def upstream(*names: str) -> tuple[str, ...]:
-    return tuple(f"tests/upstream/{name}" for name in names)
-
-
-LAUNCHER = ("myriad", "dist/build.sh", "dist/checkout.sh", "dist/pom.xml", "dist/src/main")
-COMMAND = Inputs(("command/cli", "all-in-one"), LAUNCHER)
-# `myriad export assets` uses the command's own code and local-cluster, but not the other commands that cli depends on.
-EXPORTED = Inputs(("all-in-one", "libs/local-cluster"), (*LAUNCHER, "command/cli"))
-# The store runs without the other services, but with all-in-one's resources on its class path.
-STORE = Inputs(("store-service", "libs/local-cluster"), (*EXPORTED.paths, "all-in-one"))
-CONFORMANCE = COMMAND.plus(*upstream("conformance", "real_nodes.py"))
-COMPARER = EXPORTED.plus(*upstream("compare", "oracle", "accepted-differences.txt", "start.sh"))
-CHECKS = COMMAND.plus(*upstream("check_command.py", "what_if_control_plane.py"))
-MANIFESTS = CHECKS.plus(*upstream("manifests", "manifest-cases", "manifests_cases.py", "manifests_linters.py"))
-OPERATORS = CHECKS.plus(*upstream("operators", "operator-cases", "operators_cases.py"))
-HOST = upstream("host.sh", "start.sh", "registry.py", "csi-driver.go")
-# What Myriad's own tests use outside their modules, and what runs them.
-JUNIT = (*LAUNCHER, *HOST, "helm", "docker", "docker-compose.yml", ".dockerignore", "observability", "tests/benchmarks", ".ci/with-docker",
-         ".ci/install.sh", "tests/release/maven.py", "tests/release/reports.py")
-EXAMPLE_PAGES = tuple(f"docs/{page}.md" for page in ("containers", "node-pools", "scheduler", "simulated-metrics", "simulated-nodes",
-                                                     "simulated-pods", "stages"))
+HOST = "tests/upstream/framework/host.sh"
+HOST_HOME = Path(os.environ.get("HOST_HOME", Path.home() / ".cache/myriad-host"))
 
 
 @dataclass(frozen=True)
@@ -67,19 +46,26 @@ class Part:
     """
     title: the suite and its configuration, as the manual names them
     peers: the programs that tests/upstream/build.sh must build first
+    needs_command: whether ./myriad must be built first
+    tests: the JUnit tests that it runs, if any
     mostly_waits: whether it runs side by side with other such parts. It must need little processor time, tolerate delays, and
         share neither ports nor files
     """
 
     title: str
     peers: tuple[str, ...]
-    inputs: Inputs
-    run: Callable[[Workspace], Outcome]
+    run: Callable[[Workspace], Outcome | Measurement]
+    needs_command: bool = True
+    tests: Selection | None = None
     mostly_waits: bool = False
 
 
 def read(finished: Finished, reader: Callable[[str], Outcome]) -> Outcome:
     return outputs.confirmed(reader(finished.output), finished.exit_code)
+
+
+def measure(finished: Finished, reader: Callable[[str], Measurement]) -> Measurement:
+    return outputs.ended(reader(finished.output), finished.exit_code)
 
 
 def variable(name: str, meaning: str) -> str:
@@ -91,11 +77,41 @@ def variable(name: str, meaning: str) -> str:
 def build_node_programs(work: Workspace) -> None:
     if os.geteuid() != 0:
         raise ReleaseError("real nodes need root")
-    work.prepare("tests/upstream/host.sh", "build")
+    work.prepare(HOST, "build")
+
+
+def ci(work: Workspace) -> Outcome:
+    return read(work.run(".ci/run"), outputs.ci)
+
+
+def start_with_helm(work: Workspace, clone: Path) -> bool:
+    """Follows the README and the chart's notes, with a real node in place of kind. `helm test` rolls out a Deployment."""
+    variables = {"KUBECONFIG": HOST_HOME / "data/kubeconfig", "PATH": os.pathsep.join([f"{PEERS}/bin", f"{HOST_HOME}/bin", os.environ["PATH"]])}
+    commands = ((".ci/with-docker", clone / "docker/images", "containerd", "/run/myriad-host/containerd.sock"),
+                ("helm", "install", "myriad", clone / "helm/myriad"),
+                ("kubectl", "rollout", "status", "deployment/myriad-apiserver", "--timeout=10m"),
+                ("helm", "test", "myriad", "--logs"))
+    try:
+        work.prepare(HOST, "start")
+        return all(work.run(*command, **variables).exit_code == 0 for command in commands)
+    finally:
+        work.uninterrupted().prepare(HOST, "clean")
+
+
+def start(work: Workspace) -> Outcome:
+    """Uses a new clone that only its owner can read."""
+    build_node_programs(work)
+    clone = work.directory / "clone"
+    shutil.rmtree(clone, ignore_errors=True)
+    work.prepare("sh", "-c", 'umask 077 && git clone --quiet . "$0"', clone)
+    path = os.pathsep.join([f"{PEERS}/bin", os.environ["PATH"]])
+    return outputs.tally([("./myriad create cluster", work.run(clone / "tests/smoke/cluster").exit_code == 0),
+                          ("docker compose up", work.run(".ci/with-docker", clone / "tests/smoke/compose", PATH=path).exit_code == 0),
+                          ("helm install", start_with_helm(work, clone))])
 
 
 def conformance(work: Workspace, *flags: str, **variables: Path) -> Outcome:
-    return read(work.run("tests/upstream/conformance", *flags, "--results", work.directory / "results.tsv", **variables), outputs.conformance)
+    return read(work.run("tests/upstream/conformance/run", *flags, "--results", work.directory / "results.tsv", **variables), outputs.conformance)
 
 
 def simulated_conformance(title: str, release: str = "") -> Part:
@@ -104,7 +120,7 @@ def simulated_conformance(title: str, release: str = "") -> Part:
         with work.cluster(*(["--kubernetes-version", release] if release else [])) as cluster:
             return conformance(work, *(["--release", release] if release else []), **cluster)
 
-    return Part(title, (f"e2e.test@{release}" if release else "e2e.test", "kubectl"), CONFORMANCE, run, mostly_waits=True)
+    return Part(title, (f"e2e.test@{release}" if release else "e2e.test", "kubectl"), run, mostly_waits=True)
 
 
 def conformance_on_real_nodes(work: Workspace) -> Outcome:
@@ -133,7 +149,7 @@ def comparer(work: Workspace) -> Outcome:
     work.prepare("./myriad", "export", "assets", assets)
     with (work.control_plane("upstream", PORT="16443", APISERVER_FLAGS="--enable-admission-plugins=NodeRestriction") as real,
           work.control_plane("myriad", PORT="17443", KUBE_APISERVER=assets / "kube-apiserver") as myriad):
-        return outputs.combined([read(work.run("tests/upstream/compare", *flags, real, myriad), outputs.comparer)
+        return outputs.combined([read(work.run("tests/upstream/compare/run", *flags, real, myriad), outputs.comparer)
                                  for flags in ([], ["--vary", "all"])])
 
 
@@ -144,13 +160,13 @@ def older_comparer(work: Workspace) -> Outcome:
         work.prepare("./myriad", "export", "assets", "--kubernetes-version", release, assets)
         with (work.control_plane(f"upstream-{release}", PORT="16443", KUBE_APISERVER=PEERS / f"bin/kube-apiserver@{release}") as real,
               work.control_plane(f"myriad-{release}", PORT="17443", KUBE_APISERVER=assets / "kube-apiserver") as myriad):
-            outcomes.append(read(work.run("tests/upstream/compare", "--without-causes", "--count", str(OLDER_REQUESTS), real, myriad),
+            outcomes.append(read(work.run("tests/upstream/compare/run", "--without-causes", "--count", str(OLDER_REQUESTS), real, myriad),
                                  outputs.comparer))
     return outputs.combined(outcomes)
 
 
 def what_if(work: Workspace) -> Outcome:
-    return read(work.run("tests/upstream/what-if", "--jobs", "3", "0-55"), outputs.what_if)
+    return read(work.run("tests/upstream/what-if/run", "--jobs", "3", "0-55"), outputs.what_if)
 
 
 def robustness(work: Workspace) -> Outcome:
@@ -161,14 +177,13 @@ def build_images(work: Workspace) -> None:
     work.prepare(".ci/with-docker", "docker", "compose", "build")
 
 
-def junit(title: str, peers: tuple[str, ...], selection: Selection, *arguments: str, pages: tuple[str, ...] = (),
-          before: tuple[Callable[[Workspace], None], ...] = ()) -> Part:
+def junit(title: str, peers: tuple[str, ...], selection: Selection, *arguments: str, before: tuple[Callable[[Workspace], None], ...] = ()) -> Part:
     def run(work: Workspace) -> Outcome:
         for step in before:
             step(work)
         return maven.run(work, selection, *arguments)
 
-    return Part(title, peers, Inputs(paths=JUNIT + pages, tests=selection), run)
+    return Part(title, peers, run, needs_command=False, tests=selection)
 
 
 def chosen(*flags: str, **defaults: str) -> dict[str, str]:
@@ -177,100 +192,99 @@ def chosen(*flags: str, **defaults: str) -> dict[str, str]:
     return {flag: value for flag, value in values.items() if value}
 
 
-def run_bench(work: Workspace, arguments: tuple[str, ...], options: dict[str, str], **cluster: Path) -> Outcome:
+def run_bench(work: Workspace, arguments: tuple[str, ...], options: dict[str, str], **cluster: Path) -> Measurement:
     flags = [word for option in options.items() for word in option]
     finished = work.run("./myriad", "bench", *arguments, *flags, "--output", "json", **cluster)
-    return dataclasses.replace(read(finished, outputs.bench), options=options)
+    return dataclasses.replace(measure(finished, outputs.bench), options=options)
 
 
-def compare(*arguments: str, limits: tuple[str, ...] = ()) -> Callable[[Workspace], Outcome]:
+def compare(*arguments: str, limits: tuple[str, ...] = ()) -> Callable[[Workspace], Measurement]:
     return lambda work: run_bench(work, ("compare", *arguments), chosen("--rounds", *limits))
 
 
-def large_rollout(work: Workspace) -> Outcome:
+def large_rollout(work: Workspace) -> Measurement:
     with work.cluster("--nodes", "50000", "--wait", "10m") as cluster:
         return run_bench(work, ("rollout", "--deployments", "500", "--replicas", "1000", "--skip-update", "--keep", *KUBECTL),
                          chosen(*ROLLOUT_LIMITS), **cluster)
 
 
-def production_rollout(*flags: str, then: tuple[str, ...]) -> Callable[[Workspace], Outcome]:
+def production_rollout(*flags: str, then: tuple[str, ...]) -> Callable[[Workspace], Measurement]:
     """Runs a second load on the full cluster, also if the rollout has failed."""
-    def run(work: Workspace) -> Outcome:
+    def run(work: Workspace) -> Measurement:
         with work.cluster("--nodes", "10000", "--wait", "10m", *flags) as cluster:
             rollout = run_bench(work, ("rollout", *PRODUCTION, "--deployments", "2000", "--replicas", "100", "--keep", *KUBECTL),
                                 chosen(*ROLLOUT_LIMITS, settle="15m", compaction="10m"), **cluster)
-            return outputs.combined([rollout, run_bench(work, then, {}, **cluster)])
+            return outputs.joined(rollout, run_bench(work, then, {}, **cluster))
 
     return run
 
 
-def techniques(work: Workspace) -> Outcome:
+def techniques(work: Workspace) -> Measurement:
     # With fewer nodes, the services' JVMs are tuned for startup time rather than throughput.
     with work.cluster("--nodes", "201", "--separate", "--controllers", "0", "--schedulers", "0", "--wait", "5m") as cluster:
-        return outputs.combined([run_bench(work, (load,), {}, **cluster) for load in ("heartbeat", "bookmarks")])
+        return outputs.joined(*(run_bench(work, (load,), {}, **cluster) for load in ("heartbeat", "bookmarks")))
 
 
-def scheduler_benchmark(work: Workspace) -> Outcome:
+def scheduler_benchmark(work: Workspace) -> Measurement:
     arguments = Selection("long", ("DecisionRateTest",)).arguments(without=[])
-    return read(work.run("./mvnw", "--batch-mode", "--no-transfer-progress", "-pl", "scheduler-service", "-am", *arguments, "test"),
-                outputs.scheduler_benchmark)
+    return measure(work.run("./mvnw", "--batch-mode", "--no-transfer-progress", "-pl", "scheduler-service", "-am", *arguments, "test"),
+                   outputs.scheduler_benchmark)
 
 
-def clusterloader(work: Workspace) -> Outcome:
+def clusterloader(work: Workspace) -> Measurement:
     directory = variable("CLUSTERLOADER_DIRECTORY", "clusterloader2/ in a copy of kubernetes/perf-tests; see docs/kubemark.md")
     rate = os.environ.get("CLUSTERLOADER_PODS_PER_SECOND") or "70"
     finished = work.run("tests/upstream/clusterloader/run", os.path.abspath(directory), "--nodes", str(CLUSTERLOADER_NODES),
                         "--pods-per-second", rate, "--out", work.directory, "--output", "json")
-    outcome = outputs.clusterloader(finished.output.replace(f"{work.root}/", ""))
-    return dataclasses.replace(outputs.confirmed(outcome, finished.exit_code), options={"--pods-per-second": rate})
+    measurement = outputs.clusterloader(finished.output.replace(f"{work.root}/", ""))
+    return dataclasses.replace(outputs.ended(measurement, finished.exit_code), options={"--pods-per-second": rate})
 
 
-def store_benchmark(work: Workspace) -> Outcome:
-    return read(work.run("tests/benchmarks/store", "--only", ",".join(STORE_LOADS), "--output", "json"), outputs.store_benchmark)
+def store_benchmark(work: Workspace) -> Measurement:
+    return measure(work.run("tests/benchmarks/store", "--only", ",".join(STORE_LOADS), "--output", "json"), outputs.store_benchmark)
 
 
-def manifests(action: str, reader: Callable[[str], Outcome]) -> Callable[[Workspace], Outcome]:
-    def run(work: Workspace) -> Outcome:
-        finished = work.run("tests/upstream/manifests", action, "--jobs", "2", "--out", work.directory)
-        return outputs.confirmed(reader(work.text("results.json")), finished.exit_code)
+def manifests(action: str, reader: Callable[[str], Measurement]) -> Callable[[Workspace], Measurement]:
+    def run(work: Workspace) -> Measurement:
+        finished = work.run("tests/upstream/manifests/run", action, "--jobs", "2", "--out", work.directory)
+        return outputs.ended(reader(work.text("results.json")), finished.exit_code)
 
     return run
 
 
-def manifests_benchmark(work: Workspace) -> Outcome:
-    return read(work.run("tests/benchmarks/manifests", "--output", "json"), outputs.bench)
+def manifests_benchmark(work: Workspace) -> Measurement:
+    return measure(work.run("tests/benchmarks/manifests", "--output", "json"), outputs.bench)
 
 
-def operator_reports(work: Workspace) -> Outcome:
+def operator_reports(work: Workspace) -> Measurement:
     finished = work.run("tests/upstream/operator-reports/run", "--jobs", "6", "--out", work.directory)
-    return outputs.confirmed(outputs.operator_reports(work.text("results.json")), finished.exit_code)
+    return outputs.ended(outputs.operator_reports(work.text("results.json")), finished.exit_code)
 
 
-SUITES = {
+GATE = {
+    "ci": Part("Myriad's CI", (), ci, needs_command=False),
+    "faults": junit("Myriad's tests of failing processes, networks and disks", ("kubectl",), Selection("(faults | replicated) & !(peers | long)")),
+    "start": Part("the README's three ways to start, from a new clone", (*CONTROL_PLANE, "kubelet", "helm"), start, needs_command=False),
     "conformance-simulated": simulated_conformance("Kubernetes' conformance tests on simulated nodes"),
+}
+"""What a release needs on its code."""
+SUITES = GATE | {
     **{f"conformance-{release.rpartition('.')[0]}": simulated_conformance(f"conformance tests of Kubernetes {release} on simulated nodes", release)
        for release in OLDER_RELEASES},
     "conformance-real": Part("Kubernetes' conformance tests that need containers, on two real nodes", (*REAL_NODES, "e2e.test"),
-                             CONFORMANCE.plus(*HOST), conformance_on_real_nodes),
-    "kubectl": Part("kubectl's own tests (`test/cmd`)", ("kubectl", "kubectl-convert"), EXPORTED.plus(*upstream("kubectl")), kubectl),
-    "charts": Part("public Helm charts: install, test, uninstall", ("helm", "kubectl"), COMMAND.plus(*upstream("charts")), charts,
-                   mostly_waits=True),
-    "envtest": Part("envtest suites of controller-runtime and JobSet", ("kubectl",), EXPORTED.plus(*upstream("envtest")), envtest),
-    "comparer": Part("generated requests, compared with kube-apiserver", ("etcd", "kube-apiserver"), COMPARER, comparer),
+                             conformance_on_real_nodes),
+    "kubectl": Part("kubectl's own tests (`test/cmd`)", ("kubectl", "kubectl-convert"), kubectl),
+    "charts": Part("public Helm charts: install, test, uninstall", ("helm", "kubectl"), charts, mostly_waits=True),
+    "envtest": Part("envtest suites of controller-runtime and JobSet", ("kubectl",), envtest),
+    "comparer": Part("generated requests, compared with kube-apiserver", ("etcd", "kube-apiserver"), comparer),
     "comparer-older": Part("generated requests, compared with the older kube-apiservers, without the causes of a 422",
-                           ("etcd", *OLDER_API_SERVERS), COMPARER, older_comparer),
-    "what-if": Part("verdicts of `what-if`, compared with upstream's control plane", CONTROL_PLANE,
-                    COMMAND.plus(*upstream("what-if", "what_if_changes.py", "what_if_clusters.py", "what_if_control_plane.py",
-                                           "what_if_state.py", "start.sh")), what_if),
-    "robustness": Part("etcd's robustness tests", ("etcdctl", "etcdutl"),
-                       STORE.plus(*upstream("robustness", "as-etcd.sh"), "store-service/src/test/java/io/myriad/store/raft/EtcdWal.java"),
-                       robustness),
-    "faults": junit("Myriad's tests of failing processes, networks and disks", ("kubectl",),
-                    Selection("(faults | replicated) & !(peers | long)")),
+                           ("etcd", *OLDER_API_SERVERS), older_comparer),
+    "what-if": Part("verdicts of `what-if`, compared with upstream's control plane", CONTROL_PLANE, what_if),
+    "robustness": Part("etcd's robustness tests", ("etcdctl", "etcdutl"), robustness),
     "features": junit("Myriad's tests of clients, imports, `check operator`, the dashboard, packages, Compose and the manual's examples",
                       ("kubectl", "helm"),
                       Selection("(clients | imports | operators | browser | packages | containers | examples) & !(peers | long | faults | replicated)"),
-                      "-Pbrowser,dist", "-DskipTests=false", pages=EXAMPLE_PAGES),
+                      "-Pbrowser,dist", "-DskipTests=false"),
     "peers": junit("Myriad's tests with upstream's programs", (*REAL_NODES, *OLDER_API_SERVERS, "etcdctl", "etcdutl", "helm", "helm@4", "pre-commit", "kwok", "kwokctl"),
                    Selection("peers", (*SUREFIRE_CLASSES, "!ChartLifeTest")), before=(build_node_programs, build_images)),
     "long": junit("Myriad's long fault tests", (), Selection("long & !peers")),
@@ -278,36 +292,30 @@ SUITES = {
                         Selection("peers", ("ChartLifeTest",)), before=(build_node_programs,)),
 }
 BENCHMARKS = {
-    "bench-rollout": Part("100 production-sized applications of 50 pods on 1,000 nodes, beside the real programs with KWOK", KWOK, COMMAND,
+    "bench-rollout": Part("100 production-sized applications of 50 pods on 1,000 nodes, beside the real programs with KWOK", KWOK,
                           compare("rollout", *PRODUCTION, "--deployments", "100", "--replicas", "50", *KUBECTL,
                                   "--chart", "docs/performance/rollout.svg", limits=ROLLOUT_LIMITS)),
-    "bench-rollout-bare": Part("10,000 bare pods on 1,000 nodes, beside the real programs with KWOK", KWOK, COMMAND,
+    "bench-rollout-bare": Part("10,000 bare pods on 1,000 nodes, beside the real programs with KWOK", KWOK,
                                compare("rollout", "--skip-update", *KUBECTL, limits=ROLLOUT_LIMITS)),
-    "bench-production": Part("200,000 production-sized pods on 10,000 nodes in one process", ("kubectl",), COMMAND,
+    "bench-production": Part("200,000 production-sized pods on 10,000 nodes in one process", ("kubectl",),
                              production_rollout(then=("describe", *KUBECTL))),
-    "bench-production-separate": Part("the same with separate services and standbys, and a handover", ("kubectl",), COMMAND,
+    "bench-production-separate": Part("the same with separate services and standbys, and a handover", ("kubectl",),
                                       production_rollout("--controllers", "2", "--schedulers", "2", then=("handover",))),
-    "bench-large": Part("500,000 bare pods on 50,000 nodes in one process", ("kubectl",), COMMAND, large_rollout),
+    "bench-large": Part("500,000 bare pods on 50,000 nodes in one process", ("kubectl",), large_rollout),
     "bench-requests": Part("requests and lists with 50,000 pods, beside kube-apiserver", ("etcd", "kube-apiserver", "kubectl"),
-                           COMMAND, compare("--pods", "50000", "--nodes", "5000")),
-    "bench-custom": Part("100,000 custom resources, beside kube-apiserver", ("etcd", "kube-apiserver"), COMMAND,
-                         compare("custom", limits=("--timeout",))),
-    "bench-techniques": Part("heartbeats against Leases, and watches with and without bookmarks", (), COMMAND, techniques),
-    "bench-scheduler": Part("the scheduling algorithm alone", (),
-                            Inputs(("scheduler-service",), ("scheduler-service/src/test/java/io/myriad/scheduler/core",)), scheduler_benchmark),
-    "bench-store": Part("the store beside etcd", ("etcd", "benchmark"), STORE.plus("tests/benchmarks", "tests/fixtures"), store_benchmark),
-    "manifests-failures": Part("goals of `check manifests` for public failures, beside two linters",
-                               ("kubectl", "helm", "helm@4", "kubeconform", "kubectl-validate"), MANIFESTS,
-                               manifests("failures", outputs.manifest_failures)),
-    "manifests-releases": Part("goals of `check manifests` for consecutive public releases", ("kubectl", "helm"), MANIFESTS,
+                           compare("--pods", "50000", "--nodes", "5000")),
+    "bench-custom": Part("100,000 custom resources, beside kube-apiserver", ("etcd", "kube-apiserver"), compare("custom", limits=("--timeout",))),
+    "bench-techniques": Part("heartbeats against Leases, and watches with and without bookmarks", (), techniques),
+    "bench-scheduler": Part("the scheduling algorithm alone", (), scheduler_benchmark, needs_command=False),
+    "bench-store": Part("the store beside etcd", ("etcd", "benchmark"), store_benchmark),
+    "manifests-failures": Part("`check manifests` on public failures, beside two linters",
+                               ("kubectl", "helm", "helm@4", "kubeconform", "kubectl-validate"), manifests("failures", outputs.manifest_failures)),
+    "manifests-releases": Part("`check manifests` on consecutive public releases", ("kubectl", "helm"),
                                manifests("releases", outputs.manifest_releases)),
-    "bench-manifests": Part("`check manifests` with 20 and 1,000 objects", ("kubectl", "helm"), COMMAND.plus("tests/benchmarks/manifests"),
-                            manifests_benchmark),
-    "operator-reports": Part("goals of `check operator` for public bug reports", (), CHECKS.plus(*upstream("operator-reports")), operator_reports),
-    "operators-public": Part("verdicts of `check operator` for public operators", public_operators.PEERS, OPERATORS.plus("examples"),
-                             public_operators.verdicts),
-    "bench-operator": Part("`check operator` with the Prometheus Operator", ("prometheus-operator",), OPERATORS, public_operators.times),
-    "clusterloader": Part(f"ClusterLoader2's load test with {CLUSTERLOADER_NODES:,} nodes", ("kubectl",), COMMAND.plus(*upstream("clusterloader")),
-                          clusterloader),
+    "bench-manifests": Part("`check manifests` with 20 and 1,000 objects", ("kubectl", "helm"), manifests_benchmark),
+    "operator-reports": Part("`check operator` on public bug reports", (), operator_reports),
+    "operators-public": Part("`check operator` on public operators", public_operators.PEERS, public_operators.verdicts),
+    "bench-operator": Part("`check operator` with the Prometheus Operator", ("prometheus-operator",), public_operators.times),
+    "clusterloader": Part(f"ClusterLoader2's load test with {CLUSTERLOADER_NODES:,} nodes", ("kubectl",), clusterloader),
 }
 PARTS = SUITES | BENCHMARKS

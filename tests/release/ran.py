@@ -1,24 +1,19 @@
 #!/usr/bin/env python3
-"""Fails unless the reports in this checkout show that each test of a step of CI has passed.
-
-  ran.py verify    the tests of ./mvnw verify. Call it before another Maven command replaces their reports
-  ran.py tagged    the tests with the tag "ci", and the *IT tests of the test library
-  ran.py examples  the tests of examples/verify
-
-The tests are taken from the sources. One may be skipped if exceptions.tsv lists it for the part "ci".
+"""The last step of .ci/run: fails unless each test that CI selects has a report that shows it passed, and a part of the release
+selects each other test. A test may be skipped if exceptions.tsv lists it for the part "ci".
 """
-import argparse
 import sys
 from pathlib import Path
 
 import inventory
 import record
 import reports
+from parts import PARTS
 
 
 def objections(root: Path, tests: list[inventory.Test]) -> list[str]:
     if not tests:
-        return ["the sources have no such test"]
+        return ["JUnit has discovered no test"]
     methods = {(test.top_level_class, method) for test in tests for method in (test.method, "")}
     # A module keeps the report of a class that has moved to another one.
     places = {(root / test.module, test.top_level_class) for test in tests}
@@ -29,14 +24,20 @@ def objections(root: Path, tests: list[inventory.Test]) -> list[str]:
                    if case.problem and not (case.skipped and case.name in accepted)})
 
 
+def never_run(root: Path, tests: list[inventory.Test]) -> list[str]:
+    selected = [inventory.run_by_ci(root, tests), *(part.tests.of(tests) for part in PARTS.values() if part.tests)]
+    return sorted(f"{test.top_level_class}.{test.method}" for test in set(tests).difference(*selected))
+
+
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("step", choices=("verify", "tagged", "examples"))
-    step, root = parser.parse_args().step, Path(__file__).resolve().parents[2]
-    tests = inventory.ci_steps(root)[step]
-    if found := objections(root, tests):
+    root = Path(__file__).resolve().parents[2]
+    tests = inventory.discover(root, with_examples=True)
+    if found := never_run(root, tests):
+        sys.exit("\n  ".join(["ran: neither CI nor a part of the release runs these tests. Check the names of their classes, and their tags:", *found]))
+    selected = inventory.run_by_ci(root, tests)
+    if found := objections(root, selected):
         sys.exit("\n  ".join([f"ran: these tests have not passed. Provide what a skipped one needs, or list it in {record.EXCEPTIONS}:", *found]))
-    print(f"ran: all {len(tests):,} test methods of '{step}' have a report")
+    print(f"ran: all {len(selected):,} test methods of CI have passed")
 
 
 if __name__ == "__main__":

@@ -1,16 +1,13 @@
 """The record of the release tests, and the rules by which it permits a release."""
 import json
-import re
 import subprocess
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
 RECORD = "tests/release/record.json"
 EXCEPTIONS = "tests/release/exceptions.tsv"
-# In place of a test's name, this accepts whatever result a part has, or none.
-WHOLE_PART = "*"
-# The failures that stand for tests whose names are unknown.
-INCOMPLETE = re.compile(r"exit code -?\d+|no test ran|.*: \d+ not run")
+# Git's pathspecs for the code of a release: everything but the results and the manual.
+CODE = (".", f":!{RECORD}", f":!{EXCEPTIONS}", ":!docs", ":!*.md")
 
 Figure = dict[str, float | str]
 Exceptions = dict[str, dict[str, str]]
@@ -24,47 +21,51 @@ class ReleaseError(Exception):
 @dataclass(frozen=True)
 class Outcome:
     """
-    What the commands of a part reported. A test that was skipped or did not run counts as failed.
+    What a suite reported. A test that was skipped or did not run counts as failed.
 
     repeated: the tests that had failed before an interruption, and passed after it
-    options: the flags of a benchmark that the environment can change, with the values that it ran with
     """
 
     passed: int
     failed: list[str] = field(default_factory=list)
-    figures: dict[str, Figure] = field(default_factory=dict)
     repeated: list[str] = field(default_factory=list)
+
+
+@dataclass(frozen=True)
+class Measurement:
+    """
+    What a benchmark reported. It neither passes nor fails.
+
+    remarks: what a reader of the figures must know, such as a missed goal
+    error: why it did not finish; empty if it did
+    options: the flags that the environment can change, with the values that it ran with
+    """
+
+    figures: dict[str, Figure]
+    remarks: list[str] = field(default_factory=list)
+    error: str = ""
     options: dict[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
 class Attempt:
     """
-    The outcome of one run of a part, and its circumstances.
+    The result of one run of a part, and its circumstances.
 
-    inputs: the digest of the files on which the part depends
     side_by_side: the parts that the runner ran at the same time
     """
 
     version: str
     commit: str
-    inputs: str
     date: str
     hardware: str
     seconds: int
-    outcome: Outcome
+    outcome: Outcome | Measurement
     side_by_side: list[str] = field(default_factory=list)
 
 
 Record = dict[str, list[Attempt]]
-"""For each part that has run, all attempts on the code that it last ran on, oldest first."""
-
-
-def passed_when_repeated(attempts: list[Attempt]) -> list[str]:
-    if any(map(INCOMPLETE.fullmatch, attempts[-1].outcome.failed)):
-        return []
-    earlier = {test for attempt in attempts for test in attempt.outcome.failed + attempt.outcome.repeated}
-    return sorted(earlier - set(attempts[-1].outcome.failed))
+"""For each part that has run, all attempts of the latest version that ran it, oldest first."""
 
 
 def git(root: Path, *arguments: str) -> str:
@@ -72,11 +73,20 @@ def git(root: Path, *arguments: str) -> str:
     return subprocess.check_output(["git", "-c", "core.quotePath=false", *arguments], cwd=root, text=True, start_new_session=True)
 
 
+def changes_since(root: Path, commit: str) -> list[str]:
+    """Returns the files of code in which the working tree differs from a commit."""
+    if not git(root, "rev-list", "--ignore-missing", "--no-walk", commit):
+        return ["an unknown way, since this clone lacks that commit"]
+    return (git(root, "diff", "--name-only", commit, "--", *CODE) + git(root, "ls-files", "--others", "--exclude-standard", "--", *CODE)).splitlines()
+
+
 def read(root: Path) -> Record:
+    def attempt(fields: dict) -> Attempt:
+        kind = Measurement if "figures" in fields["outcome"] else Outcome
+        return Attempt(**{**fields, "outcome": kind(**fields["outcome"])})
+
     try:
-        parts = json.loads((root / RECORD).read_text())
-        return {name: [Attempt(**{**attempt, "outcome": Outcome(**attempt["outcome"])}) for attempt in attempts]
-                for name, attempts in parts.items() if attempts}
+        return {name: list(map(attempt, attempts)) for name, attempts in json.loads((root / RECORD).read_text()).items() if attempts}
     except FileNotFoundError:
         return {}
     except (ValueError, TypeError, KeyError, AttributeError) as problem:
@@ -84,9 +94,9 @@ def read(root: Path) -> Record:
 
 
 def add(root: Path, part: str, attempt: Attempt) -> None:
-    """Adds an attempt, and drops the part's attempts on other code. Replaces the file atomically."""
+    """Adds an attempt, and drops the part's attempts of other versions. Replaces the file atomically."""
     parts = read(root)
-    parts[part] = [*(earlier for earlier in parts.get(part, []) if earlier.inputs == attempt.inputs), attempt]
+    parts[part] = [*(earlier for earlier in parts.get(part, []) if earlier.version == attempt.version), attempt]
     temporary = (root / RECORD).with_suffix(".new")
     temporary.write_text(json.dumps({name: list(map(asdict, attempts)) for name, attempts in sorted(parts.items())}, indent=2) + "\n")
     temporary.replace(root / RECORD)
@@ -103,17 +113,18 @@ def read_exceptions(root: Path) -> Exceptions:
     return exceptions
 
 
-def objections(digests: dict[str, str], parts: Record, exceptions: Exceptions) -> list[str]:
-    """Returns the reasons against a release, given the digest of each part's current inputs. A part's last attempt decides."""
-    found = []
-    for part, digest in digests.items():
-        accepted = exceptions.get(part, {})
-        if WHOLE_PART in accepted:
-            continue
-        if part not in parts:
-            found.append(f"{part}: has not run")
-        elif (last := parts[part][-1]).inputs != digest:
-            found.append(f"{part}: its code has changed since it ran, at commit {last.commit}")
-        else:
-            found += [f"{part}: failed: {test}" for test in last.outcome.failed if test not in accepted]
-    return found
+def failures(parts: list[str], attempts: Record, exceptions: Exceptions) -> list[str]:
+    """Returns the failures without an exception in the last attempts of some suites."""
+    return [f"{part}: failed: {test}" for part in parts if part in attempts
+            for test in attempts[part][-1].outcome.failed if test not in exceptions.get(part, {})]
+
+
+def not_run_on_this_code(root: Path, parts: list[str], attempts: Record) -> dict[str, str]:
+    """Returns those of some parts whose last attempt did not test the working tree, each with the reason."""
+    reasons = {}
+    for part in parts:
+        if part not in attempts:
+            reasons[part] = "has not run"
+        elif changed := changes_since(root, attempts[part][-1].commit):
+            reasons[part] = f"has not run on this code, which differs from commit {attempts[part][-1].commit} in {changed[0]}"
+    return reasons

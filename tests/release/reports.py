@@ -37,8 +37,8 @@ def files(root: Path, plugin: str = "surefire") -> list[Path]:
 
 
 def class_of(report: Path) -> str:
-    """Takes it from the file's name, since the cases of ArchUnit have no package."""
-    return report.stem.removeprefix("TEST-").partition("$")[0]
+    """Takes it from the file's name, since the cases of ArchUnit have no package. Surefire's reportNameSuffix follows a hyphen."""
+    return re.split(r"[$-]", report.stem.removeprefix("TEST-"))[0]
 
 
 def cases(reports: Iterable[Path]) -> Iterator[Case]:

@@ -13,7 +13,7 @@ from pathlib import Path
 import poms
 import record
 from parts import Part
-from record import Attempt, ReleaseError
+from record import Attempt, Measurement, Outcome, ReleaseError
 from workspace import Workspace, say
 
 FAILURES_SHOWN = 10
@@ -28,16 +28,17 @@ def hardware() -> str:
     return f"{cores} {platform.machine().replace('_', '-')} cores, {memory:.0f} GiB, {platform.system()}"
 
 
-def committed_digest(root: Path, part: Part) -> str:
-    if changed := part.inputs.uncommitted(root):
+def clean_commit(root: Path) -> str:
+    if changed := record.changes_since(root, "HEAD"):
         raise ReleaseError(f"there are uncommitted changes, such as {changed[0]}; commit them, so that the results have a commit")
-    return part.inputs.digest(root)
+    return record.git(root, "rev-parse", "--short=8", "HEAD").strip()
 
 
-def outdated(root: Path, parts: dict[str, Part]) -> dict[str, Part]:
-    """Returns the parts that have no attempt on their current code."""
-    attempts = record.read(root)
-    return {name: part for name, part in parts.items() if name not in attempts or attempts[name][-1].inputs != part.inputs.digest(root)}
+def summary(outcome: Outcome | Measurement) -> list[str]:
+    """Returns a line with the counts, and one for each failure or remark."""
+    if isinstance(outcome, Outcome):
+        return [f"{outcome.passed} passed, {len(outcome.failed)} failed", *outcome.failed[:FAILURES_SHOWN]]
+    return [f"{len(outcome.figures)} figures" + (f", unfinished ({outcome.error})" if outcome.error else ""), *outcome.remarks[:FAILURES_SHOWN]]
 
 
 def groups(parts: dict[str, Part], jobs: int) -> list[dict[str, Part]]:
@@ -86,23 +87,26 @@ class Runner:
         return sum(future.result() for future in futures) == len(parts)
 
     def prepare(self, name: str, part: Part) -> tuple[Workspace, str]:
-        """Builds what a part needs, while no part runs. Returns its workspace and the digest of its inputs."""
-        digest, directory = committed_digest(self.root, part), self.root / DIRECTORY / name
+        """Builds what a part needs, while no part runs. Returns its workspace and the commit that it tests."""
+        commit, directory = clean_commit(self.root), self.root / DIRECTORY / name
         # Intermediate results are kept only for an interrupted run of the same code.
-        if not (directory / f"unfinished-{digest}").exists():
+        started = [file.name.removeprefix("unfinished-") for file in directory.glob("unfinished-*")]
+        if started and not record.changes_since(self.root, started[0]):
+            commit = started[0]
+        else:
             shutil.rmtree(directory, ignore_errors=True)
         work = Workspace(self.root, directory, self.interrupted)
-        (directory / f"unfinished-{digest}").touch()
+        (directory / f"unfinished-{commit}").touch()
         if part.peers:
             work.prepare("tests/upstream/build.sh", *part.peers)
-        if "myriad" in part.inputs.paths and not part.inputs.tests:
+        if part.needs_command:
             work.prepare("./myriad", "build")
-        return work, digest
+        return work, commit
 
-    def run_part(self, name: str, part: Part, work: Workspace, digest: str) -> bool:
+    def run_part(self, name: str, part: Part, work: Workspace, commit: str) -> bool:
         try:
             work.raise_if_interrupted()
-            attempt = self.attempt(name, part, work, digest)
+            attempt = self.attempt(name, part, work, commit)
             with self.lock:
                 record.add(self.root, name, attempt)
                 self.recorded()
@@ -112,14 +116,13 @@ class Runner:
         except BaseException:
             self.interrupted.set()
             raise
-        say("\n    ".join([f"  {name}: {attempt.outcome.passed} passed, {len(attempt.outcome.failed)} failed, in {attempt.seconds} s",
-                           *attempt.outcome.failed[:FAILURES_SHOWN]]))
-        return True
+        counts, *details = summary(attempt.outcome)
+        say("\n    ".join([f"  {name}: {counts}, in {attempt.seconds} s", *details]))
+        return not (isinstance(attempt.outcome, Measurement) and attempt.outcome.error)
 
-    def attempt(self, name: str, part: Part, work: Workspace, digest: str) -> Attempt:
-        commit = record.git(self.root, "rev-parse", "--short=8", "HEAD").strip()
+    def attempt(self, name: str, part: Part, work: Workspace, commit: str) -> Attempt:
         # It has the seconds that the interrupted runs of this attempt have taken.
-        unfinished = work.directory / f"unfinished-{digest}"
+        unfinished = work.directory / f"unfinished-{commit}"
         start = time.monotonic() - int(unfinished.read_text() or 0)
         with self.lock:
             for others in self.running.values():
@@ -133,6 +136,6 @@ class Runner:
             with self.lock:
                 beside = sorted(self.running.pop(name))
         unfinished.unlink()
-        if committed_digest(self.root, part) != digest:
-            raise ReleaseError("its code changed during the run")
-        return Attempt(poms.setting(self.root, "revision"), commit, digest, datetime.date.today().isoformat(), hardware(), seconds, outcome, beside)
+        if changed := record.changes_since(self.root, commit):
+            raise ReleaseError(f"{changed[0]} changed during the run; to edit meanwhile, run the release tests in another clone")
+        return Attempt(poms.setting(self.root, "revision"), commit, datetime.date.today().isoformat(), hardware(), seconds, outcome, beside)

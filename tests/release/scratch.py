@@ -11,7 +11,7 @@ import runner
 from parts import Part
 
 ROOT = Path(__file__).resolve().parents[2]
-POM = """<project><modules><module>store</module></modules>
+POM = """<project>
   <properties><revision>1.2.3</revision><exclude.long>long</exclude.long><excludedGroups>${exclude.long} | faults</excludedGroups></properties>
 </project>"""
 

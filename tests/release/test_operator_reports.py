@@ -15,7 +15,7 @@ import scoring  # noqa: E402
 CASE = scoring.Case("further", "a", "a/b/issues/1", "settles", names="secrets/one", request="422", first_attempt="missed")
 
 
-def outcome(*runs: tuple[str, str, str]) -> outputs.Outcome:
+def outcome(*runs: tuple[str, str, str]) -> outputs.Measurement:
     """Each run is a group, the outcome of the bug, and that of the twin."""
     return outputs.operator_reports(json.dumps(scoring.summary({
         dataclasses.replace(CASE, group=group, name=str(number), report=f"a/b/issues/{number}"):
@@ -32,18 +32,17 @@ class OperatorReportsTest(unittest.TestCase):
     def test_a_twin_whose_check_did_not_run_is_not_safe(self) -> None:
         self.assertEqual(scoring.judge(CASE, "twin", {"verdict": "safe", "checks": []}).outcome, "error")
 
-    def test_each_goal_can_fail(self) -> None:
+    def test_each_goal_can_be_missed(self) -> None:
         miss = ("further", "missed", "safe")
-        self.assertEqual(outcome(*[miss] * 3).failed, [])
-        self.assertEqual(outcome(*[miss] * 4).failed, ["at most 3 further bugs are missed"])
-        self.assertEqual(outcome(("known", "missed", "safe")).failed, ["all known bugs are found"])
-        self.assertEqual(outcome(("known", "found", "inconclusive")).failed, ["all twins are safe"])
-        self.assertEqual(outcome(("further", "error", "safe")).failed, ["all runs have a verdict"])
+        self.assertEqual(outcome(*[miss] * 3).remarks, [])
+        for runs, goal in (([miss] * 4, "at most 3 further bugs are missed"), ([("known", "missed", "safe")], "all known bugs are found"),
+                           ([("known", "found", "inconclusive")], "all twins are safe"), ([("further", "error", "safe")], "all runs have a verdict")):
+            self.assertEqual(outcome(*runs).remarks, outputs.missed({goal: False}))
 
     def test_the_passage_states_both_rates_and_the_misses(self) -> None:
         result = outcome(("known", "found", "safe"), ("further", "found", "problems"), ("further", "missed", "safe"))
         text = "\n".join(pages.operator_reports(attempts(result)))
-        for expected in ("first attempt found 0 of 2", "finds 1 of 2, and 1 of 1", "2 of 3 operators", "Not found:\n\n- [a/b/issues/2]", "This run failed"):
+        for expected in ("first attempt found 0 of 2", "finds 1 of 2, and 1 of 1", "2 of 3 operators", "Not found:\n\n- [a/b/issues/2]", "Remarks"):
             self.assertIn(expected, text)
 
     def test_a_run_without_results_states_no_rate(self) -> None:

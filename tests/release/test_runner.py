@@ -8,12 +8,12 @@ import sys
 import threading
 from unittest import mock
 
+import inventory
 import record
 import runner
-from inputs import Inputs
 from parts import PARTS, Part
 from record import Outcome, ReleaseError
-from scratch import ROOT, RepositoryTest, report
+from scratch import POM, ROOT, RepositoryTest, report
 from workspace import Finished, Workspace
 
 DEADLINE_SECONDS = 60
@@ -21,8 +21,8 @@ DEADLINE_SECONDS = 60
 EXCLUSIVE = '#!/bin/sh\nmkdir target/busy && echo "${0##*/} $*" >> target/calls && rmdir target/busy\n'
 
 
-def part(run, mostly_waits=False, peers=(), paths=()):
-    return Part("a suite", peers, Inputs(("store",), paths), run, mostly_waits)
+def part(run, mostly_waits=False, peers=(), needs_command=False):
+    return Part("a suite", peers, run, needs_command=needs_command, mostly_waits=mostly_waits)
 
 
 PASSING = part(lambda _: Outcome(3))
@@ -35,14 +35,18 @@ class RunnerTest(RepositoryTest):
         self.assertEqual((result.version, result.outcome), ("1.2.3", Outcome(3)))
         self.assertTrue(record.git(self.root, "rev-parse", "HEAD").startswith(result.commit))
 
-    def test_every_attempt_on_the_same_code_is_kept(self):
-        self.run_parts({"a": part(lambda _: Outcome(2, ["flaky"]))})
-        self.commit({"README.md": ""})
-        self.run_parts({"a": PASSING})
-        self.assertEqual([attempt.outcome for attempt in record.read(self.root)["a"]], [Outcome(2, ["flaky"]), Outcome(3)])
+    def test_a_part_keeps_the_attempts_of_the_latest_version_that_ran_it(self):
+        def recorded(name):
+            return [(attempt.version, attempt.outcome) for attempt in record.read(self.root)[name]]
+
+        self.run_parts({"a": part(lambda _: Outcome(2, ["flaky"])), "b": PASSING})
         self.commit({"store/src/main/Store.java": "2"})
         self.run_parts({"a": PASSING})
-        self.assertEqual([attempt.outcome for attempt in record.read(self.root)["a"]], [Outcome(3)])
+        self.assertEqual(recorded("a"), [("1.2.3", Outcome(2, ["flaky"])), ("1.2.3", Outcome(3))])
+        self.assertEqual(len({attempt.commit for attempt in record.read(self.root)["a"]}), 2)
+        self.commit({"pom.xml": POM.replace("1.2.3", "1.3.0")})
+        self.run_parts({"a": PASSING})
+        self.assertEqual((recorded("a"), recorded("b")), ([("1.3.0", Outcome(3))], [("1.2.3", Outcome(3))]))
 
     def test_an_interrupted_run_continues_with_its_intermediate_results(self):
         def interrupted(work):
@@ -51,7 +55,8 @@ class RunnerTest(RepositoryTest):
 
         parts = {"a": PASSING, "b": part(interrupted), "c": PASSING}
         self.assertRaises(KeyboardInterrupt, self.run_parts, parts)
-        self.assertEqual(list(runner.outdated(self.root, parts)), ["b", "c"])
+        self.assertEqual(list(record.not_run_on_this_code(self.root, list(parts), record.read(self.root))), ["b", "c"])
+        self.commit({"docs/results.md": ""})
         seen = []
         reader = part(lambda work: seen.append(work.text("progress")) or Outcome(1))
         self.run_parts({"b": reader})
@@ -89,7 +94,7 @@ class SideBySideTest(RepositoryTest):
             def run(work):
                 work.prepare("timeout", str(DEADLINE_SECONDS), "sh", "-c", f"{command} target/pipe")
                 return Outcome(len((self.root / "target/calls").read_text().splitlines()))
-            return part(run, mostly_waits=True, peers=("helm",), paths=("myriad",))
+            return part(run, mostly_waits=True, peers=("helm",), needs_command=True)
 
         for name in ("myriad", "tests/upstream/build.sh"):
             self.script(name, EXCLUSIVE)
@@ -120,15 +125,12 @@ class SideBySideTest(RepositoryTest):
 
     def test_ctrl_c_ends_all_commands_and_removes_their_clusters(self):
         shutil.copytree(ROOT / "tests/release", self.root / "tests/release", ignore=shutil.ignore_patterns("record.json"), dirs_exist_ok=True)
-        modules = ("command/cli", "all-in-one")
-        self.write({f"{module}/pom.xml": "<project/>" for module in modules})
         self.script("tests/upstream/build.sh", "#!/bin/sh\n")
         self.script("myriad", '#!/bin/sh\ncase $1 in\n'
                     'create) mkdir target/creating "$MYRIAD_HOME" && rmdir target/creating ;;\ndelete) rm -rf "$MYRIAD_HOME" ;;\nesac\n')
-        self.script("tests/upstream/conformance", f"#!{sys.executable}\nimport os, signal\nsignal.alarm({DEADLINE_SECONDS})\n"
+        self.script("tests/upstream/conformance/run", f"#!{sys.executable}\nimport os, signal\nsignal.alarm({DEADLINE_SECONDS})\n"
                     "print(os.getpid(), file=open('target/started', 'w'), flush=True)\nsignal.pause()\n")
-        self.commit({"pom.xml": f"<project><modules>{''.join(f'<module>{module}</module>' for module in modules)}</modules></project>",
-                     "target/calls": ""})
+        self.commit({"target/calls": ""})
         os.mkfifo(self.root / "target/started")
         started = self.enterContext(open(self.root / "target/started", "r+b", buffering=0))
         command = ["tests/release/run", "--jobs", "2", "conformance-1.34", "conformance-1.35", "conformance-1.36", "bench-large"]
@@ -154,8 +156,8 @@ class SideBySideTest(RepositoryTest):
 class MavenTest(RepositoryTest):
     def setUp(self):
         super().setUp()
-        self.commit({f"store/src/test/java/io/{name}.java": f'package io; @Tag("long") class {name} {{ @Test void one() {{}} @Test void two() {{}} }}'
-                     for name in ("FirstTest", "SecondTest")})
+        tests = [inventory.Test("store", f"io.{name}", method, frozenset(["long"])) for name in ("FirstTest", "SecondTest") for method in ("one", "two")]
+        self.enterContext(mock.patch.object(inventory, "discover", return_value=tests))
 
     def maven(self, *, interrupt=False, log="", exit_code=0, **reports):
         """Runs the part "long" with a Maven that writes these reports. Returns its arguments."""

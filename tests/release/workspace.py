@@ -43,6 +43,10 @@ class Workspace:
         if self.interrupted.is_set():
             raise KeyboardInterrupt
 
+    def uninterrupted(self) -> "Workspace":
+        """Returns this workspace for the commands that clean up, also after Ctrl-C."""
+        return Workspace(self.root, self.directory, threading.Event())
+
     def run(self, *command: str | Path, **variables: str | Path) -> Finished:
         """Runs a command in the checkout. Its standard output is returned; both outputs are kept in log files."""
         self.raise_if_interrupted()
@@ -90,15 +94,14 @@ class Workspace:
                 self.prepare("./myriad", "create", "cluster", *flags, **variables)
             yield variables
         finally:
-            uninterrupted = Workspace(self.root, self.directory, threading.Event())
-            uninterrupted.prepare("./myriad", "delete", "clusters", "--all", **variables)
+            self.uninterrupted().prepare("./myriad", "delete", "clusters", "--all", **variables)
 
     @contextlib.contextmanager
     def control_plane(self, name: str, **variables: str | Path) -> Iterator[Path]:
-        """Runs tests/upstream/start.sh, and yields its directory."""
+        """Runs tests/upstream/framework/start.sh, and yields its directory."""
         directory = self.directory / f"{name}-{os.getpid()}"
         try:
-            self.prepare("tests/upstream/start.sh", directory, **variables)
+            self.prepare("tests/upstream/framework/start.sh", directory, **variables)
             yield directory
         finally:
             for file in directory.glob("*.pid"):
