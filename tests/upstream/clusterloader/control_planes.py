@@ -4,27 +4,17 @@ import json
 import os
 import re
 import shutil
-import subprocess
 import time
 from pathlib import Path
 
 import prometheus
+from framework.programs import MYRIAD, PEERS, command, kubectl
 
-MYRIAD = os.environ.get("MYRIAD", str(Path(__file__).resolve().parents[3] / "myriad"))
-PEERS = Path(os.environ.get("MYRIAD_PEERS", Path.home() / ".cache/myriad-peers")) / "bin"
 # A realistic pod has fourteen Events. Those of an hour would exceed their share of the memory of Myriad's API server.
 EVENT_TTL = "10m"
 CLIENT_NICENESS = 10
 # Linux lets an unprivileged process change the priority of autogroups ten times per second.
 AUTOGROUP_INTERVAL_SECONDS = 0.2
-
-
-def command(*words: str | Path, stdin: str = "") -> str:
-    return subprocess.run(words, input=stdin, stdout=subprocess.PIPE, text=True, check=True).stdout
-
-
-def kubectl(*words: str, stdin: str = "") -> str:
-    return command(PEERS / "kubectl", *words, stdin=stdin)
 
 
 def renice(process: Path) -> None:

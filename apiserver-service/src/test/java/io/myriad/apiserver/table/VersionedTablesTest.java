@@ -17,7 +17,7 @@ import io.myriad.apiserver.config.RecordedCase;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Compares the tables of each version with those that {@code tests/upstream/tables} has recorded from its kube-apiserver. */
+/** Compares the tables of each version with those that {@code tests/upstream/record/tables} has recorded from its kube-apiserver. */
 class VersionedTablesTest {
     static final List<KubernetesVersion> VERSIONS = KubernetesVersion.SUPPORTED;
 

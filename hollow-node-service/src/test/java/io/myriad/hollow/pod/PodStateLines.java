@@ -13,7 +13,7 @@ import tools.jackson.databind.node.StringNode;
 
 /**
  * The successive states of a pod, in the format of {@code kubelet/recorded.txt}. {@code kubelet/README.md} describes the
- * format, and {@code tests/upstream/kubelet_states.py} writes it for real pods.
+ * format, and {@code tests/upstream/kubelet/states.py} writes it for real pods.
  */
 final class PodStateLines {
     static final String DELETED = "deleted";

@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Compares with what upstream's allocator answers to the same claims, slices and classes. {@code
- * tests/upstream/allocations} records them.
+ * tests/upstream/record/allocations} records them.
  */
 class AllocatorTest {
     private static final long MINUTE_NANOS = 60_000_000_000L;

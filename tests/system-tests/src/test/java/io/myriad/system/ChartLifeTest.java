@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * A release from its installation to its removal, on the real node of {@code tests/upstream/host.sh}, while a client
+ * A release from its installation to its removal, on the real node of {@code tests/upstream/framework/host.sh}, while a client
  * counts its writes. It needs root and Docker, and builds the images of the previous release and of the last commit.
  */
 @Tag("peers")
@@ -65,7 +65,7 @@ final class ChartLifeTest {
         kubeconfig = home.resolve("data/kubeconfig");
         helm = onHost("helm");
         kubectl = onHost("kubectl");
-        host = new Program(MyriadCommand.checkout().resolve("tests/upstream/host.sh"), directory, Map.of())
+        host = new Program(MyriadCommand.checkout().resolve("tests/upstream/framework/host.sh"), directory, Map.of())
                 .within(LIMIT);
         host.run("start");
         kubectl.run("create", "namespace", NAMESPACE);

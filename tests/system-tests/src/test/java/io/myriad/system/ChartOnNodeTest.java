@@ -34,7 +34,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** The chart with default values on a real node, which {@code peers/host.sh} makes. It takes root, and images as docs/helm.md tells. */
+/** The chart with default values on a real node, which {@code tests/upstream/framework/host.sh} makes. It takes root, and images as docs/helm.md tells. */
 @Tag("peers")
 class ChartOnNodeTest {
     private static final Path CHART = MyriadCommand.checkout().resolve("helm").resolve("myriad");
@@ -72,7 +72,7 @@ class ChartOnNodeTest {
         Path home = Optional.ofNullable(System.getenv("HOST_HOME")).map(Path::of)
                 .orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache", "myriad-host"));
         kubeconfig = home.resolve("data").resolve("kubeconfig");
-        host = new Program(MyriadCommand.checkout().resolve("tests/upstream/host.sh"), directory, Map.of());
+        host = new Program(MyriadCommand.checkout().resolve("tests/upstream/framework/host.sh"), directory, Map.of());
         host.run("start");
         host.run(Stream.concat(Stream.of("load"), images.stream()).toArray(String[]::new));
         kubectl = new Program(Peers.program("kubectl"), directory, Map.of("HOME", directory.toString()),

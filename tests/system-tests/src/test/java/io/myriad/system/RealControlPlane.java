@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import io.myriad.testing.FreePorts;
 import io.myriad.testing.Peers;
 
-/** A real control plane in a directory, as {@code peers/start.sh} starts it. Its processes are few and bounded in memory. */
+/** A real control plane in a directory, as {@code tests/upstream/framework/start.sh} starts it. Its processes are few and bounded in memory. */
 final class RealControlPlane implements AutoCloseable {
     /** What start.sh takes beside the port that it is told. */
     private static final int MORE_PORTS = 2;
@@ -44,7 +44,7 @@ final class RealControlPlane implements AutoCloseable {
             variables.put("ETCD_SERVERS", store);
         }
         RealControlPlane started = new RealControlPlane(directory, port);
-        Path script = MyriadCommand.checkout().resolve("tests/upstream/start.sh");
+        Path script = MyriadCommand.checkout().resolve("tests/upstream/framework/start.sh");
         try {
             new Program(Path.of("/bin/bash"), directory, variables, script.toString()).run(directory.toString());
         } catch (AssertionError failure) {

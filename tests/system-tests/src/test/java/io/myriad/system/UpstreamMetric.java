@@ -24,7 +24,7 @@ record UpstreamMetric(String component, String name, String type, Set<String> la
     private static final Pattern SAMPLE = Pattern.compile("(\\w+?)(_bucket|_sum|_count)?(?:\\{(.*)})? \\S+(?: \\d+)?");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"((?:[^\"\\\\]|\\\\.)*)\"");
 
-    /** The table that {@code tests/upstream/metrics} writes. */
+    /** The table that {@code tests/upstream/record/metrics} writes. */
     static List<UpstreamMetric> all() throws IOException {
         List<UpstreamMetric> all = new ArrayList<>();
         try (InputStream in = UpstreamMetric.class.getResourceAsStream("/upstream-metrics.txt")) {

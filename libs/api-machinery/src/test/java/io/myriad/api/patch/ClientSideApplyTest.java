@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class ClientSideApplyTest {
     private static final ObjectType POD = Schema.builtin().type("io.k8s.api.core.v1.Pod");
 
-    /** The results of the real kubectl, from {@code tests/upstream/client-side-apply}. */
+    /** The results of the real kubectl, from {@code tests/upstream/record/client-side-apply}. */
     static List<Named<ObjectNode>> recorded() throws IOException {
         try (InputStream in = ClientSideApplyTest.class.getResourceAsStream("client-side-apply.jsonl")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().map(ClientSideApplyTest::parse)
