@@ -614,6 +614,8 @@
           <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xmx1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
+            <!-- Scripts install programs below HOME, which in a container job of GitHub is not the account's home. -->
+            <user.home>${env.HOME}</user.home>
             <!-- The rules are about packages, for which names are enough. -->
             <archunit.resolveMissingDependenciesFromClassPath>false</archunit.resolveMissingDependenciesFromClassPath>
           </systemPropertyVariables>
