@@ -114,11 +114,12 @@ def discover(root: Path, *, with_examples: bool = False) -> list[Test]:
                "-Dmdep.outputFile=target/test-classpath")
     class_path = os.pathsep.join([f"{FIXTURES}/target/classes", (root / FIXTURES / "target/test-classpath").read_text()])
     java = output(root, "sh", "-c", '. .mvn/find-jdk && find_jdk && printf %s "$jdk/bin/java"')
-    return parse(root, output(root, java, "-XX:TieredStopAtLevel=1", "-cp", class_path, "io.myriad.testing.TestDiscovery", *modules))
+    output(root, java, "-XX:TieredStopAtLevel=1", "-cp", class_path, "io.myriad.testing.TestDiscovery", *modules)
+    return parse(root, "".join(f"{module}\t{row}\n" for module in modules for row in (root / module / "target/tests.tsv").read_text().splitlines()))
 
 
 def parse(root: Path, table: str) -> list[Test]:
-    """Reads the output of TestDiscovery, without the static nested classes that a test passes to JUnit itself."""
+    """Reads rows of module, class, method and tags, without the static nested classes that a test passes to JUnit itself."""
     def is_fixture(test: Test) -> bool:
         outer, nested, name = test.top_level_class.partition("$")
         source = (root / test.module / "src/test/java" / f"{outer.replace('.', '/')}.java").read_text() if nested else ""
