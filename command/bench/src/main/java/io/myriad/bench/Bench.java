@@ -86,7 +86,7 @@ public final class Bench {
                 case COMPARE -> compare(target);
                 default -> Report.of(target.server().toString(), load,
                         progress.step(load.key() + ": " + target.server(),
-                                step -> LoadGenerator.of(load).run(target, settings, step)));
+                                step -> LoadGenerators.of(load).run(target, settings, step)));
             };
             if (load != Load.CLEAN && !settings.has(Settings.RESULT)) {
                 terminal.out().print(report.text(settings.isSet(Settings.JSON)));

@@ -73,7 +73,7 @@ final class Comparison {
                 List<Figure> figures;
                 try {
                     figures = progress.step(side.name + ": custom, round " + round + " of " + rounds,
-                            step -> LoadGenerator.of(Load.CUSTOM).run(side.target, own, step));
+                            step -> LoadGenerators.of(Load.CUSTOM).run(side.target, own, step));
                 } catch (UserError | StatusException | TransportException e) {
                     figures = List.of(Figure.failure("the load", e));
                 }
@@ -95,7 +95,7 @@ final class Comparison {
                 for (Side side : round % 2 == 1 ? List.of(ours, theirs) : List.of(theirs, ours)) {
                     String title = round == 0 ? ", warm-up" : ", round " + round + " of " + rounds;
                     List<Figure> figures = progress.step(side.name + ": " + load.key() + title,
-                            step -> LoadGenerator.of(load).run(side.target, settings.of(load), step));
+                            step -> LoadGenerators.of(load).run(side.target, settings.of(load), step));
                     if (round > 0) {
                         side.add(load, figures);
                     }
