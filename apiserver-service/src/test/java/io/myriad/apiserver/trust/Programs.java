@@ -30,8 +30,9 @@ interface Programs {
 
     AutoCloseable apiServer(List<String> flags) throws IOException;
 
-    /** Makes an API server connect to each of these stores. */
-    AutoCloseable connectToStores(List<String> urls, Path authorities, List<String> otherFlags) throws IOException;
+    /** Makes an API server connect to each of these URLs. Unlike them, {@code workingUrl} serves etcd's API. */
+    AutoCloseable connectToStores(List<String> urls, String workingUrl, Path authorities, List<String> otherFlags)
+            throws IOException;
 
     /** Sends a request to the server of a kubeconfig file, whatever comes of it. */
     void request(Path kubeconfig) throws IOException, InterruptedException;
@@ -53,8 +54,8 @@ interface Programs {
         }
 
         @Override
-        public AutoCloseable connectToStores(List<String> urls, Path authorities, List<String> otherFlags)
-                throws IOException {
+        public AutoCloseable connectToStores(List<String> urls, String workingUrl, Path authorities,
+                List<String> otherFlags) throws IOException {
             List<EtcdStore> clients = new ArrayList<>();
             for (String url : urls) {
                 EtcdStore client = new EtcdStore(new EtcdConnection(List.of(URI.create(url)), authorities, null, null,
@@ -101,11 +102,17 @@ interface Programs {
             return run("kube-apiserver", flags);
         }
 
+        /**
+         * kube-apiserver exits if the client of a resource reaches no etcd within 20 seconds. The URLs therefore override a
+         * resource that does not exist: only its two health checks connect to them, for as long as the verdicts take.
+         */
         @Override
-        public AutoCloseable connectToStores(List<String> urls, Path authorities, List<String> otherFlags)
-                throws IOException {
+        public AutoCloseable connectToStores(List<String> urls, String workingUrl, Path authorities,
+                List<String> otherFlags) throws IOException {
             return apiServer(Stream.concat(otherFlags.stream(),
-                    Stream.of("--etcd-servers=" + String.join(",", urls), "--etcd-cafile=" + authorities)).toList());
+                    Stream.of("--etcd-servers=" + workingUrl, "--etcd-prefix=/empty", "--etcd-cafile=" + authorities,
+                            "--etcd-servers-overrides=/unused#" + workingUrl + ";" + String.join(";", urls)))
+                    .toList());
         }
 
         @Override

@@ -68,7 +68,8 @@ final class Verifiers implements AutoCloseable {
     /** Returns, by the name of each chain, whether each place has accepted it. */
     Map<String, Map<String, Boolean>> run() throws Exception {
         int plainPort = FreePorts.one();
-        store(plainPort);
+        int clientPort = FreePorts.one();
+        store(plainPort, clientPort);
         Map<Chain, ProbeServer> issuers = probes(chains);
         Map<Chain, ProbeServer> authorizers = probes(all);
         // It ends early, because it would check all extension servers again and again.
@@ -85,7 +86,7 @@ final class Verifiers implements AutoCloseable {
             extensionServers();
         }
         kubeconfigClient();
-        storeAsServer();
+        storeAsServer(clientPort);
         peerAsServer();
         return verdicts;
     }
@@ -103,8 +104,7 @@ final class Verifiers implements AutoCloseable {
         return flags;
     }
 
-    private void store(int plainPort) throws IOException {
-        int clientPort = FreePorts.one();
+    private void store(int plainPort, int clientPort) throws IOException {
         int peerPort = FreePorts.one();
         running.push(programs.store(storeFlags("store",
                 "http://127.0.0.1:" + plainPort + ",https://127.0.0.1:" + clientPort, peerPort, "")));
@@ -255,10 +255,11 @@ final class Verifiers implements AutoCloseable {
         await("kubeconfig client", servers, false);
     }
 
-    private void storeAsServer() throws Exception {
+    private void storeAsServer(int clientPort) throws Exception {
         Map<Chain, ProbeServer> stores = probes(chains);
         try (AutoCloseable _ = programs.connectToStores(stores.values().stream().map(ProbeServer::url).toList(),
-                file("bundle.crt"), Stream.concat(apiServerFlags(FreePorts.one()).stream(),
+                "https://127.0.0.1:" + clientPort, file("bundle.crt"),
+                Stream.concat(apiServerFlags(FreePorts.one()).stream(),
                         Stream.of("--etcd-certfile=" + file("own.crt"), "--etcd-keyfile=" + file("own.key")))
                         .toList())) {
             await("the store", stores, true);
