@@ -132,7 +132,7 @@ class PrometheusTest {
     /** The series of the last five minutes that have a number. */
     private static List<JsonNode> lines(HttpClient http, Query query) throws IOException, InterruptedException {
         long now = Instant.now().getEpochSecond();
-        return get(http, "query_range?step=5&start=" + (now - 300) + "&end=" + now + "&query="
+        return get(http, "query_range?step=10&start=" + (now - 300) + "&end=" + now + "&query="
                 + URLEncoder.encode(query.filled(), StandardCharsets.UTF_8)).path("result").valueStream()
                 .filter(line -> line.path("values").valueStream()
                         .anyMatch(point -> !point.get(1).asString().equals("NaN")))
@@ -151,9 +151,12 @@ class PrometheusTest {
         return JsonMapper.shared().readTree(answer.body()).path("data");
     }
 
-    /** A job per kind of service, as observability/prometheus.yml has them. */
+    /**
+     * The jobs and the scrape interval of observability/prometheus.yml. The API server's page has 2 MB, and Prometheus abandons a
+     * scrape after one interval. With a shorter one, a busy machine renders pages for nobody, and has no time left for requests.
+     */
     private static String settings() throws Exception {
-        StringBuilder text = new StringBuilder("global: {scrape_interval: 2s, evaluation_interval: 2s}\nrule_files: ["
+        StringBuilder text = new StringBuilder("global: {scrape_interval: 10s, evaluation_interval: 2s}\nrule_files: ["
                 + Rules.file() + "]\nscrape_configs:\n");
         Map<String, Integer> ports = system.managementPorts();
         for (String job : Query.JOBS) {

@@ -59,9 +59,9 @@ record Query(String source, String name, String expression, String legend) {
         return Pattern.compile("\\{\\{(\\w+)}}").matcher(legend).results().map(found -> found.group(1)).toList();
     }
 
-    /** As Grafana would send it for all releases and instances, with times that suit a scrape every two seconds. */
+    /** As Grafana would send it for all releases and instances, with times that suit a scrape every ten seconds. */
     String filled() {
-        return expression.replace("$__rate_interval", "30s").replace("$__range", "5m").replace("$__interval", "2s")
+        return expression.replace("$__rate_interval", "40s").replace("$__range", "5m").replace("$__interval", "10s")
                 .replace("$instance", ".*").replace("$release", ".*");
     }
 
