@@ -35,7 +35,7 @@ public final class ClusterProcesses {
         return figure("memory, " + phase, bytes / (1 << 20), Figure.Unit.MEBIBYTES);
     }
 
-    Optional<Figure> figure(String name, double value, Figure.Unit unit) {
+    public Optional<Figure> figure(String name, double value, Figure.Unit unit) {
         return value > 0 && exited() == 0 ? Optional.of(Figure.of(name, value, unit)) : Optional.empty();
     }
 }

@@ -16,7 +16,7 @@ import io.myriad.terminal.UserError;
  * @param questions the stream for the prompt
  * @param answers the stream for the user's reply
  */
-record Consent(boolean given, PrintStream questions, BufferedReader answers) {
+public record Consent(boolean given, PrintStream questions, BufferedReader answers) {
 
     /**
      * Returns only if the server may be put under load.

@@ -13,7 +13,7 @@ import io.myriad.terminal.Progress;
 
 /** Creates objects as fast as the server accepts them. */
 public final class FillLoad implements LoadGenerator {
-    static final int WRITES_AT_A_TIME = 64;
+    public static final int WRITES_AT_A_TIME = 64;
     private static final int PROGRESS_INTERVAL = 500;
 
     private record Kind(GroupVersionResource resource, LoadOption count, IntFunction<ObjectNode> object) {}

@@ -40,7 +40,7 @@ public final class Latencies {
     }
 
     /** Returns the median and the 99th percentile, the latter with its objective, if any. */
-    List<Figure> figures(String what, @Nullable ServiceLevel level) {
+    public List<Figure> figures(String what, @Nullable ServiceLevel level) {
         return List.of(Figure.of(what + ", p50", millis(50), Figure.Unit.MILLIS),
                 new Figure(what + ", p99", millis(99), Figure.Unit.MILLIS, level));
     }

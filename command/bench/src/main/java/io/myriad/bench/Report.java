@@ -62,7 +62,7 @@ public record Report(String server, List<Row> rows, Map<String, Object> details)
         return asJson ? json() + "\n" : table();
     }
 
-    String table() {
+    public String table() {
         boolean compared = rows.stream().anyMatch(row -> !row.peer.isEmpty());
         TextTable table = compared
                 ? new TextTable("LOAD", "FIGURE", "MYRIAD", "UPSTREAM", "RATIO", "SERVICE LEVEL")

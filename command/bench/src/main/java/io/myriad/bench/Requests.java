@@ -58,12 +58,12 @@ public final class Requests implements AutoCloseable {
         });
     }
 
-    Latencies latencies() {
+    public Latencies latencies() {
         return latencies;
     }
 
     /** Returns the latencies, and the number of failed requests if there are any. */
-    List<Figure> figures(String what, @Nullable ServiceLevel level) {
+    public List<Figure> figures(String what, @Nullable ServiceLevel level) {
         if (latencies.count() == 0) {
             throw new UserError(what + " failed: " + reason());
         }

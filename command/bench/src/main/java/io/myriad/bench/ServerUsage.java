@@ -30,18 +30,18 @@ public record ServerUsage(double cpuSeconds, double residentBytes, double openFi
     }
 
     /** Returns the server's CPU time per request, including its background work; empty if it exposes no such metric. */
-    static Optional<Figure> processorTime(String request, Optional<ServerUsage> before, Optional<ServerUsage> after,
+    public static Optional<Figure> processorTime(String request, Optional<ServerUsage> before, Optional<ServerUsage> after,
             long requests) {
         return before.flatMap(first -> after.map(last -> Figure.of(request + ", processor time of the server",
                 1_000 * (last.cpuSeconds - first.cpuSeconds) / Math.max(requests, 1), Figure.Unit.MILLIS)));
     }
 
-    Figure memory() {
+    public Figure memory() {
         return Figure.of("memory of the server", residentBytes / (1 << 20), Figure.Unit.MEBIBYTES);
     }
 
     /** Returns the values that must not grow while a server runs under constant load. */
-    List<Figure> held() {
+    public List<Figure> held() {
         List<Figure> figures = new ArrayList<>(List.of(memory()));
         if (openFiles > 0) {
             figures.add(Figure.of("open files of the server", openFiles, Figure.Unit.COUNT));

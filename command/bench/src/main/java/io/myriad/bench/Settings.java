@@ -81,13 +81,13 @@ public final class Settings {
     }
 
     /** Returns a copy in which a switch is on or off. */
-    Settings with(String name, boolean value) {
+    public Settings with(String name, boolean value) {
         Settings settings = of(load);
         settings.others.put(name, Boolean.toString(value));
         return settings;
     }
 
-    Load load() {
+    public Load load() {
         return load;
     }
 
@@ -113,7 +113,7 @@ public final class Settings {
     }
 
     /** Returns the names of the processes of the cluster with this API server, by PID. The default name is the PID. */
-    Map<Long, String> processNames(URI server) {
+    public Map<Long, String> processNames(URI server) {
         Map<Long, String> names = new LinkedHashMap<>();
         others.getOrDefault(PROCESSES, "").lines().map(line -> line.split(" ", 3))
                 .filter(words -> server.getAuthority().equals(URI.create(words[0]).getAuthority()))
@@ -131,7 +131,7 @@ public final class Settings {
     }
 
     /** Returns the loads of a comparison. */
-    List<Load> loads() {
+    public List<Load> loads() {
         return Stream.of(others.getOrDefault(LOADS, "").split(",")).filter(name -> !name.isEmpty()).map(Load::valueOf)
                 .toList();
     }

@@ -50,7 +50,7 @@ public final class StoredObjects {
     }
 
     /** Builds a node without a kubelet. Its taint keeps other pods off it. */
-    ObjectNode node(int number) {
+    public ObjectNode node(int number) {
         ObjectNode node = object("v1", "Node", nodeName(number));
         node.putObject("spec").putArray("taints").addObject().put("key", Workspace.LABEL).put("effect", "NoSchedule");
         return node;
@@ -82,7 +82,7 @@ public final class StoredObjects {
     }
 
     /** Builds a small pod to be scheduled onto the cluster's own nodes. */
-    ObjectNode job(int number) {
+    public ObjectNode job(int number) {
         ObjectNode pod = object("v1", "Pod", "job-" + number);
         pod.putObject("spec").put("terminationGracePeriodSeconds", 1).putArray("containers").addObject()
                 .put("name", "job").put("image", "registry.k8s.io/pause:3.10");
@@ -128,7 +128,7 @@ public final class StoredObjects {
     }
 
     /** Builds a ConfigMap that is annotated with the scheduled time of its update. */
-    ObjectNode stamped(int number, long dueNanos) {
+    public ObjectNode stamped(int number, long dueNanos) {
         ObjectNode map = object("v1", "ConfigMap", "watched-" + number);
         map.withObject("metadata").putObject("annotations").put(Workspace.LABEL, Long.toString(dueNanos));
         return map;
@@ -144,7 +144,7 @@ public final class StoredObjects {
         return event;
     }
 
-    ObjectNode lease(int number) {
+    public ObjectNode lease(int number) {
         ObjectNode lease = object("coordination.k8s.io/v1", "Lease", "node-" + number);
         lease.putObject("spec").put("holderIdentity", "node-" + number).put("leaseDurationSeconds", 40)
                 .put("renewTime", Timestamps.formatMicro(Instant.now()));

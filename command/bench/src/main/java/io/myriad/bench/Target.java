@@ -36,7 +36,7 @@ public final class Target implements AutoCloseable {
     }
 
     /** Returns the server of a kubeconfig's current context. No request is sent before the user has confirmed. */
-    static Target of(List<Path> kubeconfig, Consent consent, RandomGenerator random) throws IOException {
+    public static Target of(List<Path> kubeconfig, Consent consent, RandomGenerator random) throws IOException {
         ClientOptions options = UserKubeconfig.read(kubeconfig, "", USER_AGENT);
         consent.require(options.servers().getFirst(), options.route().proxy() != null);
         // With compression, the loads would mostly measure gzip.
@@ -82,7 +82,7 @@ public final class Target implements AutoCloseable {
     }
 
     /** Returns the server's resource usage so far; empty if its metrics are unavailable. */
-    Optional<ServerUsage> usage() {
+    public Optional<ServerUsage> usage() {
         try {
             return ServerUsage.parse(new String(
                     client.send(ApiRequest.of("GET", "/metrics").withAccept("text/plain")).body(),

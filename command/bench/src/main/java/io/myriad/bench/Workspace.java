@@ -106,12 +106,12 @@ public final class Workspace implements AutoCloseable {
     }
 
     /** Updates an object with a load's own client. The response is not decoded. */
-    CompletableFuture<ApiResponse> update(ApiClient loaded, GroupVersionResource resource, ObjectNode object) {
+    public CompletableFuture<ApiResponse> update(ApiClient loaded, GroupVersionResource resource, ObjectNode object) {
         return loaded.sendAsync(request("PUT", named(resource, object), ApiRequest.JSON, JsonWriter.write(object)));
     }
 
     /** Updates an object of a built-in kind, encoded as protobuf. */
-    CompletableFuture<ApiResponse> replace(ApiClient loaded, GroupVersionResource resource, ObjectNode object) {
+    public CompletableFuture<ApiResponse> replace(ApiClient loaded, GroupVersionResource resource, ObjectNode object) {
         String apiVersion = object.path("apiVersion").asString();
         String kind = object.path("kind").asString();
         ObjectType type = Objects.requireNonNull(Schema.builtin().kind(GroupVersionKind.of(apiVersion, kind)));
@@ -137,7 +137,7 @@ public final class Workspace implements AutoCloseable {
     }
 
     /** Deletes the objects left by all loads, and returns their number. */
-    static long removeAll(ApiClient client) throws InterruptedException {
+    public static long removeAll(ApiClient client) throws InterruptedException {
         return remove(client, LABEL);
     }
 

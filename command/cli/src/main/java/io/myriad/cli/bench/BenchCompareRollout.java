@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.bench.Bench;
+import io.myriad.bench.load.Bench;
 import io.myriad.bench.Load;
 import io.myriad.bench.LoadOption;
 import io.myriad.bench.Settings;

@@ -208,7 +208,7 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
         flags.add(FIRST_COMPILER.getFirst()); // C2 would use half of its CPU time, on the cores that the server needs
         flags.addAll(List.of("-cp", classPath, LOAD_HEAP, "-Dmyriad.terminal=" + interactive));
         List<String> command = new ArrayList<>(start(flags, false));
-        command.add("io.myriad.bench.Bench");
+        command.add("io.myriad.bench.load.Bench");
         return command;
     }
 

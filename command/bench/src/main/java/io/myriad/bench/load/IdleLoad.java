@@ -1,4 +1,4 @@
-package io.myriad.bench;
+package io.myriad.bench.load;
 
 import java.net.URI;
 import java.util.ArrayList;
@@ -6,6 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.myriad.bench.Target;
+import io.myriad.bench.ClusterProcesses;
+import io.myriad.bench.Settings;
+import io.myriad.bench.LoadGenerator;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.Figure;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
 

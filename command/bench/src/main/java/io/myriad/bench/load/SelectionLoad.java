@@ -1,9 +1,18 @@
-package io.myriad.bench;
+package io.myriad.bench.load;
 
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import io.myriad.bench.Target;
+import io.myriad.bench.OpenLoop;
+import io.myriad.bench.ServiceLevel;
+import io.myriad.bench.Workspace;
+import io.myriad.bench.Settings;
+import io.myriad.bench.LoadGenerator;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.Requests;
+import io.myriad.bench.Figure;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;

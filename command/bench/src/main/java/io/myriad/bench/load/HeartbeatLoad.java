@@ -1,4 +1,4 @@
-package io.myriad.bench;
+package io.myriad.bench.load;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -7,6 +7,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.myriad.bench.Target;
+import io.myriad.bench.ClusterProcesses;
+import io.myriad.bench.OpenLoop;
+import io.myriad.bench.ServiceLevel;
+import io.myriad.bench.Workspace;
+import io.myriad.bench.FillLoad;
+import io.myriad.bench.Settings;
+import io.myriad.bench.LoadGenerator;
+import io.myriad.bench.ServerUsage;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.Requests;
+import io.myriad.bench.Figure;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 

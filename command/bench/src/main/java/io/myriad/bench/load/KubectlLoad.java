@@ -1,4 +1,4 @@
-package io.myriad.bench;
+package io.myriad.bench.load;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -7,6 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
+import io.myriad.bench.Target;
+import io.myriad.bench.Latencies;
+import io.myriad.bench.Settings;
+import io.myriad.bench.Kubectl;
+import io.myriad.bench.ServerUsage;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.Figure;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Resources;

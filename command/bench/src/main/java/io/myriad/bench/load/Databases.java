@@ -1,5 +1,6 @@
-package io.myriad.bench;
+package io.myriad.bench.load;
 
+import io.myriad.bench.StoredObjects;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;

@@ -1,10 +1,20 @@
-package io.myriad.bench;
+package io.myriad.bench.load;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
+import io.myriad.bench.Target;
+import io.myriad.bench.ClusterProcesses;
+import io.myriad.bench.Workspace;
+import io.myriad.bench.Waiting;
+import io.myriad.bench.FillLoad;
+import io.myriad.bench.Settings;
+import io.myriad.bench.LoadGenerator;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.Requests;
+import io.myriad.bench.Figure;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;

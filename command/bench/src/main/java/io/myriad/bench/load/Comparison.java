@@ -1,4 +1,4 @@
-package io.myriad.bench;
+package io.myriad.bench.load;
 
 import java.io.IOException;
 import java.util.EnumMap;
@@ -6,6 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import io.myriad.bench.Target;
+import io.myriad.bench.Workspace;
+import io.myriad.bench.FillLoad;
+import io.myriad.bench.Settings;
+import io.myriad.bench.Rounds;
+import io.myriad.bench.Report;
+import io.myriad.bench.Load;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.Figure;
 import io.myriad.api.StatusException;
 import io.myriad.control.client.TransportException;
 import io.myriad.terminal.Progress;

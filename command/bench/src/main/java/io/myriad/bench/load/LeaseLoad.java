@@ -1,4 +1,4 @@
-package io.myriad.bench;
+package io.myriad.bench.load;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,6 +11,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
+import io.myriad.bench.Target;
+import io.myriad.bench.OpenLoop;
+import io.myriad.bench.ServiceLevel;
+import io.myriad.bench.Workspace;
+import io.myriad.bench.FillLoad;
+import io.myriad.bench.Settings;
+import io.myriad.bench.LoadGenerator;
+import io.myriad.bench.ServerUsage;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.Requests;
+import io.myriad.bench.Figure;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Timestamps;

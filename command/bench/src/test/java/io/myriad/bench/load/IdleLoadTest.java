@@ -1,8 +1,10 @@
-package io.myriad.bench;
+package io.myriad.bench.load;
 
 import java.net.URI;
 import java.util.List;
 
+import io.myriad.bench.Settings;
+import io.myriad.bench.Figure;
 import org.junit.jupiter.api.Test;
 
 import io.myriad.terminal.UserError;

@@ -1,4 +1,4 @@
-package io.myriad.bench;
+package io.myriad.bench.load;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +7,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
+import io.myriad.bench.Target;
+import io.myriad.bench.OpenLoop;
+import io.myriad.bench.ServiceLevel;
+import io.myriad.bench.Workspace;
+import io.myriad.bench.Latencies;
+import io.myriad.bench.Settings;
+import io.myriad.bench.LoadGenerator;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.Requests;
+import io.myriad.bench.Figure;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
