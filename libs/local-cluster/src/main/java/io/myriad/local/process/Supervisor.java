@@ -5,16 +5,18 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.myriad.files.TextFile;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * Controls the supervisor of a cluster's processes: a detached shell script ({@code supervisor.sh}) with a watcher for
@@ -94,13 +96,12 @@ public final class Supervisor {
             }
         }
         Path script = runDirectory.resolve(SCRIPT);
-        try (InputStream resource = Supervisor.class.getResourceAsStream(SCRIPT)) {
-            if (resource == null) {
-                throw new IllegalStateException(SCRIPT + " is not on the class path");
-            }
-            Files.copy(resource, script, StandardCopyOption.REPLACE_EXISTING);
-        }
-        List<String> command = new ArrayList<>(isOnPath("setsid") ? List.of("setsid") : List.of("nohup"));
+        // A new file, since shells that remain of an earlier supervisor may still read the old one.
+        TextFile.replace(script, script());
+        // Signals for the caller's process group must not reach the cluster. macOS has no setsid, and its nohup keeps
+        // the group and fails in some sessions without a console, so bash's job control creates one there.
+        List<String> command = new ArrayList<>(
+                isOnPath("setsid") ? List.of("setsid") : List.of("bash", "-c", "set -m; \"$@\" &", "bash"));
         command.addAll(List.of("sh", script.toString(), runDirectory.toString(), logDirectory.toString(), "supervise"));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.directory(runDirectory.toFile());
@@ -108,6 +109,12 @@ public final class Supervisor {
         builder.redirectOutput(ProcessBuilder.Redirect.appendTo(logDirectory.resolve("supervisor.log").toFile()));
         builder.redirectErrorStream(true);
         builder.start();
+    }
+
+    static String script() throws IOException {
+        try (InputStream resource = Supervisor.class.getResourceAsStream(SCRIPT)) {
+            return new String(Objects.requireNonNull(resource, SCRIPT).readAllBytes(), UTF_8);
+        }
     }
 
     /** Returns the supervisor's process, if it is running. */
@@ -121,8 +128,7 @@ public final class Supervisor {
     }
 
     private Optional<ProcessIdentity> running(String pidFile) throws IOException {
-        return ProcessIdentity.readAlive(runDirectory.resolve(pidFile))
-                .filter(process -> !process.runsOutside(runDirectory));
+        return ProcessIdentity.readAlive(runDirectory.resolve(pidFile));
     }
 
     /** Whether any process, watcher or the supervisor is running. */

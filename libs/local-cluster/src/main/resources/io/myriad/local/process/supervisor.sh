@@ -4,6 +4,7 @@
 #   supervisor.sh RUN LOGS supervise        starts a watcher for each RUN/NAME.command, and again when one is gone; bounds the logs
 #   supervisor.sh RUN LOGS watch NAME       starts NAME, waits for its end, records it, starts it again
 #   supervisor.sh RUN LOGS run NAME         becomes NAME
+#   supervisor.sh '' '' birth PID           prints the birth of a process, or nothing if it has exited
 #
 # Files in RUN, all of them small:
 #
@@ -14,6 +15,7 @@
 #   stopped          the cluster is to stand still: nothing is started while this exists
 #
 # A birth is the start time of a process as the kernel counts it. Together with the pid it names one process for good: a reused pid is never mistaken for it.
+# Only this script computes births, so that the writer and the readers of a file cannot disagree.
 # Every end of a process is a line in LOGS/deaths.tsv: time, name, pid, seconds it ran, cause, milliseconds until it is started again, last line of its log.
 
 set -u
@@ -29,7 +31,7 @@ log_limit_blocks=32768
 
 # birth PID: sets $birth; fails if there is no such process, or only the remains of one that nobody has waited for.
 birth() {
-  if [ -e /proc/self/stat ]; then
+  if [ -z "${MYRIAD_TEST_NO_PROC-}" ] && [ -e /proc/self/stat ]; then
     { read -r stat < "/proc/$1/stat"; } 2> /dev/null || return 1
     # The command's name, in parentheses, may hold anything; what follows the last one is regular: state is the first field there, threads the eighteenth, start
     # time the twentieth. A process whose first thread is a zombie keeps its ports and files until its other threads have ended too.
@@ -39,8 +41,9 @@ birth() {
     shift 19
     birth=$1
   else
-    birth=$(ps -o lstart= -p "$1" | tr -s ' ' '-')
-    [ -n "$birth" ]
+    # ps formats the time for the locale and the time zone, and Apple's pads it. The prefix tells it from the local times of version 0.5.0.
+    birth=utc:$(LC_ALL=C TZ=UTC0 ps -o lstart= -p "$1" | tr -s ' ' -)
+    [ "$birth" != utc: ]
   fi
 }
 
@@ -191,4 +194,5 @@ case $role in
   supervise) supervise ;;
   watch) watch ;;
   run) become ;;
+  birth) ! birth "$name" || echo "$birth" ;;
 esac

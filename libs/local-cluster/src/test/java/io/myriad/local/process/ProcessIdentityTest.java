@@ -1,26 +1,35 @@
 package io.myriad.local.process;
 
+import java.io.IOException;
+import java.time.Duration;
+
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** When a process counts as ended. */
+/** When a process counts as ended, and what the tools of macOS say about it. */
 final class ProcessIdentityTest {
 
     @Test
-    void aRunningProcessHasTheBirthThatTheKernelCounts() {
-        assertThat(ProcessIdentity.birthIn(stat('S', 31))).contains("4711");
+    void aSleepingProcessHasNotEnded() {
+        assertThat(ProcessIdentity.hasExited(stat('S', 31))).isFalse();
     }
 
     @Test
     void aZombieThatIsTheLastThreadHasEnded() {
-        assertThat(ProcessIdentity.birthIn(stat('Z', 1))).isEmpty();
-        assertThat(ProcessIdentity.birthIn(stat('X', 1))).isEmpty();
+        assertThat(ProcessIdentity.hasExited(stat('Z', 1))).isTrue();
+        assertThat(ProcessIdentity.hasExited(stat('X', 1))).isTrue();
     }
 
     @Test
     void whatItsOtherThreadsStillHoldIsNotFreeYet() {
-        assertThat(ProcessIdentity.birthIn(stat('Z', 2))).contains("4711");
+        assertThat(ProcessIdentity.hasExited(stat('Z', 2))).isFalse();
+    }
+
+    @Test
+    void parsesTheOutputOfLsofAndPs() throws IOException {
+        assertThat(ProcessIdentity.fileIn("p77\nfcwd\nn/Users/a\\x20b/c++ 100%")).hasToString("/Users/a b/c++ 100%");
+        assertThat(ProcessIdentity.timeIn("61:02.50")).isEqualTo(Duration.parse("PT1H1M2.5S"));
     }
 
     /** Fields as proc_pid_stat(5) names them; the command's name is meant to confuse. */

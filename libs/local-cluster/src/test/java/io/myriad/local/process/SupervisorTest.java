@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.testing.Await;
@@ -164,7 +166,7 @@ final class SupervisorTest {
         supervisor.start();
         ProcessIdentity store = awaitProcess("store");
         supervisor.supervisor().orElseThrow().kill();
-        ProcessIdentity.read(run.resolve("store.watcher")).orElseThrow().kill();
+        ProcessIdentity.readAlive(run.resolve("store.watcher")).orElseThrow().kill();
 
         supervisor.stop(List.of(List.of("store")), GRACE);
 
@@ -214,7 +216,7 @@ final class SupervisorTest {
         supervisor.start();
         ProcessIdentity store = awaitProcess("store");
         supervisor.supervisor().orElseThrow().kill();
-        ProcessIdentity watcher = ProcessIdentity.read(run.resolve("store.watcher")).orElseThrow();
+        ProcessIdentity watcher = ProcessIdentity.readAlive(run.resolve("store.watcher")).orElseThrow();
         watcher.kill();
         Await.until("both are dead", () -> !watcher.isAlive() && supervisor.supervisor().isEmpty());
 
@@ -230,11 +232,10 @@ final class SupervisorTest {
 
     @Test
     void neverSignalsAnotherProcessWithTheSamePid() throws Exception {
-        Process stranger = new ProcessBuilder("sleep", "300").start();
+        Process stranger = new ProcessBuilder("sleep", "300").directory(run.toFile()).start();
         try {
-            ProcessIdentity identity = ProcessIdentity.of(stranger.pid()).orElseThrow();
-            Files.writeString(run.resolve("store.pid"), identity.pid() + " " + identity.birth() + "0\n");
-            Files.writeString(run.resolve("supervisor.pid"), identity.pid() + " 1\n");
+            Files.writeString(run.resolve("store.pid"), stranger.pid() + " 1\n");
+            Files.writeString(run.resolve("supervisor.pid"), stranger.pid() + " utc:Thu-Jan-1-00:00:01-1970-\n");
 
             assertThat(supervisor.process("store")).isEmpty();
             supervisor.stop(List.of(List.of("store")), Duration.ZERO);
@@ -242,6 +243,28 @@ final class SupervisorTest {
             assertThat(stranger.isAlive()).isTrue();
         } finally {
             stranger.destroyForcibly().waitFor();
+        }
+    }
+
+    /** The births are those that 0.5.0 wrote with and without /proc. */
+    @ParameterizedTest
+    @ValueSource(strings = {"$(cut -d ' ' -f 22 /proc/$$/stat || echo Sat-Jan-2-09:57:16-2027-)",
+            "Sat-Jan-2-09:57:16-2027-", "Sa-2-Jan-18:57:16-2027-"})
+    void stopsWhatAnOlderVersionStartedButNotFromACopy(String birth) throws Exception {
+        Path copy = Files.createDirectory(directory.resolve("copy"));
+        Process old = new ProcessBuilder("sh", "-c",
+                "echo $$ " + birth + " | tee ../copy/store.pid > new && mv new store.pid; exec sleep 300")
+                .directory(run.toFile()).start();
+        try {
+            ProcessIdentity store = awaitProcess("store");
+
+            new Supervisor(copy, logs).stop(List.of(), GRACE);
+            assertThat(store.isAlive()).isTrue();
+
+            supervisor.stop(List.of(), GRACE);
+            assertThat(store.isAlive()).isFalse();
+        } finally {
+            old.destroyForcibly().waitFor();
         }
     }
 
