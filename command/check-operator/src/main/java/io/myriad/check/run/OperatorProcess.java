@@ -27,6 +27,11 @@ final class OperatorProcess {
     private static final Duration EXIT_LIMIT = Duration.ofSeconds(10);
     /** Finding descendants reads every process of the machine, so measurements do that at growing intervals up to this one. */
     private static final Duration MAX_SCAN_INTERVAL = Duration.ofSeconds(4);
+    /** In a process group, children are found even if their parent has exited. macOS has no setsid, but Perl. */
+    private static final String NEW_GROUP = """
+            if command -v setsid > /dev/null; then exec setsid "$@"; fi
+            if command -v perl > /dev/null; then exec perl -MPOSIX -e 'setsid; exec {$ARGV[0]} @ARGV or die "$ARGV[0]: $!\\n"' -- "$@"; fi
+            exec "$@\"""";
     /** Kills a process and its group when the standard input ends. */
     private static final String WATCHDOG = "trap '' INT HUP TERM; read -r _; kill -s KILL -- \"-$0\" \"$0\"";
 
@@ -37,7 +42,7 @@ final class OperatorProcess {
     private final StringBuilder incompleteLine = new StringBuilder();
     private final long startNanos = System.nanoTime();
     private long nextScanNanos = startNanos;
-    private List<ProcessHandle> measured = List.of();
+    private List<ProcessIdentity> measured = List.of();
 
     private OperatorProcess(Process process, Process watchdog, Consumer<String> log) {
         this.process = process;
@@ -47,9 +52,8 @@ final class OperatorProcess {
 
     /** Starts the command, and passes each line of its standard output and error to {@code log}. */
     static OperatorProcess start(Launch launch, Consumer<String> log) throws IOException {
-        // In a process group of its own, children are found even if their parent has exited. macOS has no setsid.
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c",
-                "if command -v setsid > /dev/null; then exec setsid \"$@\"; fi; exec \"$@\"", "sh"));
+                NEW_GROUP, "sh"));
         command.addAll(launch.command());
         ProcessBuilder builder = new ProcessBuilder(command).directory(launch.directory().toFile())
                 .redirectInput(new File("/dev/null")).redirectErrorStream(true);
@@ -115,16 +119,15 @@ final class OperatorProcess {
     }
 
     long memoryBytes() {
-        return measuredTree().stream().flatMap(each -> ProcessIdentity.of(each.pid()).stream())
-                .mapToLong(each -> each.anonymousBytes().orElse(0)).sum();
+        return measuredTree().stream().mapToLong(each -> each.anonymousBytes().orElse(0)).sum();
     }
 
     Duration cpuTime() {
-        return measuredTree().stream().flatMap(each -> each.info().totalCpuDuration().stream()).reduce(Duration.ZERO,
+        return measuredTree().stream().map(ProcessIdentity::cpuTime).reduce(Duration.ZERO,
                 Duration::plus);
     }
 
-    private List<ProcessHandle> measuredTree() {
+    private List<ProcessIdentity> measuredTree() {
         long now = System.nanoTime();
         if (now - nextScanNanos >= 0) {
             measured = tree();
@@ -133,14 +136,13 @@ final class OperatorProcess {
         return measured;
     }
 
-    private List<ProcessHandle> tree() {
-        return Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+    private List<ProcessIdentity> tree() {
+        return Stream.concat(Stream.of(process.toHandle()), process.descendants()).map(ProcessIdentity::new).toList();
     }
 
     /** Sends SIGKILL to all processes, and returns them. */
     List<ProcessIdentity> kill() {
-        List<ProcessIdentity> killed = tree().stream().flatMap(each -> ProcessIdentity.of(each.pid()).stream())
-                .toList();
+        List<ProcessIdentity> killed = tree();
         killed.forEach(ProcessIdentity::kill);
         return killed;
     }
