@@ -20,7 +20,9 @@ public final class LocalAddress {
     public static void require(String address) {
         try {
             InetAddress wanted = InetAddress.ofLiteral(address);
-            if (!wanted.isLoopbackAddress() && NetworkInterface.getByInetAddress(wanted) == null) {
+            // Linux has all of 127.0.0.0/8 without listing it; macOS has only 127.0.0.1.
+            if (NetworkInterface.getByInetAddress(wanted) == null
+                    && !(wanted.isLoopbackAddress() && Ports.canListen(address, 0))) {
                 throw new UserError(
                         "the API server cannot listen on " + address + ": this machine has the addresses " + all());
             }
