@@ -21,8 +21,6 @@ public final class ManifestReader {
     public static final String STANDARD_INPUT = "-";
 
     private static final Pattern MANIFEST = Pattern.compile(".*\\.(ya?ml|jsonl?)");
-    /** Ends the walk through a cycle of links. */
-    private static final int DEPTH_MAX = 32;
 
     private final Helm helm;
     private final String release;
@@ -70,7 +68,7 @@ public final class ManifestReader {
             projects.clear();
             List<Manifest> found = path.toString().equals(STANDARD_INPUT)
                     ? Documents.parse("standard input", TextFile.read(Path.of("/dev/stdin")))
-                    : read(entryPoint(path), 0);
+                    : read(entryPoint(path), List.of());
             if (found.isEmpty()) {
                 throw new UserError(path + " has no objects; name YAML or JSON files, a kustomization or a chart");
             }
@@ -89,7 +87,7 @@ public final class ManifestReader {
                 : path;
     }
 
-    private List<Manifest> read(Path path, int depth) throws IOException, InterruptedException {
+    private List<Manifest> read(Path path, List<Path> ancestors) throws IOException, InterruptedException {
         if (Chart.isOne(path)) {
             Chart chart = Chart.open(path, helm);
             hasReadChart = true;
@@ -101,14 +99,14 @@ public final class ManifestReader {
         if (Kustomization.file(path).isPresent()) {
             return ofProject(path, new Kustomization(path, helm.scratch()).build());
         }
-        if (depth == DEPTH_MAX) {
-            throw new UserError(
-                    path + " is more than " + DEPTH_MAX + " directories deep; remove the link that leads back");
+        Path real = path.toRealPath();
+        if (ancestors.contains(real)) {
+            throw new UserError(path + " contains itself; remove the link that leads back");
         }
         List<Manifest> all = new ArrayList<>();
         try (Stream<Path> entries = Files.list(path)) {
             for (Path entry : entries.filter(ManifestReader::isInput).sorted().toList()) {
-                all.addAll(read(entry, depth + 1));
+                all.addAll(read(entry, Stream.concat(ancestors.stream(), Stream.of(real)).toList()));
             }
         }
         return all;
