@@ -10,7 +10,13 @@ from pathlib import Path
 
 DIST = Path(__file__).resolve().parent
 # Logs its arguments, and fails if they begin with $FAILING.
-STAND_IN = '#!/bin/sh\necho "$*" >> calls\n[ "$1 $2" != "$FAILING" ]\n'
+STAND_IN = """#!/bin/sh
+echo "$*" >> calls
+case $1 in create | start) echo running > state ;; stop | delete) echo stopped > state ;; status) echo "Cluster myriad: $(cat state)" ;; esac
+[ "$1 $2" != "$FAILING" ]
+"""
+# Lists a process while the cluster runs, and always if $FAILING is "ps".
+PS = '#!/bin/sh\n[ "$(cat state)$FAILING" = stopped ] || echo "7 java $MYRIAD_HOME/clusters/myriad"\n'
 PACKAGE = "myriad-1.0.0-linux-amd64.tar.gz"
 CHECKSUMS = "myriad-1.0.0-linux-amd64.sha256"
 
@@ -21,6 +27,8 @@ class PublishingTest(unittest.TestCase):
         program = self.work / "gh"
         program.write_text(STAND_IN)
         program.chmod(0o755)
+        (self.work / "ps").write_text(PS)
+        (self.work / "ps").chmod(0o755)
         with tarfile.open(self.work / PACKAGE, "w:gz") as archive:
             archive.add(program, "myriad-1.0.0/bin/myriad")
         (self.work / CHECKSUMS).write_text(f"{hashlib.sha256((self.work / PACKAGE).read_bytes()).hexdigest()}  {PACKAGE}\n")
@@ -50,9 +58,9 @@ class PublishingTest(unittest.TestCase):
         self.assertEqual(self.calls("github-release", "v1.0.0", ".", error="damaged"), [])
 
     def test_the_smoke_test_always_deletes_its_cluster(self) -> None:
-        self.assertEqual(self.calls("smoke-test", ".")[-1], "delete cluster")
-        for step in ("create cluster", "bench rollout"):
-            self.assertEqual(self.calls("smoke-test", ".", failing=step, error=f"{PACKAGE} failed")[-1], "delete clusters --all")
+        self.assertIn("delete cluster", self.calls("smoke-test", "."))
+        for step in ("create cluster", "bench rollout", "ps"):
+            self.assertEqual(self.calls("smoke-test", ".", failing=step, error=f"{PACKAGE}/bin/myriad failed")[-1], "delete clusters --all")
 
     def test_the_smoke_test_needs_a_package(self) -> None:
         self.calls("smoke-test", "absent", error="has no package")
