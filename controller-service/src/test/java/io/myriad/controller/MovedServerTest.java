@@ -62,7 +62,7 @@ class MovedServerTest {
 
     /** Knows one name, whose address changes. */
     public static final class Names extends InetAddressResolverProvider {
-        static volatile String address = "127.0.0.2";
+        static volatile String address = "127.0.0.1";
 
         @Override
         public InetAddressResolver get(Configuration configuration) {
@@ -99,7 +99,7 @@ class MovedServerTest {
             try (ApiClient client = ApiClient.create(options, new SimpleMeterRegistry())) {
                 ApiClient.await(client.sendAsync(ApiRequest.of("GET", "/readyz")));
                 first.stop(0);
-                Names.address = "127.0.0.3";
+                Names.address = "::1";
                 HttpServer second = server(Names.address, port);
                 ApiClient.await(client.sendAsync(ApiRequest.of("GET", "/readyz")));
                 second.stop(0);

@@ -192,7 +192,7 @@ final class ValueStoreTest {
         Path hosts = directory.resolve("hosts");
         Files.writeString(hosts, "127.0.0.1 localhost values.test\n");
         try (FakeRedis before = FakeRedis.start();
-                FakeRedis after = FakeRedis.start(InetAddress.ofLiteral("127.0.0.2"), before.port())) {
+                FakeRedis after = FakeRedis.start(InetAddress.ofLiteral("::1"), before.port())) {
             StoreProcess process = StoreProcess.start(directory.resolve("log"),
                     List.of("--data-dir", directory.resolve("data").toString(), "--listen-client-urls",
                             "http://127.0.0.1:0", "--value-cache-bytes=1",
@@ -205,7 +205,7 @@ final class ValueStoreTest {
                 kv.put(put("key", value("a", 1)));
                 MaintenanceGrpc.newBlockingStub(channel).defragment(DefragmentRequest.getDefaultInstance());
                 after.replaceWith(before.entries());
-                Files.writeString(hosts, "127.0.0.1 localhost\n127.0.0.2 values.test\n");
+                Files.writeString(hosts, "127.0.0.1 localhost\n::1 values.test\n");
                 before.close();
                 Await.until("the value is read", () -> kv.range(get("key")).getKvsCount() == 1);
                 assertThat(kv.range(get("key")).getKvs(0).getValue().toStringUtf8()).isEqualTo(value("a", 1));

@@ -34,7 +34,7 @@ import io.myriad.testing.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Members that start again at other addresses, and one that falls silent: pods of a StatefulSet, on loopback addresses. */
+/** Members that start again at other addresses, and one that falls silent: pods of a StatefulSet, on the two loopback addresses that macOS has too. */
 @Timeout(60)
 class MemberAddressesTest {
     private static final List<String> NAMES = List.of("store-0.test", "store-1.test");
@@ -42,7 +42,7 @@ class MemberAddressesTest {
     private final Map<String, String> addresses = new ConcurrentHashMap<>();
     private final AtomicLong nanos = new AtomicLong();
     private final MemberBalancer.Provider balancing = new MemberBalancer.Provider("test_members", nanos::get);
-    private final int port = FreePorts.one();
+    private final int firstPort = FreePorts.consecutive(NAMES.size());
     private final Member[] members = new Member[NAMES.size()];
 
     /** A member that takes every write, until it is silenced. */
@@ -76,7 +76,7 @@ class MemberAddressesTest {
     }
 
     private void start(int member, String address) throws IOException {
-        members[member] = new Member(address, port);
+        members[member] = new Member(address, firstPort + member);
         addresses.put(NAMES.get(member), address);
     }
 
@@ -86,7 +86,8 @@ class MemberAddressesTest {
 
     private EtcdStore store(MemberAddresses.Lookup lookup) throws IOException {
         LoadBalancerRegistry.getDefaultRegistry().register(balancing);
-        List<URI> endpoints = NAMES.stream().map(name -> URI.create("http://" + name + ":" + port)).toList();
+        List<URI> endpoints = NAMES.stream()
+                .map(name -> URI.create("http://" + name + ":" + (firstPort + NAMES.indexOf(name)))).toList();
         return new EtcdStore(new EtcdConnection(endpoints, null, null, null, 20_000),
                 lookup, balancing.getPolicyName());
     }
@@ -101,14 +102,14 @@ class MemberAddressesTest {
 
     @Test
     void membersAreFoundAtTheirNewAddresses() throws Exception {
-        start(0, "127.0.0.2");
-        start(1, "127.0.0.3");
+        start(0, "127.0.0.1");
+        start(1, "127.0.0.1");
         try (EtcdStore store = store()) {
             assertThat(store.create("/a", new byte[1], 0)).isEqualTo(7);
             for (int restarts = 0; restarts < 4; restarts++) {
                 int member = restarts % 2;
                 members[member].stop();
-                start(member, "127.0.0." + (10 + restarts));
+                start(member, restarts < NAMES.size() ? "::1" : "127.0.0.1");
                 // The other one goes next, whether this one has been found yet or not.
                 assertThat(store.create("/a", new byte[1], 0)).isEqualTo(7);
             }
@@ -118,8 +119,8 @@ class MemberAddressesTest {
     /** The names of containers that were killed take the system half a minute. */
     @Test
     void aNameThatIsLookedUpForLongHoldsNobodyUp() throws Exception {
-        start(0, "127.0.0.2");
-        start(1, "127.0.0.3");
+        start(0, "127.0.0.1");
+        start(1, "127.0.0.1");
         CountDownLatch mayEnd = new CountDownLatch(1);
         try (EtcdStore store = store(host -> {
             if (host.equals(NAMES.getFirst())) {
@@ -130,7 +131,7 @@ class MemberAddressesTest {
         })) {
             assertThat(store.create("/a", new byte[1], 0)).isEqualTo(7);
             members[1].stop();
-            start(1, "127.0.0.10");
+            start(1, "::1");
             assertThat(store.create("/a", new byte[1], 0)).isEqualTo(7);
         } finally {
             mayEnd.countDown();
@@ -147,8 +148,8 @@ class MemberAddressesTest {
 
     @Test
     void aMemberThatHadNoAddressIsFoundWhenItHasOne() throws Exception {
-        start(0, "127.0.0.2");
-        start(1, "127.0.0.3");
+        start(0, "127.0.0.1");
+        start(1, "127.0.0.1");
         AtomicInteger lookups = new AtomicInteger();
         try (EtcdStore store = store(host -> {
             if (lookups.incrementAndGet() <= NAMES.size()) {
@@ -162,8 +163,8 @@ class MemberAddressesTest {
 
     @Test
     void aMemberThatFellSilentGetsNoMoreWrites() throws Exception {
-        start(0, "127.0.0.2");
-        start(1, "127.0.0.3");
+        start(0, "127.0.0.1");
+        start(1, "127.0.0.1");
         try (EtcdStore store = store(); ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
             while (!members[0].reached || !members[1].reached) {
                 store.create("/a", new byte[1], 0);

@@ -17,8 +17,6 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.certificates.CertificateAuthority;
@@ -33,10 +31,9 @@ import io.myriad.testing.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** The profile of the containers, with a second loopback address as the container's. */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "other systems have only one loopback address")
+/** The profile of the containers, with the IPv6 loopback address as the container's. */
 final class ManagementTlsTest {
-    private static final String ADDRESS = "127.0.0.2";
+    private static final String ADDRESS = "::1";
 
     private final CertificateAuthority authority = CertificateAuthority.create("cluster", InstantSource.system());
     private final int port = FreePorts.one();
@@ -74,7 +71,7 @@ final class ManagementTlsTest {
         tls.init(Stream.of(identity).map(CredentialChain::of).map(SingleKeyManager::of).toArray(KeyManager[]::new),
                 new TrustManager[]{TrustedAuthorities.of(List.of(authority.credential().certificate()))}, null);
         try (HttpClient client = HttpClient.newBuilder().sslContext(tls).build()) {
-            return client.send(HttpRequest.newBuilder(URI.create(scheme + "://" + ADDRESS + ":" + port
+            return client.send(HttpRequest.newBuilder(URI.create(scheme + "://[" + ADDRESS + "]:" + port
                     + "/actuator/prometheus")).timeout(Duration.ofSeconds(30)).build(),
                     HttpResponse.BodyHandlers.discarding()).statusCode();
         }

@@ -149,7 +149,7 @@ final class KubeconfigFileTest {
 
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> new KubeconfigFile(file).merge(cluster("myriad-a", "https://127.0.0.1:1")))
-                .withMessageContaining(file.toString()).withMessageNotContaining("hunter2");
+                .withMessageContaining(file.toRealPath().toString()).withMessageNotContaining("hunter2");
         assertThat(Files.readString(file)).isEqualTo(content);
         assertThat(list(directory)).as("the lock is gone").containsExactly("config");
     }
