@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
+import org.junit.jupiter.api.condition.OS;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Compares {@code /actuator/prometheus} of running services with what the dashboards and rules select. */
@@ -24,6 +26,7 @@ final class ScrapedPages {
             "etcd_network_peer_round_trip_time_seconds_bucket");
     /** Prometheus' own series, and one that exists from the first failure on. */
     private static final Set<String> NOT_SERVED = Set.of("up", "etcd_request_errors_total");
+    private static final String LINUX_ONLY = "process_resident_memory_bytes";
     /** What Prometheus asks for first. */
     private static final String OPEN_METRICS = "application/openmetrics-text;version=1.0.0";
 
@@ -63,6 +66,7 @@ final class ScrapedPages {
         queries.addAll(Rules.queries());
         return queries.stream().flatMap(query -> query.selectors().stream())
                 .filter(selector -> !NOT_SERVED.contains(selector.metric()) && !excused.contains(selector.metric()))
+                .filter(selector -> OS.LINUX.isCurrentOs() || !selector.metric().equals(LINUX_ONLY))
                 .flatMap(selector -> selector.jobs().stream()
                         .filter(job -> !served.getOrDefault(job, Set.of()).contains(selector.metric()))
                         .map(job -> job + " " + selector.metric()))
