@@ -37,20 +37,20 @@ final class MacOsTest {
     void findsItsProcessesInEveryTimeZoneAndLocale() throws Exception {
         new MyriadCommand(home).run("build");
         Program myriad = new Program(MyriadCommand.checkout().resolve("myriad"), home, MyriadCommand.TRAINING)
-                .with("MYRIAD_HOME", home.resolve("myriad").toString())
+                .within(MyriadCommand.LIMIT).with("MYRIAD_HOME", home.resolve("myriad").toString())
                 .with("KUBECONFIG", home.resolve("kubeconfig").toString()).with("MYRIAD_TEST_NO_PROC", "true")
                 .with("PATH", tools().toString()).with("JAVA_HOME", System.getProperty("java.home"))
                 .with("LC_ALL", "").with("LC_CTYPE", "");
         Program berlin = myriad.with("TZ", "CET-1").with("LANG", "de_DE.UTF-8");
         Program delhi = myriad.with("TZ", "IST-5:30").with("LANG", "C.UTF-8");
         try {
-            berlin.run("create", "cluster", "--nodes", "1");
+            berlin.run("create", "cluster", "--nodes", "1", "--wait", "4m");
             assertThat(delhi.run("status")).contains("Cluster myriad: running", " MiB");
             List<ProcessHandle> created = processes();
             assertThat(created).as("supervisor, watcher and JVM").hasSizeGreaterThanOrEqualTo(3);
             assertThat(group(created.getFirst())).isNotEqualTo(group(ProcessHandle.current()));
 
-            delhi.run("restart", "apiserver", "--kill");
+            delhi.run("restart", "apiserver", "--kill", "--wait", "4m");
             assertThat(berlin.run("status")).contains("Cluster myriad: running");
             assertThat(processes()).as("another JVM").anyMatch(process -> !created.contains(process));
 

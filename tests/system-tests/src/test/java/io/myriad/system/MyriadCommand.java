@@ -20,7 +20,7 @@ final class MyriadCommand {
 
     /** For whatever runs the command: with other values it would record its caches again. */
     static final Map<String, String> TRAINING = Map.of("MYRIAD_TRAINING_PODS", "10", "MYRIAD_ASSEMBLED", assembled());
-    private static final Duration LIMIT = Duration.ofMinutes(10);
+    static final Duration LIMIT = Duration.ofMinutes(10);
     /** The first call builds the product, where that has not been done. */
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(30);
     private static boolean built;
