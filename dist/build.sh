@@ -16,10 +16,12 @@ write_flags() {
 }
 
 # java_for services|cli ARGUMENT...
+# The caches that it creates have no machine code, which a JVM would run without checking that the processor has its instructions.
 java_for() {
   program=$1
   shift
-  "$jdk/bin/java" -cp "$build/$program.jar" @"$build/$program.jvmargs" -XX:TieredStopAtLevel=1 "$@"
+  "$jdk/bin/java" -cp "$build/$program.jar" @"$build/$program.jvmargs" -XX:TieredStopAtLevel=1 \
+    -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching "$@"
 }
 
 # create_cache: creates the cache of the services from the recording.
