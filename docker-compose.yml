@@ -13,8 +13,8 @@ x-build: &build
   network: ${BUILD_NETWORK:-default}
   secrets: [maven-settings]
   args:
-    BUILD_IMAGE: ${BUILD_IMAGE:-eclipse-temurin:25-jdk}
-    BASE_IMAGE: ${BASE_IMAGE:-eclipse-temurin:25-jre}
+    BUILD_IMAGE: ${BUILD_IMAGE:-eclipse-temurin:25-jdk-noble}
+    BASE_IMAGE: ${BASE_IMAGE:-eclipse-temurin:25-jre-noble}
     MVNW_REPOURL: ${MVNW_REPOURL:-}
     MYRIAD_COMMIT: ${MYRIAD_COMMIT:-}
 

@@ -4,10 +4,11 @@
 #
 # The targets are store, apiserver, controller, scheduler, hollow-nodes, dashboard and cli. docs/compose.md describes the arguments.
 
+# A tag without a distribution moves to each new Ubuntu, whose basic commands may be other programs.
 # Needs a JDK 25 and tar.
-ARG BUILD_IMAGE=eclipse-temurin:25-jdk
+ARG BUILD_IMAGE=eclipse-temurin:25-jdk-noble
 # Needs a Java 25 runtime on its PATH, and bash.
-ARG BASE_IMAGE=eclipse-temurin:25-jre
+ARG BASE_IMAGE=eclipse-temurin:25-jre-noble
 
 # Jars are the same for all platforms, so they are built without emulation.
 FROM --platform=$BUILDPLATFORM ${BUILD_IMAGE} AS build
@@ -25,9 +26,8 @@ FROM base AS cli
 COPY --chmod=755 docker/cli/ /usr/local/bin/
 COPY --from=build /out/cli/ /opt/myriad/
 # A new volume takes the owner of the directory that it is mounted over.
-RUN for directory in /pki /prometheus /keys/store /keys/apiserver /keys/controller /keys/scheduler /keys/hollow-nodes /keys/dashboard /keys/prometheus /keys/grafana; do \
-      install -d -o 10001 -g 10001 "$directory"; \
-    done
+RUN set -- /pki /prometheus /keys/store /keys/apiserver /keys/controller /keys/scheduler /keys/hollow-nodes /keys/dashboard /keys/prometheus /keys/grafana \
+    && mkdir -p "$@" && chown 10001:10001 "$@"
 USER 10001:10001
 ENTRYPOINT ["myriad"]
 
@@ -35,7 +35,7 @@ FROM base AS service
 COPY --chmod=755 docker/bin/ /usr/local/bin/
 
 FROM service AS store
-RUN install -d -o 10001 -g 10001 /var/lib/myriad
+RUN mkdir -p /var/lib/myriad && chown 10001:10001 /var/lib/myriad
 COPY --from=build /out/store/dependencies/ /opt/myriad/
 COPY --from=build /out/store/application/ /opt/myriad/
 RUN myriad-record io.myriad.store.StoreApplication
