@@ -18,7 +18,13 @@ x-build: &build
     MVNW_REPOURL: ${MVNW_REPOURL:-}
     MYRIAD_COMMIT: ${MYRIAD_COMMIT:-}
 
+# Docker's default keeps every line.
+x-logging: &logging
+  driver: json-file
+  options: {max-size: 10m, max-file: "3"}
+
 x-container: &container
+  logging: *logging
   # Images that are missing are built, by the first service of each kind. Their names are nobody's at Docker Hub.
   pull_policy: never
   # A container writes only to its volumes.
@@ -367,6 +373,7 @@ services:
 
   prometheus:
     image: ${PROMETHEUS_IMAGE:-prom/prometheus:v3.5.0}
+    logging: *logging
     restart: unless-stopped
     user: "10001:10001"
     command: [--config.file=/etc/prometheus/prometheus.yml, --storage.tsdb.path=/prometheus, --storage.tsdb.retention.time=31d, --storage.tsdb.retention.size=5GB]
@@ -381,6 +388,7 @@ services:
 
   grafana:
     image: ${GRAFANA_IMAGE:-grafana/grafana:12.1.1}
+    logging: *logging
     restart: unless-stopped
     environment:
       # Made at the first start.

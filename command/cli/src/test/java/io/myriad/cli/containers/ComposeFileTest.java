@@ -35,6 +35,12 @@ final class ComposeFileTest {
     }
 
     @Test
+    void boundsTheLogOfEveryService() throws IOException {
+        read("docker-compose.yml").path("services").forEachEntry(
+                (name, service) -> assertThat(service.at("/logging/options").has("max-size")).as(name).isTrue());
+    }
+
+    @Test
     void prometheusScrapesTheActuatorOfEveryService() throws IOException {
         List<String> managed = new ArrayList<>();
         read("docker-compose.yml").path("services")
