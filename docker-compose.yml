@@ -247,6 +247,15 @@ services:
       certificates: {condition: service_completed_successfully}
     volumes: ["pki:/pki:ro", ".:/checkout"]
 
+  # Copies the files of Prometheus and Grafana, whose users cannot read a checkout that was made with umask 077.
+  observability:
+    <<: *cli
+    user: "0:0"
+    cap_add: [DAC_OVERRIDE, FOWNER]
+    security_opt: ["no-new-privileges:true", "label:disable"]
+    entrypoint: [sh, -c, "find /copy -type f -exec rm {} + && cp -R /source/. /copy && chmod -R a+rX /copy"]
+    volumes: ["./observability:/source:ro", "prometheus-config:/copy", "grafana-config:/copy/grafana", "grafana-dashboards:/copy/dashboards"]
+
   store-1:
     <<: *store
     build:
@@ -379,9 +388,9 @@ services:
     command: [--config.file=/etc/prometheus/prometheus.yml, --storage.tsdb.path=/prometheus, --storage.tsdb.retention.time=31d, --storage.tsdb.retention.size=5GB]
     depends_on:
       certificates: {condition: service_completed_successfully}
+      observability: {condition: service_completed_successfully}
     volumes:
-      - ./observability/prometheus.yml:/etc/prometheus/prometheus.yml:ro
-      - ./observability/rules.yml:/etc/prometheus/rules.yml:ro
+      - prometheus-config:/etc/prometheus:ro
       - keys-prometheus:/pki:ro
       - {type: volume, source: prometheus, target: /prometheus, volume: {nocopy: true}}
     ports: ["127.0.0.1:${PROMETHEUS_PORT:-9090}:9090"]
@@ -399,11 +408,8 @@ services:
       GF_USERS_DEFAULT_THEME: system
     depends_on:
       certificates: {condition: service_completed_successfully}
-    volumes:
-      - keys-grafana:/keys:ro
-      - ./observability/grafana/dashboards:/etc/grafana/provisioning/dashboards:ro
-      - ./observability/grafana/datasources:/etc/grafana/provisioning/datasources:ro
-      - ./observability/dashboards:/var/lib/grafana/dashboards:ro
+      observability: {condition: service_completed_successfully}
+    volumes: ["keys-grafana:/keys:ro", "grafana-config:/etc/grafana/provisioning:ro", "grafana-dashboards:/var/lib/grafana/dashboards:ro"]
     ports: ["127.0.0.1:${GRAFANA_PORT:-3000}:3000"]
 
   # Prints how to use the cluster.
@@ -434,6 +440,9 @@ volumes:
   keys-dashboard:
   keys-prometheus:
   keys-grafana:
+  grafana-config:
+  grafana-dashboards:
+  prometheus-config:
   prometheus:
   store-1:
   store-2:

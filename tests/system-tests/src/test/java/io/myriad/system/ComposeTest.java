@@ -36,8 +36,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * docker-compose.yml, built and started in a fresh clone. Skipped without a Docker daemon, or unless BASE_IMAGE and
- * BUILD_IMAGE are set; {@code .ci/with-docker} provides all three.
+ * docker-compose.yml, built and started in a fresh clone that only its owner can read. Skipped without a Docker daemon,
+ * or unless BASE_IMAGE and BUILD_IMAGE are set; {@code .ci/with-docker} provides all three, and BusyBox.
  */
 @Tag("containers")
 class ComposeTest {
@@ -48,6 +48,19 @@ class ComposeTest {
     /** How long the health checks of docker-compose.yml allow a service to start. */
     private static final Duration START_PERIOD = Duration.ofMinutes(5);
     private static final String PROJECT = "com.docker.compose.project";
+    private static final String BASE_IMAGE = "myriad-base-busybox";
+    /**
+     * Leaves the images only these commands, in BusyBox's versions. Before adding one, try its options with uutils too,
+     * whose {@code install}, for example, rejects an owner without an account.
+     */
+    private static final String BASE_DOCKERFILE = """
+            FROM %s
+            COPY busybox /opt/
+            RUN cd /usr/local/bin && ln -s "$(command -v java)" "$(command -v bash)" . && ln -sf /opt/busybox /bin/sh \\
+              && for name in base64 cat chmod chown cmp cp dirname find head mkdir mktemp mv rm sed sh sleep stat; \\
+                do ln -s /opt/busybox $name; done
+            ENV PATH=/usr/local/bin
+            """.formatted(System.getenv("BASE_IMAGE"));
 
     /** The host ports by variable. Docker restarts the containers of an interrupted run, which then hold their ports. */
     private static final Map<String, String> PORTS = Stream
@@ -69,7 +82,12 @@ class ComposeTest {
                 "BASE_IMAGE and BUILD_IMAGE are not set; see docs/compose.md");
         assumeTrue("true".equals(System.getenv("TESTCONTAINERS_RYUK_DISABLED")),
                 "without TESTCONTAINERS_RYUK_DISABLED=true an image would be pulled");
-        new Program(Path.of("git"), work, Map.of()).run("clone", MyriadCommand.checkout().toString(), "clone");
+        Program shell = new Program(Path.of("sh"), work, Map.of(), "-ec");
+        shell.runWith(BASE_DOCKERFILE,
+                "mkdir base; cp -p \"$(command -v busybox)\" base; docker build --file - --tag $0 base", BASE_IMAGE);
+        // Root's files would be readable for containers that run as root without capabilities.
+        shell.run("umask 077; git clone \"$0\" clone; [ $(id -u) != 0 ] || chown -R 1000 clone",
+                MyriadCommand.checkout().toString());
         file = work.resolve("clone/docker-compose.yml");
     }
 
@@ -87,8 +105,9 @@ class ComposeTest {
                 Workload.create(client);
                 assertThat(Files.getPosixFilePermissions(file.resolveSibling("myriad.kubeconfig")))
                         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+                assertThat(Files.getOwner(file.resolveSibling("myriad.kubeconfig"))).isEqualTo(Files.getOwner(file));
                 assertThat(new Program(Path.of("git"), directory, Map.of()).run("-C", file.getParent().toString(),
-                        "status", "--porcelain")).isEmpty();
+                        "--git-dir=.git", "status", "--porcelain")).isEmpty();
                 assertThat(container(compose, "ready").getLogs())
                         .contains("http://localhost:" + PORTS.get("GRAFANA_PORT"));
                 Await.until("Prometheus scrapes every Actuator", PATIENCE, () -> scrapedTargets() == 10);
@@ -187,7 +206,7 @@ class ComposeTest {
 
     private static Map<String, String> environment() {
         Map<String, String> variables = new HashMap<>(PORTS);
-        variables.putAll(Map.of("NODES", Integer.toString(NODES), "IMAGE_TAG", "test"));
+        variables.putAll(Map.of("NODES", Integer.toString(NODES), "IMAGE_TAG", "test", "BASE_IMAGE", BASE_IMAGE));
         return variables;
     }
 
