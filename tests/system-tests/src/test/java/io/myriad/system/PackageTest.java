@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.testing.Await;
@@ -70,6 +71,9 @@ final class PackageTest {
         try {
             assertThat(asUser("myriad version")).contains(asRoot("dpkg-query --show --showformat='${Version}' myriad"));
             assertThat(asUser("zcat /usr/share/man/man1/myriad.1.gz")).contains("myriad create cluster");
+            assertThat(asUser("cd /usr/lib/myriad/libexec && for name in cli services; do runtime/bin/java"
+                    + " -cp $name.jar @$name.jvmargs -XX:AOTCache=$name.aot -Xlog:aot+codecache+init --version; done"))
+                    .as("machine code in the startup caches").contains("AOT Code Cache").doesNotContain("Loaded");
             asUser("bash -n /usr/share/bash-completion/completions/myriad && myriad create cluster");
             try (KubernetesClient client = client("myriad get kubeconfig")) {
                 Web.create(client, 3);
@@ -109,6 +113,24 @@ final class PackageTest {
         }
         asRoot("rm -r '/srv/my tools'");
         assertThat(asUser("mv ~/assets ~/'moved assets' && ~/'moved assets'/etcd --version")).contains("etcd Version");
+    }
+
+    /** The launcher and the services both start the runtime's {@code java}, which is replaced with an emulated one. */
+    @Test
+    @EnabledOnOs(architectures = "amd64")
+    void theArchiveRunsOnAProcessorWithoutAvx(@TempDir Path work) {
+        Program shell = new Program(Path.of("sh"), work, Map.of("PACKAGES", PACKAGES.toString(), "MYRIAD_HOME",
+                work + "/home", "KUBECONFIG", work + "/kubeconfig", "JAVA_TOOL_OPTIONS", "-XX:AOTMode=on"), "-ec")
+                .within(LIMIT);
+        assumeTrue(shell.call("command -v qemu-x86_64").exitCode() == 0, "it needs Debian's package qemu-user");
+        shell.runWith("#!/bin/sh\nexec qemu-x86_64 -cpu Nehalem \"$0.real\" \"$@\"\n",
+                "tar -xf \"$PACKAGES\"/*.tar.gz --strip-components 1; cd libexec/runtime/bin; mv java java.real;"
+                        + " cat > java; chmod +x java");
+        try {
+            shell.run("bin/myriad create cluster --nodes 1 --wait 9m");
+        } finally {
+            shell.call("bin/myriad delete clusters --all");
+        }
     }
 
     private static KubernetesClient client(String command) {
