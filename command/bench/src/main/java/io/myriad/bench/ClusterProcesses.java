@@ -1,6 +1,5 @@
 package io.myriad.bench;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,8 +21,7 @@ public final class ClusterProcesses {
 
     /** Returns their CPU time so far; 0 if the operating system does not report it. */
     public long cpuMillis() {
-        return processes.stream().flatMap(process -> ProcessHandle.of(process.pid()).stream())
-                .flatMap(process -> process.info().totalCpuDuration().stream()).mapToLong(Duration::toMillis).sum();
+        return processes.stream().mapToLong(process -> process.cpuTime().toMillis()).sum();
     }
 
     public Optional<Figure> processorTime(String phase, long cpuMillis, int pods) {

@@ -30,7 +30,8 @@ public record ServerUsage(double cpuSeconds, double residentBytes, double openFi
     }
 
     /** Returns the server's CPU time per request, including its background work; empty if it exposes no such metric. */
-    public static Optional<Figure> processorTime(String request, Optional<ServerUsage> before, Optional<ServerUsage> after,
+    public static Optional<Figure> processorTime(String request, Optional<ServerUsage> before,
+            Optional<ServerUsage> after,
             long requests) {
         return before.flatMap(first -> after.map(last -> Figure.of(request + ", processor time of the server",
                 1_000 * (last.cpuSeconds - first.cpuSeconds) / Math.max(requests, 1), Figure.Unit.MILLIS)));

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
+import io.myriad.api.StatusException;
+import io.myriad.bench.Consent;
+import io.myriad.bench.Load;
+import io.myriad.bench.Report;
+import io.myriad.bench.Settings;
 import io.myriad.bench.Target;
 import io.myriad.bench.Workspace;
-import io.myriad.bench.Settings;
-import io.myriad.bench.Report;
-import io.myriad.bench.Load;
-import io.myriad.bench.Consent;
-import io.myriad.api.StatusException;
 import io.myriad.bench.rollout.ProductionNodes;
 import io.myriad.bench.rollout.RolloutLoad;
 import io.myriad.bench.rollout.RolloutResult;

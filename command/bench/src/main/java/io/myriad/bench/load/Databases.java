@@ -1,11 +1,11 @@
 package io.myriad.bench.load;
 
-import io.myriad.bench.StoredObjects;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.bench.StoredObjects;
 
 /** Builds custom resources of 2 kB, and their definition with a structural schema, in an API group of a workspace. */
 final class Databases {

@@ -6,12 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.myriad.bench.Target;
 import io.myriad.bench.ClusterProcesses;
-import io.myriad.bench.Settings;
+import io.myriad.bench.Figure;
 import io.myriad.bench.LoadGenerator;
 import io.myriad.bench.LoadOption;
-import io.myriad.bench.Figure;
+import io.myriad.bench.Settings;
+import io.myriad.bench.Target;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
 

@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import io.myriad.bench.Target;
-import io.myriad.bench.ServiceLevel;
-import io.myriad.bench.Latencies;
-import io.myriad.bench.Settings;
-import io.myriad.bench.LoadGenerator;
-import io.myriad.bench.ServerUsage;
-import io.myriad.bench.LoadOption;
 import io.myriad.bench.Figure;
+import io.myriad.bench.Latencies;
+import io.myriad.bench.LoadGenerator;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.ServerUsage;
+import io.myriad.bench.ServiceLevel;
+import io.myriad.bench.Settings;
+import io.myriad.bench.Target;
 import io.myriad.control.client.ApiClient;
 import io.myriad.terminal.Progress;
 

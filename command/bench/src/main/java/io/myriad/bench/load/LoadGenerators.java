@@ -1,8 +1,8 @@
 package io.myriad.bench.load;
 
 import io.myriad.bench.FillLoad;
-import io.myriad.bench.LoadGenerator;
 import io.myriad.bench.Load;
+import io.myriad.bench.LoadGenerator;
 import io.myriad.bench.local.BookmarkLoad;
 import io.myriad.bench.local.HandoverLoad;
 

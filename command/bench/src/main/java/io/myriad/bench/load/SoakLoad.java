@@ -6,15 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import io.myriad.bench.Target;
-import io.myriad.bench.ServiceLevel;
-import io.myriad.bench.Latencies;
-import io.myriad.bench.Settings;
-import io.myriad.bench.LoadGenerator;
-import io.myriad.bench.Rounds;
-import io.myriad.bench.Load;
-import io.myriad.bench.LoadOption;
 import io.myriad.bench.Figure;
+import io.myriad.bench.Load;
+import io.myriad.bench.LoadGenerator;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.Rounds;
+import io.myriad.bench.ServiceLevel;
+import io.myriad.bench.Settings;
+import io.myriad.bench.Target;
 import io.myriad.terminal.Progress;
 
 /** Starts and deletes pods for hours, and detects growth in memory, open files, store size and latency. */

@@ -6,15 +6,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.myriad.bench.Target;
-import io.myriad.bench.ServiceLevel;
-import io.myriad.bench.Latencies;
-import io.myriad.bench.Settings;
-import io.myriad.bench.LoadGenerator;
-import io.myriad.bench.LoadOption;
-import io.myriad.bench.Figure;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.bench.Figure;
+import io.myriad.bench.Latencies;
+import io.myriad.bench.LoadGenerator;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.ServiceLevel;
+import io.myriad.bench.Settings;
+import io.myriad.bench.Target;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;

@@ -6,17 +6,17 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-import io.myriad.bench.Target;
-import io.myriad.bench.OpenLoop;
-import io.myriad.bench.Workspace;
-import io.myriad.bench.Latencies;
-import io.myriad.bench.Settings;
-import io.myriad.bench.LoadGenerator;
-import io.myriad.bench.LoadOption;
-import io.myriad.bench.Requests;
-import io.myriad.bench.Figure;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.bench.Figure;
+import io.myriad.bench.Latencies;
+import io.myriad.bench.LoadGenerator;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.OpenLoop;
+import io.myriad.bench.Requests;
+import io.myriad.bench.Settings;
+import io.myriad.bench.Target;
+import io.myriad.bench.Workspace;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.Resources;

@@ -3,10 +3,10 @@ package io.myriad.bench.load;
 import java.net.URI;
 import java.util.List;
 
-import io.myriad.bench.Settings;
-import io.myriad.bench.Figure;
 import org.junit.jupiter.api.Test;
 
+import io.myriad.bench.Figure;
+import io.myriad.bench.Settings;
 import io.myriad.terminal.UserError;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 
 import picocli.CommandLine.ParseResult;
 
-import io.myriad.bench.load.Bench;
 import io.myriad.bench.Load;
 import io.myriad.bench.LoadOption;
 import io.myriad.bench.Settings;
+import io.myriad.bench.load.Bench;
 import io.myriad.bench.peer.KwokCluster;
 import io.myriad.bench.rollout.RolloutComparison;
 import io.myriad.bench.rollout.RolloutComparison.Side;
