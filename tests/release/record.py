@@ -1,5 +1,6 @@
 """The record of the release tests, and the rules by which it permits a release."""
 import json
+import re
 import subprocess
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
@@ -93,12 +94,18 @@ def read(root: Path) -> Record:
         raise ReleaseError(f"{RECORD} is invalid ({problem}); restore it with git, or delete it to start again") from problem
 
 
+def as_text(parts: Record) -> str:
+    """Gives each figure one line, so that a diff shows its name beside its numbers."""
+    text = json.dumps({name: list(map(asdict, attempts)) for name, attempts in sorted(parts.items())}, indent=2)
+    return re.sub(r"\n {12}|\n {10}(?=})", " ", text) + "\n"
+
+
 def add(root: Path, part: str, attempt: Attempt) -> None:
     """Adds an attempt, and drops the part's attempts of other versions. Replaces the file atomically."""
     parts = read(root)
     parts[part] = [*(earlier for earlier in parts.get(part, []) if earlier.version == attempt.version), attempt]
     temporary = (root / RECORD).with_suffix(".new")
-    temporary.write_text(json.dumps({name: list(map(asdict, attempts)) for name, attempts in sorted(parts.items())}, indent=2) + "\n")
+    temporary.write_text(as_text(parts))
     temporary.replace(root / RECORD)
 
 
