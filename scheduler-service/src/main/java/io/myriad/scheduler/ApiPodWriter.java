@@ -307,7 +307,9 @@ final class ApiPodWriter implements PodWriter {
         if (cause instanceof StatusException status && status.status().reason() == StatusReason.NOT_FOUND) {
             return; // the pod is gone
         }
-        if (cause instanceof StatusException || cause instanceof TransportException) {
+        if (cause instanceof TransportException.NotLeader) {
+            log.debug("Failed to {}: {}", action, cause.getMessage());
+        } else if (cause instanceof StatusException || cause instanceof TransportException) {
             log.warn("Failed to {}: {}", action, cause.getMessage());
         } else if (cause != null) {
             log.error("Failed to {}", action, cause);

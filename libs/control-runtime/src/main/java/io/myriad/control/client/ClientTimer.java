@@ -1,5 +1,6 @@
 package io.myriad.control.client;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
@@ -29,6 +30,11 @@ public final class ClientTimer {
     /** Runs a task after a delay, unless the returned future is cancelled first. */
     public static Future<?> after(long delayNanos, Runnable task) {
         return TIMER.schedule(() -> TASK_THREADS.newThread(task).start(), delayNanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Like {@link #after(long, Runnable)}, but runs the task on the given executor. */
+    static Future<?> after(long delayNanos, Executor threads, Runnable task) {
+        return TIMER.schedule(() -> threads.execute(task), delayNanos, TimeUnit.NANOSECONDS);
     }
 
     /** Runs a task periodically, until the returned future is cancelled. Runs of a slow task overlap. */

@@ -71,7 +71,7 @@ final class Exchange implements ConcurrencyLimit.Request {
             return null;
         }
         if (!admitted.getAsBoolean()) {
-            result.completeExceptionally(WriteFence.refusal(running != null));
+            result.completeExceptionally(new TransportException.NotLeader(running != null));
             return null;
         }
         Transport.Attempt attempt;

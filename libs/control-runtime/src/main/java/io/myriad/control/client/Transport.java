@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -27,16 +26,18 @@ import org.slf4j.LoggerFactory;
 import io.myriad.api.batch.Batch;
 import io.myriad.certificates.CredentialChain;
 import io.myriad.control.http.BatchingConnection;
+import io.myriad.control.http.ClientThreads;
 import io.myriad.control.http.HttpCall;
 import io.myriad.control.http.HttpRequest;
 import io.myriad.control.http.Network;
 import io.myriad.control.http.RefusedRequestException;
+import io.myriad.control.http.Route;
 import io.myriad.control.http.ServerConnection;
 
 /**
  * The transport layer of the API client: selects server and connection, converts connection errors to
  * {@link TransportException}, and closes idle watches. {@link Exchange} handles retries. Everything
- * runs on short-lived virtual threads.
+ * runs on the {@link ClientThreads}.
  */
 final class Transport implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Transport.class);
@@ -68,9 +69,7 @@ final class Transport implements AutoCloseable {
         this.nanoTime = nanoTime;
         this.random = random;
         this.servers = new ServerPool(options.servers(), nanoTime, random);
-        // This executor is never shut down, so pending requests are still notified when a connection closes.
-        ThreadFactory threads = Thread.ofVirtual().name("api-client-", 0).factory();
-        this.executor = task -> threads.newThread(task).start();
+        this.executor = ClientThreads.of(options.route().client());
         this.network = new Network(options.credentials().trust(), options.route(), executor);
         this.connections = new Connections(options, this::open, nanoTime);
         this.limit = new ConcurrencyLimit(options.requestsMax(), executor, nanoTime);
@@ -102,7 +101,7 @@ final class Transport implements AutoCloseable {
      * it from running.
      */
     Future<?> after(long delayNanos, Runnable task) {
-        return ClientTimer.after(sweeps.isCancelled() ? 0 : delayNanos, task);
+        return ClientTimer.after(sweeps.isCancelled() ? 0 : delayNanos, executor, task);
     }
 
     private ServerConnection open(URI server, @Nullable CredentialChain identity) {
@@ -118,8 +117,8 @@ final class Transport implements AutoCloseable {
             ServerConnection connection = network.connect(server, identity, () -> servers.onGoAway(server));
             return options.route().isComponent()
                     ? new BatchingConnection(connection, executor, flush -> ClientTimer
-                            .after(TimeUnit.MILLISECONDS.toNanos(BatchingConnection.MAX_DELAY_MILLIS), flush),
-                            this::nanoTime)
+                            .after(TimeUnit.MILLISECONDS.toNanos(BatchingConnection.MAX_DELAY_MILLIS), executor, flush),
+                            this::nanoTime, options.route().client() == Route.Client.HEARTBEAT)
                     : connection;
         } catch (SSLException e) {
             throw new TransportException("cannot use the client's certificate: " + e.getMessage(), false, e);

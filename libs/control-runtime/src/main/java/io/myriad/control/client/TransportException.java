@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * No response was received: the server was unreachable, the connection broke, or the request timed out. The outcome of
  * a write is then unknown. Has no stack trace, because it is expected in normal operation.
  */
-public final class TransportException extends RuntimeException {
+public sealed class TransportException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final boolean sent;
@@ -23,5 +23,15 @@ public final class TransportException extends RuntimeException {
     /** Whether the request may have reached the server. If false, it certainly had no effect. */
     public boolean mayHaveBeenSent() {
         return sent;
+    }
+
+    /** A {@link WriteFence} has rejected a write. The election logs the loss of leadership, so callers need not. */
+    public static final class NotLeader extends TransportException {
+        private static final long serialVersionUID = 1L;
+
+        /** @param sent whether an earlier attempt of the write may have reached the server */
+        NotLeader(boolean sent) {
+            super("no longer the leader", sent, null);
+        }
     }
 }

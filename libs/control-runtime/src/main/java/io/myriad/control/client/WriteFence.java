@@ -115,7 +115,7 @@ public final class WriteFence {
         lock.lock();
         try {
             if (!admits()) {
-                return CompletableFuture.failedFuture(refusal(false));
+                return CompletableFuture.failedFuture(new TransportException.NotLeader(false));
             }
             answer = write.get();
             inFlight.add(answer);
@@ -160,8 +160,4 @@ public final class WriteFence {
         }
     }
 
-    /** Returns the exception for a write that the fence rejects. */
-    static TransportException refusal(boolean mayHaveBeenSent) {
-        return new TransportException("no longer the leader", mayHaveBeenSent, null);
-    }
 }

@@ -129,7 +129,8 @@ public final class ReplicatedComponent implements AutoCloseable {
         this.client = ApiClient.create(options.withRoute(options.route().ofComponent()), registry);
         // A separate client, so that lease renewals never queue behind other requests.
         this.electionClient = ApiClient.create(options.withUserAgent(settings.userAgent() + "/election")
-                .withConnections(1).withRequestTimeoutMillis(ELECTION_CALL_TIMEOUT_MILLIS).withRetriesMax(1),
+                .withRoute(options.route().ofHeartbeats()).withConnections(1)
+                .withRequestTimeoutMillis(ELECTION_CALL_TIMEOUT_MILLIS).withRetriesMax(1),
                 registry);
         this.informers = new InformerFactory(client, registry);
         this.electionInformers = new InformerFactory(electionClient, registry);

@@ -3,7 +3,9 @@ package io.myriad.control.election;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -98,6 +100,8 @@ public final class LeaderElector {
     private long nextTryNanos;
     /** The free lease record for which acquisition was last attempted. */
     private @Nullable LeaseRecord tried;
+    /** When each renewal since the last confirmed one was sent, by its renew time. The renew deadline limits their number. */
+    private final Map<Instant, Long> unconfirmed = new HashMap<>();
     private CompletableFuture<Void> workersGone = CompletableFuture.completedFuture(null);
 
     public LeaderElector(ElectionOptions options, LeaseStore store, LeaderCallbacks leadership, LongSupplier nanoTime,
@@ -237,7 +241,7 @@ public final class LeaderElector {
 
     private void lead(long sentNanos, LeaseRecord record, Map<String, Long> written) {
         saw(record);
-        renewedNanos = sentNanos;
+        renewed(sentNanos);
         if (nanoTime.getAsLong() - sentNanos >= nanos(options.renewDeadlineMillis())) {
             lastFailure = "the API server answered after the renew deadline";
             return; // the lease will expire or be acquired again
@@ -297,6 +301,9 @@ public final class LeaderElector {
         long deadlineNanos = renewedNanos + nanos(options.renewDeadlineMillis());
         LeaseRecord hint = watched;
         watched = null;
+        if (hint != null && hint.newerThan(observed) && nowNanos - deadlineNanos < 0 && confirm(hint)) {
+            deadlineNanos = renewedNanos + nanos(options.renewDeadlineMillis());
+        }
         boolean doubtful = hint != null && !hint.holder().equals(options.identity());
         if (nowNanos - deadlineNanos < 0 && (doubtful || nowNanos - nextTryNanos >= 0)) {
             nextTryNanos = nowNanos + nanos(options.retryPeriodMillis());
@@ -325,9 +332,7 @@ public final class LeaderElector {
             throw new IllegalStateException("leading without a lease");
         }
         try {
-            LeaseRecord renewed = store.update(renewal(mine), callMillis(nowNanos, deadlineNanos));
-            saw(renewed);
-            renewedNanos = nowNanos;
+            sendRenewal(mine, nowNanos, deadlineNanos);
             return true;
         } catch (StatusException e) {
             if (e.status().reason() != StatusReason.CONFLICT && e.status().reason() != StatusReason.NOT_FOUND) {
@@ -339,15 +344,40 @@ public final class LeaderElector {
         long beforeNanos = nanoTime.getAsLong();
         if (current == null) {
             saw(store.create(renewal(mine), callMillis(beforeNanos, deadlineNanos)));
+            renewed(beforeNanos);
         } else {
             saw(current);
             if (!current.holder().equals(options.identity()) || current.transitions() != mine.transitions()) {
                 return false;
             }
-            saw(store.update(renewal(current), callMillis(beforeNanos, deadlineNanos)));
+            sendRenewal(current, beforeNanos, deadlineNanos);
         }
-        renewedNanos = beforeNanos;
         return true;
+    }
+
+    private void sendRenewal(LeaseRecord current, long nowNanos, long deadlineNanos) {
+        LeaseRecord renewal = renewal(current);
+        unconfirmed.putIfAbsent(Objects.requireNonNull(renewal.renewTime()), nowNanos);
+        saw(store.update(renewal, callMillis(nowNanos, deadlineNanos)));
+        renewed(nowNanos);
+    }
+
+    /**
+     * Counts a renewal that was stored after its request had timed out, so that a slow server does not cost the lease.
+     * Returns whether the record is such a renewal.
+     */
+    private boolean confirm(LeaseRecord stored) {
+        Long sentNanos = stored.holder().equals(options.identity()) ? unconfirmed.get(stored.renewTime()) : null;
+        if (sentNanos != null) {
+            saw(stored);
+            renewed(sentNanos);
+        }
+        return sentNanos != null;
+    }
+
+    private void renewed(long sentNanos) {
+        renewedNanos = sentNanos;
+        unconfirmed.clear();
     }
 
     private void fence(String why) {

@@ -34,6 +34,7 @@ public final class BatchingConnection implements ServerConnection {
     private final Executor threads;
     private final Executor later;
     private final LongSupplier nanoTime;
+    private final boolean always;
     /** The queued writes, by the headers that a batch shares. */
     private final Map<List<String>, List<QueuedWrite>> queues = new HashMap<>();
     private int queued;
@@ -46,8 +47,11 @@ public final class BatchingConnection implements ServerConnection {
     /**
      * @param threads runs receivers, which may block
      * @param later runs a task after {@link #MAX_DELAY_MILLIS}
+     * @param always whether a write waits for others even if few are in flight
      */
-    public BatchingConnection(ServerConnection connection, Executor threads, Executor later, LongSupplier nanoTime) {
+    public BatchingConnection(ServerConnection connection, Executor threads, Executor later, LongSupplier nanoTime,
+            boolean always) {
+        this.always = always;
         this.connection = connection;
         this.threads = threads;
         this.later = later;
@@ -91,7 +95,7 @@ public final class BatchingConnection implements ServerConnection {
         return null;
     }
 
-    private boolean isAlmostIdle() { return pending - queued < MIN_IN_FLIGHT; }
+    private boolean isAlmostIdle() { return !always && pending - queued < MIN_IN_FLIGHT; }
 
     private void ended() {
         synchronized (this) {

@@ -23,6 +23,11 @@ public record Route(@Nullable Proxy proxy, String serverName, boolean compressio
         /** A service of the control plane. Myriad's API server gets its writes in batches, and omits managed fields. */
         COMPONENT,
         /**
+         * Renews the Leases of a service. Like {@link #COMPONENT}, but its responses are handled on platform threads, so
+         * that they do not wait behind the service's virtual threads. Its callbacks must not block.
+         */
+        HEARTBEAT,
+        /**
          * Uses the network even for a server in this JVM, and keeps a connection after a request has timed out, for as
          * long as the server answers pings.
          */
@@ -57,9 +62,15 @@ public record Route(@Nullable Proxy proxy, String serverName, boolean compressio
                 Client.COMPONENT);
     }
 
+    /** Returns this route as a service of the control plane uses it to renew Leases. */
+    public Route ofHeartbeats() {
+        return new Route(proxy, serverName, compression, connectTimeoutMillis, connectRetriesMax, handshakes,
+                Client.HEARTBEAT);
+    }
+
     public boolean isKubelet() { return client == Client.KUBELET; }
 
-    public boolean isComponent() { return client == Client.COMPONENT; }
+    public boolean isComponent() { return client == Client.COMPONENT || client == Client.HEARTBEAT; }
 
     /** Returns the time without data after which a server is pinged. It has the same time to respond. */
     int silenceSeconds() {

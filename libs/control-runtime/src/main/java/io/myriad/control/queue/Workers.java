@@ -11,6 +11,7 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.control.client.Futures;
 import io.myriad.control.client.TransportException;
 
 /**
@@ -25,6 +26,7 @@ public final class Workers<K> {
     private final BiConsumer<K, Throwable> onDefect;
     private final List<Thread> threads = new ArrayList<>();
     private final List<CompletableFuture<Void>> exits = new ArrayList<>();
+    private volatile boolean stopping;
 
     private Workers(WorkQueue<K> queue, Reconciler<K> reconciler, BiConsumer<K, Throwable> onDefect) {
         this.onDefect = onDefect;
@@ -65,6 +67,7 @@ public final class Workers<K> {
      * @return a future that completes when all workers have exited
      */
     public CompletableFuture<Void> stop(long graceMillis) {
+        stopping = true;
         queue.close();
         CompletableFuture<Void> all = CompletableFuture.allOf(exits.toArray(CompletableFuture[]::new));
         CompletableFuture.delayedExecutor(graceMillis, TimeUnit.MILLISECONDS).execute(() -> {
@@ -97,22 +100,23 @@ public final class Workers<K> {
             if (requeue.delayMillis() > 0) {
                 queue.addAfter(key, requeue.delayMillis());
             }
-        } catch (StatusException e) {
-            if (e.status().reason() == StatusReason.CONFLICT) {
-                log.debug("{}: failed to sync {}, retrying: {}", queue.name(), key, e.getMessage());
-            } else {
-                log.warn("{}: failed to sync {}, retrying: {}", queue.name(), key, e.getMessage());
-            }
-            queue.retry(key);
-        } catch (TransportException e) {
-            log.warn("{}: failed to sync {}, retrying: {}", queue.name(), key, e.getMessage());
-            queue.retry(key);
         } catch (RuntimeException | Error e) {
-            log.error("{}: unexpected error while syncing {}, retrying", queue.name(), key, e);
             queue.retry(key);
-            onDefect.accept(key, e);
+            report(key, Futures.cause(e));
         } finally {
             queue.done(key);
+        }
+    }
+
+    private void report(K key, Throwable failure) {
+        if (!(failure instanceof StatusException || failure instanceof TransportException)) {
+            log.error("{}: unexpected error while syncing {}, retrying", queue.name(), key, failure);
+            onDefect.accept(key, failure);
+        } else if (stopping || failure instanceof TransportException.NotLeader
+                || (failure instanceof StatusException refused && refused.status().reason() == StatusReason.CONFLICT)) {
+            log.debug("{}: failed to sync {}: {}", queue.name(), key, failure.getMessage());
+        } else {
+            log.warn("{}: failed to sync {}, retrying: {}", queue.name(), key, failure.getMessage());
         }
     }
 }

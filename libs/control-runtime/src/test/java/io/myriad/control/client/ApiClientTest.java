@@ -209,4 +209,16 @@ class ApiClientTest {
         assertThatThrownBy(() -> ApiClient.await(answer)).isInstanceOf(TransportException.class)
                 .hasMessage("cancelled");
     }
+
+    @Test
+    void heartbeatsDoNotDependOnTheSchedulerOfVirtualThreads() throws Exception {
+        ClientOptions options = ScriptedServer.options(server.uri());
+        try (ApiClient heartbeats = client(options.withRoute(options.route().ofHeartbeats()))) {
+            CompletableFuture<Thread> handler = heartbeats.sendAsync(ApiRequest.of("GET", "/readyz"))
+                    .thenApply(response -> Thread.currentThread());
+            server.next().answer(200, OBJECT);
+
+            assertThat(handler.get(30, TimeUnit.SECONDS).isVirtual()).isFalse();
+        }
+    }
 }

@@ -438,4 +438,32 @@ class LeaderElectorTest {
         }
         assertThat(terms).as("somebody led with seed %d", seed).isPositive();
     }
+
+    @Test
+    void renewalsThatOnlyTheWatchConfirmsKeepTheLease() {
+        Candidate candidate = leader();
+        candidate.store.fault = FakeLease.Fault.LOST_ANSWER;
+        for (int i = 0; i < 60; i++) {
+            run(1, candidate);
+            candidate.elector.observe(lease.record);
+        }
+
+        assertThat(candidate.told).containsExactly("leader a", "start 0");
+        assertThat(candidate.elector.mayWrite()).isTrue();
+    }
+
+    @Test
+    void aRenewalThatIsConfirmedLateCountsFromWhenItWasSent() {
+        Candidate candidate = leader();
+        candidate.store.fault = FakeLease.Fault.LOST_ANSWER;
+        run(2, candidate);
+        candidate.store.fault = FakeLease.Fault.LOST_REQUEST;
+        run(7, candidate);
+        candidate.elector.observe(lease.record);
+
+        run(2, candidate);
+        assertThat(candidate.elector.mayWrite()).isTrue();
+        run(1, candidate);
+        assertThat(candidate.elector.mayWrite()).isFalse();
+    }
 }

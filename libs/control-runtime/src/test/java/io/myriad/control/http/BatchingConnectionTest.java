@@ -57,7 +57,7 @@ class BatchingConnectionTest {
 
         @Override
         public void close() {}
-    }, Runnable::run, timers::add, nanos::get);
+    }, Runnable::run, timers::add, nanos::get, false);
 
     private HttpCall write(String name) {
         return write(name, "Bearer one");
