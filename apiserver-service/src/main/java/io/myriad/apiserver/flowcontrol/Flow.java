@@ -138,6 +138,16 @@ public final class Flow {
         return new Seats(ticket, seats);
     }
 
+    /**
+     * Dispatches the renewal of a node's Lease without seats.
+     *
+     * @return null if too many renewals are executing, or one of the same Lease
+     */
+    public @Nullable Seats expedite(Attributes request, String lease) {
+        PriorityLevel.Ticket ticket = level.queueSet.expedite(lease, schema, request);
+        return ticket == null ? null : new Seats(ticket, 0);
+    }
+
     /** Counts a rejection and returns its Retry-After value in seconds. */
     public int retrySeconds() {
         return level.delay.reject();

@@ -3,9 +3,11 @@ package io.myriad.apiserver.flowcontrol;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -27,6 +29,8 @@ import io.myriad.apiserver.flowcontrol.PriorityLevelConfiguration.Queuing;
  */
 final class PriorityLevel {
     private static final double EXPECTED_NANOS = 3e6;
+    /** The Lease renewals that 10,000 nodes send in two seconds. */
+    private static final int MAX_EXPEDITED = 2_048;
     private static final FlowQueue[] NONE = {};
 
     /**
@@ -82,6 +86,7 @@ final class PriorityLevel {
         private final long arrivalNanos = nowNanos;
         private final @Nullable CountDownLatch turn;
         private @Nullable FlowQueue queue;
+        private @Nullable String expeditedAs;
         private boolean seated;
         private long startNanos;
         /** Links in the list of executing requests. */
@@ -132,6 +137,7 @@ final class PriorityLevel {
 
     private final LongSupplier nanoTime;
     private final SeatDemand demand = new SeatDemand();
+    private final Set<String> expedited = new HashSet<>();
     private boolean exempt;
     private boolean queuing;
     private int lengthLimit;
@@ -230,6 +236,23 @@ final class PriorityLevel {
     }
 
     /**
+     * Dispatches a request at once and without seats, whatever the limit and the queues.
+     *
+     * @param key identifies requests of which only one at a time is dispatched in this way
+     * @return null if such a request with this key is executing, or {@link #MAX_EXPEDITED} with any keys
+     */
+    synchronized @Nullable Ticket expedite(String key, FlowSchema schema, Attributes request) {
+        if (expedited.size() == MAX_EXPEDITED || !expedited.add(key)) {
+            return null;
+        }
+        advance();
+        Ticket ticket = new Ticket(0, 0, schema, request, false);
+        ticket.expeditedAs = key;
+        seat(ticket);
+        return ticket;
+    }
+
+    /**
      * Releases the seats of a finished request and dispatches waiting ones.
      *
      * @return its execution time in nanoseconds, or -1 if it holds no seats
@@ -239,6 +262,7 @@ final class PriorityLevel {
             return -1;
         }
         ticket.seated = false;
+        expedited.remove(ticket.expeditedAs);
         unlink(ticket);
         advance();
         executing--;
@@ -287,7 +311,7 @@ final class PriorityLevel {
 
     private boolean hasRoom(int seats) {
         // A request wider than the limit runs alone.
-        return executing == 0 || seatsInUse + seats <= limit;
+        return executing == expedited.size() || seatsInUse + seats <= limit;
     }
 
     /** Advances the virtual clock; must be called before every state change. */

@@ -263,7 +263,7 @@ public final class ApiServer implements AutoCloseable {
         Duration timeout = settings.requestTimeout().dividedBy(QUEUE_WAIT_DIVISOR);
         RequestLimits limits = new RequestLimits(settings.flows(), info -> objects(content.catalog(), info),
                 new BodyBudget(waitingBytes),
-                timeout.compareTo(MAX_QUEUE_WAIT) < 0 ? timeout : MAX_QUEUE_WAIT, overload);
+                timeout.compareTo(MAX_QUEUE_WAIT) < 0 ? timeout : MAX_QUEUE_WAIT, overload, settings.writeOrder());
         MeterRequestMetrics metrics = new MeterRequestMetrics(content.metrics(), content.catalog(), clients, clock);
         this.deadlines = new RequestDeadlines(settings.requestTimeout());
         WriteGate gate = new WriteGate(settings.writeOrder(), Runtime.getRuntime().availableProcessors(),

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
@@ -69,6 +70,13 @@ final class Renewer {
         Heartbeat heartbeat = heartbeats.computeIfAbsent(resource.kind(), kind -> new Heartbeat(resource.type()));
         return replace(resource, request, current -> {
             JsonReader.Parsed parsed = JsonReader.read(patch, null);
+            // A precondition that the cached object meets is enforced by the conditional write.
+            JsonNode metadata = parsed.object().path("metadata");
+            if (metadata.size() == 1
+                    && metadata.path("resourceVersion").stringValue("")
+                            .equals(Long.toString(current.resourceVersion()))) {
+                parsed.object().remove("metadata");
+            }
             return parsed.problems().isEmpty()
                     ? heartbeat.apply(current.bytes(), parsed.object(), request.manager(),
                             resource.kind().apiVersion(), writes.now())

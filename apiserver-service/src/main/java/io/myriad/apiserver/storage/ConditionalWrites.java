@@ -99,7 +99,8 @@ final class ConditionalWrites {
     private TxnResponse send(TxnRequest transaction, long deadlineNanos) {
         SentCall call = new SentCall(deadlineNanos, leader.id());
         SettableFuture<TxnResponse> answer = SettableFuture.create();
-        groups.add(new TxnSender.Txn(transaction, call, answer));
+        groups.add(new TxnSender.Txn(transaction, call, answer),
+                WriteGroups.Kind.of(transaction.getCompare(0).getKey().toStringUtf8()));
         unanswered.put(call, answer);
         try {
             TxnResponse response = Objects.requireNonNull(answer.get());

@@ -30,6 +30,8 @@ final class TxnSender {
     private static final int MAX_TXN_BYTES = 32 << 10;
     /** A batch ends at this size, so it stays below the store's limit for any {@code --max-request-bytes}. */
     private static final int FULL_BYTES = 256 << 10;
+    /** The most transactions that the store accepts in a batch. */
+    private static final int MAX_TXNS = 64;
     /** How long batches are not used after a member has rejected one. It may be upgraded meanwhile. */
     static final long UNSUPPORTED_NANOS = TimeUnit.MINUTES.toNanos(10);
 
@@ -60,7 +62,7 @@ final class TxnSender {
                 batch.add(txn);
                 bytes += txn.request.getSerializedSize();
             }
-            if (bytes >= FULL_BYTES) {
+            if (bytes >= FULL_BYTES || batch.size() == MAX_TXNS) {
                 sendTogether(batch);
                 batch = new ArrayList<>();
                 bytes = 0;

@@ -19,16 +19,39 @@ final class WriteGroups<T> {
     /** The number of runnable threads from which writes are grouped. */
     static final int MIN_BACKLOG = 4;
     static final int MAX_GROUP_SIZE = 48;
-    private static final long MAX_DELAY_MILLIS = 10;
+    static final int MAX_SIZE_WITH_HEARTBEATS = 320;
+    /** A group with heartbeats is delayed up to this many times while the backlog lasts, and any other once. */
+    static final int MAX_DELAYS = 6;
+    private static final int BURST_SIZE = 64;
+    private static final long DELAY_MILLIS = 10;
+
+    /** How a write affects its group. */
+    enum Kind {
+        /** Is sent at once, with its group. */
+        URGENT,
+        ORDINARY,
+        /** Renews the Lease of a node. These are small, and arrive in bursts. */
+        HEARTBEAT;
+
+        /** Classifies a write of the current thread. Only requests with priority have a platform thread. */
+        static Kind of(String key) {
+            if (!Thread.currentThread().isVirtual()) {
+                return URGENT;
+            }
+            return key.contains("/leases/kube-node-lease/") ? HEARTBEAT : ORDINARY;
+        }
+    }
 
     private final LongSupplier backlog;
     private final Executor later;
     private final Consumer<List<T>> sender;
     private List<T> open = new ArrayList<>();
+    /** The number of ordinary writes in the open group. */
+    private int ordinary;
 
     /**
      * @param backlog the number of threads that wait for a processor
-     * @param later runs a task after the maximum delay of a write
+     * @param later runs a task after a short delay
      * @param sender sends a group without blocking
      */
     WriteGroups(LongSupplier backlog, Executor later, Consumer<List<T>> sender) {
@@ -41,23 +64,41 @@ final class WriteGroups<T> {
     static <T> WriteGroups<T> ofVirtualThreads(Consumer<List<T>> sender) {
         return new WriteGroups<>(
                 Carriers::backlog,
-                CompletableFuture.delayedExecutor(MAX_DELAY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run), sender);
+                CompletableFuture.delayedExecutor(DELAY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run), sender);
     }
 
     /** Sends a write, now or with its group. */
-    void add(T write) {
+    void add(T write, Kind kind) {
         List<T> group;
         int size;
+        boolean full;
         synchronized (this) {
             group = open;
             group.add(write);
             size = group.size();
+            ordinary += kind == Kind.ORDINARY ? 1 : 0;
+            full = ordinary >= MAX_GROUP_SIZE || size >= MAX_SIZE_WITH_HEARTBEATS;
         }
-        if (size >= MAX_GROUP_SIZE || backlog.getAsLong() < MIN_BACKLOG) {
+        // The last writes of a burst would otherwise follow their group one by one.
+        if (full || kind == Kind.URGENT || backlog.getAsLong() < (size < BURST_SIZE ? MIN_BACKLOG : 1)) {
             send(group);
         } else if (size == 1) {
-            later.execute(() -> send(group));
+            later.execute(() -> delayed(group, 1));
         }
+    }
+
+    private void delayed(List<T> group, int delays) {
+        if (delays < MAX_DELAYS && isOpenBurst(group) && backlog.getAsLong() >= MIN_BACKLOG) {
+            later.execute(() -> delayed(group, delays + 1));
+        } else {
+            send(group);
+        }
+    }
+
+    /** Whether a group has not been sent, and has heartbeats. */
+    @SuppressWarnings("ReferenceEquality") // a group is identified by its list
+    private synchronized boolean isOpenBurst(List<T> group) {
+        return open == group && ordinary < group.size();
     }
 
     @SuppressWarnings("ReferenceEquality") // a group is identified by its list
@@ -67,6 +108,7 @@ final class WriteGroups<T> {
                 return;
             }
             open = new ArrayList<>();
+            ordinary = 0;
         }
         sender.accept(group);
     }

@@ -202,4 +202,18 @@ class HeartbeatTest {
         patch("status", "kubelet", status(beats(TYPES), ""));
         assertThat(quick.quick).isEqualTo(1);
     }
+
+    @Test
+    void aHeartbeatMayRequireTheCurrentResourceVersion() {
+        now = now.plusSeconds(300);
+        String conditional = "{\"metadata\":{\"resourceVersion\":\""
+                + quick.nodes.storage().get("", "node-1", "").resourceVersion() + "\"},"
+                + status(beats(TYPES), "").substring(1);
+
+        patch("status", "kubelet", conditional);
+
+        assertThat(quick.quick).isOne();
+        assertThatThrownBy(() -> quick.patch("status", "kubelet", conditional))
+                .hasMessageContaining("has been modified");
+    }
 }

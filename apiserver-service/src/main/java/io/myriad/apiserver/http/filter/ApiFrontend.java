@@ -37,6 +37,7 @@ import io.myriad.apiserver.http.metrics.RequestMetrics;
 import io.myriad.apiserver.http.overload.LargeRequests;
 import io.myriad.apiserver.http.overload.RequestLimits;
 import io.myriad.apiserver.http.overload.WriteGate;
+import io.myriad.apiserver.http.overload.WritePriority;
 import io.myriad.apiserver.http.stream.ChunkedBody;
 import io.myriad.apiserver.http.stream.ResponseBudget;
 import io.myriad.apiserver.storage.StorageStatus;
@@ -223,15 +224,15 @@ public final class ApiFrontend implements CallHandler {
         Flow flow = limits.classify(attributes);
         // Before seats are acquired, so that a waiting write holds no seat that one of a higher priority needs.
         long startNanos = System.nanoTime();
-        boolean counted = gate.enter(info, flow.levelName(), call.body().length);
-        if (counted) {
+        WritePriority counted = gate.enter(info, flow.levelName(), call.body().length);
+        if (counted != null) {
             call.warnings().waited(System.nanoTime() - startNanos);
         }
         try {
             serveAs(call, info, attributes, flow);
         } finally {
-            if (counted) {
-                gate.leave();
+            if (counted != null) {
+                gate.leave(counted);
             }
         }
     }

@@ -31,15 +31,18 @@ public final class RequestLimits {
     private final BodyBudget waitingBodies;
     private final Duration maxQueueWait;
     private final OverloadGuard overload;
+    private final WriteOrder order;
 
     /**
      * @param objects estimates the number of objects in a list without selectors, without blocking
      * @param waitingBodies the memory budget for the bodies of queued requests
      * @param maxQueueWait the maximum time a request is queued
      * @param overload reports when the server is overloaded
+     * @param order identifies the heartbeats of nodes
      */
     public RequestLimits(FlowControl control, ToLongFunction<RequestInfo> objects, BodyBudget waitingBodies,
-            Duration maxQueueWait, OverloadGuard overload) {
+            Duration maxQueueWait, OverloadGuard overload, WriteOrder order) {
+        this.order = order;
         this.control = control;
         this.objects = objects;
         this.waitingBodies = waitingBodies;
@@ -64,9 +67,12 @@ public final class RequestLimits {
         if (!flow.levelUid().isEmpty()) {
             headers.set("X-Kubernetes-Pf-Prioritylevel-Uid", flow.levelUid());
         }
-        Flow.Seats seats = overload.rejectsRequests() && !flow.bypassesLoadShedding()
-                ? null
-                : acquire(call, info, request, flow);
+        // A late heartbeat makes its node NotReady, which causes far more writes than the heartbeat itself.
+        Flow.Seats seats = order.isHeartbeat(info, flow.levelName()) && call.body().length <= LargeRequests.SMALL_BYTES
+                && call.memory().admits() ? flow.expedite(request, info.name()) : null;
+        if (seats == null && (!overload.rejectsRequests() || flow.bypassesLoadShedding())) {
+            seats = acquire(call, info, request, flow);
+        }
         if (seats == null) {
             headers.setInt("Retry-After", flow.retrySeconds());
             PlainText.respond(call, 429, "Too many requests, please try again later.\n", true);

@@ -37,7 +37,8 @@ public final class WriteGate {
     private final LongSupplier backlog;
     private final long maxWaitNanos;
     private final Map<WritePriority, ArrayDeque<CountDownLatch>> queues = new EnumMap<>(WritePriority.class);
-    private int inFlight;
+    /** The sum of the weights of the in-flight writes. They are powers of two, so it is exact. */
+    private double inFlight;
 
     /**
      * @param cores the number of processors, to which the limits on in-flight writes are proportional
@@ -58,14 +59,14 @@ public final class WriteGate {
      * Waits until a request may start. Large bodies never wait here, because no memory budget would cover them.
      *
      * @param level the name of the request's priority level
-     * @return whether the request is counted, so that {@link #leave} must follow
+     * @return the priority with which {@link #leave} must follow, or null if the request is not counted
      */
-    public boolean enter(RequestInfo info, String level, int bodyBytes) {
+    public @Nullable WritePriority enter(RequestInfo info, String level, int bodyBytes) {
         WritePriority priority = bodyBytes > LargeRequests.SMALL_BYTES ? null : order.priorityOf(info, level);
         if (priority != null) {
             enter(priority);
         }
-        return priority != null;
+        return priority;
     }
 
     void enter(WritePriority priority) {
@@ -82,7 +83,7 @@ public final class WriteGate {
         }
         synchronized (this) {
             if (queue(priority).remove(turn)) {
-                inFlight++;
+                inFlight += priority.weight();
             }
         }
     }
@@ -90,7 +91,7 @@ public final class WriteGate {
     private synchronized @Nullable CountDownLatch enqueue(WritePriority priority) {
         ArrayDeque<CountDownLatch> queue = queue(priority);
         if (inFlight < priority.inFlightLimit(cores) || queue.size() == MAX_QUEUE_LENGTH) {
-            inFlight++;
+            inFlight += priority.weight();
             return null;
         }
         CountDownLatch turn = new CountDownLatch(1);
@@ -99,19 +100,19 @@ public final class WriteGate {
     }
 
     /** Ends a counted request, and starts the next one if its priority allows. */
-    public void leave() {
-        CountDownLatch turn = next();
+    public void leave(WritePriority ended) {
+        CountDownLatch turn = next(ended);
         if (turn != null) {
             turn.countDown();
         }
     }
 
-    private synchronized @Nullable CountDownLatch next() {
-        inFlight--;
+    private synchronized @Nullable CountDownLatch next(WritePriority ended) {
+        inFlight -= ended.weight();
         for (WritePriority priority : PRIORITIES) {
             ArrayDeque<CountDownLatch> queue = queue(priority);
             if (inFlight < priority.inFlightLimit(cores) && !queue.isEmpty()) {
-                inFlight++;
+                inFlight += priority.weight();
                 return queue.remove();
             }
         }

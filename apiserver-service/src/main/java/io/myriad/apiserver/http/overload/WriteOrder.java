@@ -23,11 +23,18 @@ public record WriteOrder(List<String> nodeLevels, List<String> controllerLevels)
             return null;
         }
         return switch (info.resource()) {
-            case "leases" -> node && info.verb().equals("update") ? WritePriority.HEARTBEAT : null;
+            case "leases" -> isHeartbeat(info, level) ? WritePriority.HEARTBEAT : null;
+            case "nodes" -> info.verb().equals("patch") ? WritePriority.COMPLETION : null;
             case "events" -> info.verb().equals("create") || info.verb().equals("patch") ? WritePriority.EVENT : null;
             case "pods" -> ofPod(info.verb(), info.subresource(), node);
             default -> null;
         };
+    }
+
+    /** Whether a request at a priority level renews the Lease of a node, or reads it after a conflict. */
+    boolean isHeartbeat(RequestInfo info, String level) {
+        return info.resource().equals("leases") && (info.verb().equals("update") || info.verb().equals("get"))
+                && nodeLevels.contains(level);
     }
 
     private static @Nullable WritePriority ofPod(String verb, String subresource, boolean node) {

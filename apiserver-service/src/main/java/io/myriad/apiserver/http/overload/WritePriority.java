@@ -8,7 +8,7 @@ package io.myriad.apiserver.http.overload;
 public enum WritePriority {
     /** Renewals of node Leases. They never wait. */
     HEARTBEAT(Integer.MAX_VALUE),
-    /** Writes that advance an existing pod: its binding, its status, and its removal by the kubelet. */
+    /** Writes that advance an existing pod (its binding, its status, its removal by the kubelet), and patches of Nodes. */
     COMPLETION(64),
     /** Writes by which a controller causes further ones: creations and deletions of pods. */
     CREATION(48),
@@ -21,7 +21,12 @@ public enum WritePriority {
         this.inFlightPerCore = inFlightPerCore;
     }
 
-    /** Returns the number of in-flight writes, of all priorities, at which a write of this priority waits. */
+    /** Returns how much an in-flight write counts. A Lease renewal takes a fraction of the processor time of the others. */
+    double weight() {
+        return this == HEARTBEAT ? 0.125 : 1;
+    }
+
+    /** Returns the weighted number of in-flight writes, of all priorities, at which a write of this priority waits. */
     long inFlightLimit(int cores) {
         return inFlightPerCore * cores;
     }

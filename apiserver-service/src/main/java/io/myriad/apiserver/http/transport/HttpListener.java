@@ -319,7 +319,7 @@ public final class HttpListener implements AutoCloseable {
 
     /** Starts handling a request that has arrived on a connection. */
     void dispatch(HttpCall call) {
-        dispatch(call, userThreads.executorFor(call.header("User-Agent")));
+        dispatch(call, userThreads.executorFor(call.header("User-Agent"), call.path()));
     }
 
     /** Starts handling a request of a component in this process. */
@@ -354,7 +354,7 @@ public final class HttpListener implements AutoCloseable {
 
     /** Returns a probe for how long requests wait for a thread. */
     public QueueDelayProbe queueDelay() {
-        return new QueueDelayProbe(callThreads, System::nanoTime);
+        return new QueueDelayProbe(userThreads.ordinary(), System::nanoTime);
     }
 
     /** Returns an event loop for an in-process response. */

@@ -62,19 +62,26 @@ public final class WatchLoops {
      */
     void scheduleForEvents(Task turn) {
         if (turn.scheduled().compareAndSet(false, true)) {
-            loopOf(turn).scheduleForEvents(turn);
+            loopOf(turn.stream()).scheduleForEvents(turn);
         }
     }
 
-    private Loop loopOf(Task turn) {
-        return loops.computeIfAbsent(turn.stream().loop(), loop -> new Loop(loop, nanoTime));
+    private Loop loopOf(ResponseStream stream) {
+        return loops.computeIfAbsent(stream.loop(), loop -> new Loop(loop, nanoTime));
     }
 
     /** Schedules a watch unless it is already scheduled. May be called from any thread; does not block. */
     void schedule(Task turn) {
         if (turn.scheduled().compareAndSet(false, true)) {
-            loopOf(turn).schedule(turn);
+            loopOf(turn.stream()).schedule(turn);
         }
+    }
+
+    /** Flushes a stream's connection after the tasks that are due on its event loop. Must be called on that loop. */
+    void flushSoon(ResponseStream stream) {
+        Loop loop = loopOf(stream);
+        loop.toFlush.put(stream.connection(), stream);
+        loop.serveSoon();
     }
 
     private static final class Loop {
@@ -114,6 +121,10 @@ public final class WatchLoops {
 
         void schedule(Task turn) {
             pending.add(turn);
+            serveSoon();
+        }
+
+        void serveSoon() {
             if (scheduled.compareAndSet(false, true)) {
                 loop.execute(() -> {
                     scheduled.set(false);

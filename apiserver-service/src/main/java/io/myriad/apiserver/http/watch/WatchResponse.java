@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
+import com.google.common.math.LongMath;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.netty.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,8 @@ public final class WatchResponse implements WatchLoops.Task {
     private static final Logger log = LoggerFactory.getLogger(WatchResponse.class);
     /** The number of bytes that a watch writes before it yields to other watches. */
     private static final int BATCH_BYTES = 64 << 10;
+    /** Timeouts from this length are rounded up to a whole second of the clock, so that watches are renewed together. */
+    private static final long ALIGNED_TIMEOUT_MILLIS = 300_000;
     private static final int BOOKMARK_SECONDS = 60;
     private static final int BOOKMARK_JITTER_SECONDS = 10;
 
@@ -119,7 +122,12 @@ public final class WatchResponse implements WatchLoops.Task {
             if (state == State.NEW) {
                 state = State.SERVING;
             }
-            deadline = stream.loop().schedule(this::finish, timeoutMillis, TimeUnit.MILLISECONDS);
+            long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+            long alignNanos = timeoutMillis < ALIGNED_TIMEOUT_MILLIS
+                    ? 0
+                    : Math.floorMod(-(System.nanoTime() + timeoutNanos), TimeUnit.SECONDS.toNanos(1));
+            deadline = stream.loop().schedule(this::finish, LongMath.saturatedAdd(timeoutNanos, alignNanos),
+                    TimeUnit.NANOSECONDS);
             scheduleBookmark();
             stream.flush();
             loops.schedule(this);
@@ -138,7 +146,7 @@ public final class WatchResponse implements WatchLoops.Task {
                         encodeAsync();
                     } else {
                         writeBookmark();
-                        stream.flush();
+                        loops.flushSoon(stream);
                     }
                     scheduleBookmark();
                 }

@@ -31,6 +31,7 @@ import io.myriad.apiserver.flowcontrol.Flow;
 import io.myriad.apiserver.flowcontrol.FlowConfiguration;
 import io.myriad.apiserver.flowcontrol.FlowControl;
 import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.http.call.QueryParameters;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.http.transport.HttpListener;
 import io.myriad.apiserver.http.transport.InProcessTransport;
@@ -51,7 +52,7 @@ class RequestLimitsTest {
             new Random(1), meters);
     private final OverloadGuard overload = new OverloadGuard();
     private final RequestLimits limits = new RequestLimits(control, info -> MANY_OBJECTS, new BodyBudget(100_000),
-            Duration.ofMinutes(5), overload);
+            Duration.ofMinutes(5), overload, new WriteOrder(List.of("node-high"), List.of()));
     private final Semaphore lists = new Semaphore(0);
     private final BlockingQueue<String> served = new LinkedBlockingQueue<>();
     private HttpListener listener;
@@ -172,5 +173,37 @@ class RequestLimitsTest {
             assertThat(answer.get(20, TimeUnit.SECONDS)).startsWith("200");
             Await.until("it has ended", () -> count("executing_requests", "global-default") == 0);
         }
+    }
+
+    @Test
+    void anOverloadedServerAcceptsTheHeartbeatsOfNodesOnly() throws Exception {
+        overload.measured(new Load(0, OverloadGuard.REJECT_THRESHOLD.queueMillis() + 1, 0, 0));
+
+        assertThat(send("system:node:n1", "system:nodes", "PUT", LEASE).get()).startsWith("200");
+        assertThat(send("system:node:n1", "system:nodes", "PUT", ONE).get()).startsWith("429");
+        assertThat(send("someone", "", "PUT", LEASE).get()).startsWith("429");
+    }
+
+    @Test
+    void aHeartbeatOvertakesTheQueuesOfItsLevel() throws Exception {
+        for (int i = 0; i < 50; i++) {
+            send("system:node:n1", "system:nodes", "GET", "/api/v1/nodes");
+        }
+        Await.until("the level is full", () -> count("inqueue_requests", "system-node-high") > 0);
+
+        assertThat(send("system:node:n1", "system:nodes", "PUT", LEASE).get(20, TimeUnit.SECONDS)).startsWith("200");
+    }
+
+    @Test
+    void onlyOneRenewalOfALeaseAtATimeNeedsNoSeat() {
+        var renewal = RequestInfo.of("PUT", LEASE, QueryParameters.NONE)
+                .attributes(new User("system:node:n1", "", List.of("system:nodes"), Map.of()));
+        Flow flow = limits.classify(renewal);
+
+        try (Flow.Seats first = flow.expedite(renewal, "n1")) {
+            assertThat(first).isNotNull();
+            assertThat(flow.expedite(renewal, "n1")).isNull();
+        }
+        assertThat(flow.expedite(renewal, "n1")).isNotNull();
     }
 }

@@ -34,7 +34,7 @@ class WriteGateTest {
 
     private static WriteGate saturated(int cores, Duration maxWait, LongSupplier backlog) {
         WriteGate gate = new WriteGate(ORDER, cores, backlog, maxWait, new SimpleMeterRegistry());
-        for (int i = 0; i < 200; i++) {
+        for (int i = 0; i < 8 * 200; i++) {
             gate.enter(WritePriority.HEARTBEAT);
         }
         return gate;
@@ -55,14 +55,15 @@ class WriteGateTest {
             });
             Await.until("the write waits", () -> gate.waiting(priority) == 1);
         }
-        int inFlight = 200;
+        int inFlight = 8 * 200;
         for (WritePriority priority : order) {
-            for (; inFlight > limits.get(order.indexOf(priority)); inFlight--) {
-                gate.leave();
+            for (; inFlight > 8 * limits.get(order.indexOf(priority)); inFlight--) {
+                gate.leave(WritePriority.HEARTBEAT);
             }
             assertThat(gate.waiting(priority)).isOne();
-            gate.leave();
+            gate.leave(WritePriority.HEARTBEAT);
             assertThat(started.take()).isEqualTo(priority);
+            inFlight += 7;
         }
     }
 

@@ -27,7 +27,7 @@ class UserThreadsTest {
         CompletableFuture<Boolean> finish = new CompletableFuture<>();
         try {
             for (int i = 0; i < UserThreads.MAX_THREADS + 2; i++) {
-                threads.executorFor(KUBECTL).execute(() -> {
+                threads.executorFor(KUBECTL, "/api/v1/pods").execute(() -> {
                     started.countDown();
                     finish.join();
                 });
@@ -44,11 +44,29 @@ class UserThreadsTest {
     void componentsAndAServerWithoutBacklogUseVirtualThreads() {
         for (String component : List.of("kubelet/v1.37.2", "kube-scheduler/myriad",
                 "kube-controller-manager/v1.37.2")) {
-            threads.executorFor(component).execute(() -> {});
+            threads.executorFor(component, "/api/v1/pods").execute(() -> {});
         }
         backlog.decrementAndGet();
-        threads.executorFor(KUBECTL).execute(() -> {});
+        threads.executorFor(KUBECTL, "/api/v1/pods").execute(() -> {});
 
         assertThat(queued).hasSize(4);
+    }
+
+    @Test
+    void leaderElectionSkipsTheBacklogWhileUsersOccupyTheirThreads() throws InterruptedException {
+        CompletableFuture<Boolean> finish = new CompletableFuture<>();
+        CountDownLatch renewed = new CountDownLatch(1);
+        try {
+            for (int i = 0; i < UserThreads.MAX_THREADS; i++) {
+                threads.executorFor(KUBECTL, "/api/v1/pods").execute(finish::join);
+            }
+            threads.executorFor("kube-scheduler/v1.37.2",
+                    "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler")
+                    .execute(renewed::countDown);
+
+            assertThat(renewed.await(30, TimeUnit.SECONDS)).isTrue();
+        } finally {
+            finish.complete(true);
+        }
     }
 }
