@@ -47,8 +47,8 @@ final class ApiNodeWriter implements NodeApi {
      * once.
      */
     private static final int NODE_CALLS_MAX = 128;
-    /** Maximum number of in-flight lease writes. */
-    private static final int LEASE_CALLS_MAX = 256;
+    /** Maximum number of in-flight lease writes: 10,000 nodes renew on time while a write takes up to a second. */
+    static final int LEASE_CALLS_MAX = 1_024;
     /**
      * Maximum number of in-flight node events. It is low because startup produces one per node, and other requests
      * matter more.
@@ -56,8 +56,8 @@ final class ApiNodeWriter implements NodeApi {
     private static final int NODE_EVENT_CALLS_MAX = 2;
     /** The memory for queued node events: about 250,000. Further ones are dropped. */
     private static final int NODE_EVENT_QUEUE_BYTES = 32 << 20;
-    /** The total limit on in-flight requests. */
-    static final int CALLS_MAX = NODE_CALLS_MAX + LEASE_CALLS_MAX + NODE_EVENT_CALLS_MAX;
+    /** The total limit on in-flight requests, except for Leases. */
+    static final int CALLS_MAX = NODE_CALLS_MAX + NODE_EVENT_CALLS_MAX;
     private static final long LEASE_TIMEOUT_MILLIS = 10_000;
     private static final byte[] NO_LEASE = {};
 

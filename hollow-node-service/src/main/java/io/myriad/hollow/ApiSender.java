@@ -64,7 +64,7 @@ final class ApiSender {
             Function<Answer, @Nullable NodeInput> told) {
         CompletableFuture<ApiResponse> sent;
         try {
-            sent = clients.call(node, client -> client.sendAsync(request));
+            sent = clients.send(node, request);
         } catch (RuntimeException | Error e) {
             log.error("Failed to send a request", e);
             sent = CompletableFuture.failedFuture(e);

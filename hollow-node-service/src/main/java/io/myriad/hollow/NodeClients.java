@@ -13,25 +13,36 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.config.MeterFilter;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.batch.Batch;
 import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.ApiRequest;
+import io.myriad.control.client.ApiResponse;
 import io.myriad.control.client.ClientOptions;
+import io.myriad.control.client.Resources;
 import io.myriad.control.client.TransportException;
 import io.myriad.control.component.ComponentCertificates;
 import io.myriad.control.http.HandshakeLimit;
 import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.kubeconfig.KubeConfig;
 import io.myriad.hollow.pool.PoolSync;
+import io.myriad.model.simulation.SimulatedNodes;
 
 /**
  * The API clients of the simulated nodes. Nodes share a few connections, or have one each; in Kubemark mode they also
- * have their own identity. Shared connections are separate for requests and watches, so that thousands of watches cannot
- * crowd out lease renewals. Thread-safe.
+ * have their own identity. Shared connections are separate for Leases, other requests and watches, so that
+ * lease renewals wait behind nothing else. Thread-safe.
  */
 final class NodeClients implements AutoCloseable {
     /** Stands for a kubelet's index in requests that no kubelet sends. */
     static final int NO_NODE = -1;
     private static final String USER_AGENT = "kubelet/myriad";
+    private static final String LEASES = ApiPath.of(Resources.LEASES).in(SimulatedNodes.LEASE_NAMESPACE).text();
     private static final int REQUEST_CONNECTIONS = 4;
+    /** Unless the server allows fewer. The events of a connection's watches share TLS records and system calls. */
+    private static final int WATCHES_PER_CONNECTION = 1_000;
+    /** These share a new connection before its server has announced a limit of streams, which is 100 for kube-apiserver. */
+    private static final int OPENING_WATCHES_MAX = 90;
     /** Maximum number of connections that are being established in Kubemark mode. */
     private static final int HANDSHAKES_MAX = 256;
 
@@ -43,6 +54,7 @@ final class NodeClients implements AutoCloseable {
     private final ClientOptions kubeletOptions;
     private final MeterRegistry silent = new CompositeMeterRegistry();
     private final ApiClient client;
+    private final ApiClient leaseClient;
     private final ApiClient watchClient;
     private final NodeClient shared;
     private final boolean separate;
@@ -67,9 +79,15 @@ final class NodeClients implements AutoCloseable {
                 options.withConnections(REQUEST_CONNECTIONS).withRoute(options.route().ofComponent())
                         .withRequestsMax(ApiNodeWriter.CALLS_MAX + ApiPodWriter.CALLS_MAX + PoolSync.CALLS_MAX),
                 registry);
+        this.leaseClient = ApiClient.create(
+                options.withUserAgent(USER_AGENT + Batch.HEARTBEAT_AGENT_SUFFIX).withConnections(1)
+                        .withRoute(options.route().ofHeartbeats()).withRequestsMax(ApiNodeWriter.LEASE_CALLS_MAX),
+                registry);
         // Disable metrics for the watch client: series for thousands of watches would swamp all others.
         silent.config().meterFilter(MeterFilter.deny());
-        this.watchClient = ApiClient.create(options.withConnections(1), silent);
+        this.watchClient = ApiClient.create(options.withConnections(1).withStreamsPerConnection(WATCHES_PER_CONNECTION)
+                .withRequestsMax(OPENING_WATCHES_MAX),
+                silent);
         this.shared = new NodeClient(client, new InformerFactory(watchClient, silent));
     }
 
@@ -128,6 +146,13 @@ final class NodeClients implements AutoCloseable {
         return (one == null ? shared : one.client).call(request);
     }
 
+    /** Like {@link #call}, for a request that is ready to be sent. */
+    CompletableFuture<ApiResponse> send(int node, ApiRequest request) {
+        return request.path().startsWith(LEASES) && !isKubemark() && !separate
+                ? leaseClient.sendAsync(request)
+                : call(node, connection -> connection.sendAsync(request));
+    }
+
     /**
      * Returns the concurrency limit for a kind of a node's requests. A kubelet with its own identity sends them one at a
      * time, whatever the other nodes do.
@@ -163,6 +188,7 @@ final class NodeClients implements AutoCloseable {
         }
         own.values().forEach(one -> one.client.close());
         watchClient.close();
+        leaseClient.close();
         client.close();
     }
 }

@@ -21,11 +21,10 @@ import io.myriad.hollow.time.TimingWheel;
  * another program shows as a conflict at the next renewal.
  */
 final class NodeLease {
-    /** Number of lease renewals per lease duration. */
-    private static final int RENEWALS_PER_DURATION = 4;
+
+    /** The jitter of the kubelet. It includes the wait for the heartbeats of other nodes. */
     private static final double RENEWAL_JITTER = 0.04;
-    /** Lease renewals due within this window are batched, which saves thread wake-ups. */
-    private static final long RENEWALS_TOGETHER_MILLIS = 50;
+
     /** The delays after failed requests in Kubemark mode, which grow as far as the kubelet's. */
     private static final Backoff KUBEMARK_BACKOFF = new Backoff(1_000, 7_000);
     /** How long another simulator has to create the Lease of a Node that it has registered. */
@@ -191,7 +190,7 @@ final class NodeLease {
         int seconds = context.profile().leaseDurationSeconds();
         // A slow response does not count as expiry: status updates from all nodes would keep a slow server overloaded.
         boolean hadExpired = held && renewed.plusSeconds(seconds).isBefore(lastAttempt);
-        long interval = seconds * 1_000L / RENEWALS_PER_DURATION;
+        long interval = context.renewalMillis();
         boolean late = renewed.plusMillis(interval + interval / 2).isBefore(now);
         renewed = now;
         lease = result;
@@ -203,7 +202,8 @@ final class NodeLease {
         // At startup and after an outage all nodes renew at once. A random interval spreads them out again.
         proceedAfter(late
                 ? (long) (interval * context.pods().random().nextDouble())
-                : context.pods().jittered(interval, RENEWAL_JITTER));
+                : context.pods().jittered(interval,
+                        RENEWAL_JITTER - context.heartbeatWindow()));
         kubelet.leaseRenewed(created, hadExpired);
     }
 
@@ -271,9 +271,7 @@ final class NodeLease {
     private void proceedAfter(long delayMillis) {
         cancelTimer();
         if (!paused) {
-            timer = context.profile().kubemark()
-                    ? context.wheel().after(delayMillis, this::proceed)
-                    : context.wheel().afterAtLeast(delayMillis, RENEWALS_TOGETHER_MILLIS, this::proceed);
+            timer = context.heartbeatAfter(delayMillis, this::proceed);
         }
     }
 

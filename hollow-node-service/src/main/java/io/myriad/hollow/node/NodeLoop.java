@@ -3,7 +3,9 @@ package io.myriad.hollow.node;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -36,6 +38,8 @@ public final class NodeLoop {
     private static final int INPUTS_PER_STEP = 4_096;
 
     private final ArrayBlockingQueue<NodeInput> mailbox = new ArrayBlockingQueue<>(MAILBOX_MAX);
+    /** The responses for Leases, which overtake the mailbox. Each kubelet has at most one such request in flight. */
+    private final Queue<NodeInput> leaseResponses = new ConcurrentLinkedQueue<>();
     private final List<NodeInput> batch = new ArrayList<>(INPUTS_PER_STEP);
     private final NodeApi api;
     private final Shard shard;
@@ -69,6 +73,10 @@ public final class NodeLoop {
 
     /** Enqueues a message for a kubelet. Blocks while the mailbox is full. Thread-safe. */
     public void submit(NodeInput input) {
+        if (input instanceof NodeInput.LeaseWritten) {
+            leaseResponses.add(input); // handled at the next tick
+            return;
+        }
         try {
             while (!failed && !mailbox.offer(input, 1, TimeUnit.SECONDS)) {
                 // Producers are API client threads, which must not block on a loop that has failed.
@@ -114,6 +122,9 @@ public final class NodeLoop {
      */
     public boolean step(long nowMillis) {
         wheel.advance(nowMillis);
+        for (int left = leaseResponses.size(); left > 0; left--) {
+            kubelets.handle(leaseResponses.remove());
+        }
         batch.clear();
         mailbox.drainTo(batch, INPUTS_PER_STEP);
         batch.forEach(kubelets::handle);

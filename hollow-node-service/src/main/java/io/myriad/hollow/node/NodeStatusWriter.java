@@ -226,7 +226,7 @@ final class NodeStatusWriter {
     private void heartbeatAfter(long delayMillis) {
         close();
         heartbeatDue = false;
-        timer = context.wheel().after(delayMillis, this::heartbeatNow);
+        timer = context.heartbeatAfter(delayMillis, this::heartbeatNow);
     }
 
     /** Writes the conditions, which also replaces the reasons and messages that a stage has left. */

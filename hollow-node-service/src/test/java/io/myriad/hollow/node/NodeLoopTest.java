@@ -221,4 +221,29 @@ class NodeLoopTest extends NodeLoopFixture {
         tell(new NodeInput.LeaseWritten(0, 200, FakeNodeApi.lease("2")));
         assertThat(api.take()).isEmpty();
     }
+
+    @Test
+    void renewalsAreSentInFourGroupsPerSecond() {
+        loop = loop(400, 0);
+        exist(IntStream.range(0, 400).mapToObj(NodeLoopFixture::manifest).toArray(ObjectNode[]::new));
+        api.take();
+        int groups = 0;
+        for (int tick = 0; tick < 1_000; tick++) {
+            pass(10);
+            groups += api.take().isEmpty() ? 0 : 1;
+        }
+        assertThat(groups).isBetween(35, 40);
+    }
+
+    @Test
+    void theResponseForALeaseOvertakesABacklogOfOtherMessages() {
+        registered();
+        pass(10_500);
+        api.take();
+        for (int i = 0; i < 20_000; i++) {
+            loop.submit(new NodeInput.NodeGone("other"));
+        }
+        tell(new NodeInput.LeaseWritten(0, 409, new byte[0]));
+        assertThat(api.take()).containsExactly("read lease node-0");
+    }
 }
