@@ -30,6 +30,8 @@ final class Heartbeats {
     private final Map<String, Long> heartbeatNanos = new ConcurrentHashMap<>();
     /** The nodes without a heartbeat since the grace periods were restarted. */
     private final Set<String> missing = ConcurrentHashMap.newKeySet();
+    private final LateHeartbeats late;
+    private volatile boolean overloaded;
     private volatile long restartNanos;
     /** The earliest start of any grace period: the last restart, or the last reconnection of a node after it. */
     private volatile long graceStartNanos;
@@ -49,6 +51,7 @@ final class Heartbeats {
         this.unavailableNanos = unavailableNanos;
         this.suspendedNanos = suspendedNanos;
         this.disconnectedNanos = disconnectedNanos;
+        this.late = new LateHeartbeats(disconnectedNanos);
         this.awakeNanos = nanoTime.getAsLong();
         this.newestNanos = awakeNanos;
         this.graceStartNanos = awakeNanos;
@@ -103,11 +106,27 @@ final class Heartbeats {
         interrupted = !current;
     }
 
+    /** Must be called once per monitor period. While most heartbeats arrive late, all grace periods restart. */
+    void checkOverload() {
+        long now = nanoTime.getAsLong();
+        boolean before = overloaded;
+        overloaded = late.endPeriod(now);
+        if (overloaded) {
+            graceStartNanos = now;
+            if (!before) {
+                log.warn("Most heartbeats are late, extending the grace period of all nodes");
+            }
+        }
+    }
+
     void heard(String node) {
         long now = nanoTime.getAsLong();
         listen(now);
         newestNanos = now;
-        heartbeatNanos.put(node, now);
+        Long previous = heartbeatNanos.put(node, now);
+        if (previous != null) {
+            late.record(now - previous);
+        }
         if (missing.remove(node) && now - graceStartNanos < disconnectedNanos
                 && now - restartNanos < RECONNECTION_MAX_NANOS) {
             graceStartNanos = now;

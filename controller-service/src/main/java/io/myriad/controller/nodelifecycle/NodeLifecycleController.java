@@ -183,6 +183,7 @@ public final class NodeLifecycleController implements Controller {
     /** Recomputes the state of all zones, once per monitor period. */
     private Requeue updateZoneStates() {
         heartbeats.awake();
+        heartbeats.checkOverload();
         heartbeats.watching(context.informers().isCurrent(leases));
         Zones before = zones;
         Zones now = Zones.of(nodes.values(), options);
