@@ -35,6 +35,8 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
      * thousands of pods have started.
      */
     private static final int FIRST_COMPILER_NODES = 2_000;
+    /** On up to this many cores, they do so for any number of nodes, since C2 would take its time from the cluster's work. */
+    private static final int FIRST_COMPILER_CORES = 4;
     /**
      * C1 only, with less inlining: compilation is a third of the CPU time at startup, and this saves a fifth of that.
      */
@@ -140,7 +142,7 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
             flags.addAll(SECOND_COMPILER);
         } else {
             flags.addAll(collector(young(SEPARATE_YOUNG_MEBIBYTES, nodes), heap));
-            flags.addAll(nodes > FIRST_COMPILER_NODES ? SECOND_COMPILER : FIRST_COMPILER.subList(0, 1));
+            flags.addAll(compiler(nodes, Runtime.getRuntime().availableProcessors()));
         }
         if (!together) {
             flags.addAll(SHARED_CACHE);
@@ -150,6 +152,13 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
         command.add(process.mainClass());
         command.addAll(process.arguments());
         return command;
+    }
+
+    /** Returns the compiler flags of a separate service other than the API server. */
+    static List<String> compiler(int nodes, int cores) {
+        return nodes > FIRST_COMPILER_NODES && cores > FIRST_COMPILER_CORES
+                ? SECOND_COMPILER
+                : FIRST_COMPILER.subList(0, 1);
     }
 
     private static long young(double factorMebibytes, int nodes) {

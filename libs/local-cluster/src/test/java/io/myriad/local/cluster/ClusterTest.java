@@ -321,13 +321,13 @@ final class ClusterTest {
     void separateServicesGetTheSecondCompilerInVeryLargeClusters() throws Exception {
         JavaCommand java = new JavaCommand(Path.of("java"), Path.of("build"));
         Cluster large = create("large", new ClusterSize(2_000, 1, 1, 1, 1, true)).cluster();
-        Cluster huge = create("huge", new ClusterSize(2_001, 1, 1, 1, 1, true)).cluster();
 
         assertThat(large.processes()).allMatch(
                 process -> java.of(process, large).contains("-XX:TieredStopAtLevel=1") != process.name()
                         .equals("apiserver"));
-        assertThat(huge.processes()).noneMatch(
-                process -> java.of(process, huge).contains("-XX:TieredStopAtLevel=1"));
+        assertThat(JavaCommand.compiler(2_000, 5)).contains("-XX:TieredStopAtLevel=1");
+        assertThat(JavaCommand.compiler(2_001, 5)).doesNotContain("-XX:TieredStopAtLevel=1");
+        assertThat(JavaCommand.compiler(10_000, 4)).contains("-XX:TieredStopAtLevel=1");
     }
 
     @Test
