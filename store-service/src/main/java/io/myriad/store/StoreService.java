@@ -218,7 +218,10 @@ public final class StoreService implements Service {
         GrpcEndpoint endpoint = new GrpcEndpoint(opening, metrics, listens,
                 Math.max(1, Runtime.getRuntime().availableProcessors() / 2), options.clients(),
                 new BcryptPasswords(options.bcryptCost()), restore);
+        // Leadership moves before clients are drained, and again afterwards if it has returned meanwhile.
+        opened.add(opening::resign);
         opened.add(endpoint);
+        opened.add(opening::resign);
         clientPorts = endpoint.ports();
         member = opening;
         opening.failed().thenAccept(failed::complete);

@@ -54,6 +54,9 @@ final class GrpcConnection extends Http2ConnectionHandler {
 
     private static final Logger log = LoggerFactory.getLogger(GrpcConnection.class);
 
+    /** Payload of the PING that follows the first GOAWAY. Keepalive pings have 0. */
+    private static final long SHUTDOWN_PING = 1;
+
     private final GrpcServer server;
     private final EventLoop loop;
     private final Attributes attributes;
@@ -68,6 +71,9 @@ final class GrpcConnection extends Http2ConnectionHandler {
     private int unanswered;
     /** Whether the connection is shutting down, and the grace period of streaming calls has ended. */
     private boolean graceOver;
+    private boolean closing;
+    /** Whether requests may still arrive that the client sent before it saw the first GOAWAY. */
+    private boolean awaitingPingAck;
 
     private GrpcConnection(Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings,
             GrpcServer server, Channel channel) {
@@ -185,20 +191,51 @@ final class GrpcConnection extends Http2ConnectionHandler {
     /**
      * Sends GOAWAY, and closes the connection after the in-flight requests. A client cannot tell whether an interrupted
      * write was applied, whereas it resumes a watch on another member.
+     *
+     * <p>The first GOAWAY refuses no stream, because Netty closes the whole connection on data of a refused one. The
+     * second follows when the client has acknowledged a PING, and so has seen the first (RFC 9113, section 6.8).
      */
     @Override
     public void close(ChannelHandlerContext context, ChannelPromise promise) throws Exception {
-        // Netty completes its promise only if it closes the channel itself.
-        super.close(context, context.newPromise());
         context.channel().closeFuture().addListener(_ -> promise.trySuccess());
+        if (closing) {
+            return;
+        }
+        closing = true;
+        if (connection().goAwaySent() || !context.channel().isActive()) {
+            // Netty completes its promise only if it closes the channel itself.
+            super.close(context, context.newPromise());
+        } else {
+            awaitingPingAck = true;
+            // Bypasses the connection's state, or Netty would close the channel as soon as it has no stream.
+            encoder().frameWriter().writeGoAway(context, Integer.MAX_VALUE, Http2Error.NO_ERROR.code(),
+                    Unpooled.EMPTY_BUFFER, context.newPromise());
+            encoder().writePing(context, false, SHUTDOWN_PING, context.newPromise());
+            flush(context);
+            loop.schedule(this::refuseNewStreams, server.settings().drainMillis() / 2, TimeUnit.MILLISECONDS);
+        }
         loop.schedule(() -> {
             graceOver = true;
             closeIfDrained();
         }, server.settings().graceMillis(), TimeUnit.MILLISECONDS);
     }
 
+    /** Sends the final GOAWAY, after which Netty closes the connection with its last stream. */
+    private void refuseNewStreams() {
+        if (!awaitingPingAck || !context().channel().isOpen()) {
+            return;
+        }
+        awaitingPingAck = false;
+        try {
+            super.close(context(), context().newPromise());
+        } catch (Exception e) {
+            onError(context(), true, e);
+        }
+        closeIfDrained();
+    }
+
     private void closeIfDrained() {
-        if (unanswered == 0 && context().channel().isOpen()) {
+        if (graceOver && !awaitingPingAck && unanswered == 0 && context().channel().isOpen()) {
             context().close();
         }
     }
@@ -322,6 +359,13 @@ final class GrpcConnection extends Http2ConnectionHandler {
         public int onDataRead(ChannelHandlerContext context, int streamId, ByteBuf data, int padding, boolean last) {
             GrpcCall<?, ?> call = connection().stream(streamId).getProperty(callKey);
             return padding + (call == null ? data.readableBytes() : call.received(data, last));
+        }
+
+        @Override
+        public void onPingAckRead(ChannelHandlerContext context, long data) {
+            if (data == SHUTDOWN_PING) {
+                execute(GrpcConnection.this::refuseNewStreams);
+            }
         }
 
         @Override

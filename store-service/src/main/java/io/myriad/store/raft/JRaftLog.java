@@ -1,16 +1,5 @@
 package io.myriad.store.raft;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.util.Collection;
-import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.LongConsumer;
-
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.NodeManager;
@@ -30,20 +19,30 @@ import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.ReadIndexRequestProcessor;
-import com.alipay.sofa.jraft.rpc.impl.core.RequestVoteRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.TimeoutNowRequestProcessor;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.myriad.store.disk.OwnerOnly;
 import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.mvcc.CompactedException;
 import io.myriad.store.operation.StoreError;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The Raft log, based on SOFAJRaft. Entries, term and vote are synced to disk before they are acknowledged; JRaft does
@@ -67,7 +66,10 @@ public final class JRaftLog implements ReplicatedLog {
     static final String META_DIRECTORY = "meta";
     static final String SNAPSHOT_DIRECTORY = "snapshot";
 
+    /** Forwards an entry for any term; version 0.5.0 has no other request. */
     private static final byte APPEND = 1;
+    /** Forwards a term and an entry for it. Version 0.5.0 gives an empty response. */
+    private static final byte APPEND_IN_TERM = 10;
     private static final long REQUEST_TIMEOUT_MILLIS = 5000;
     /** JRaft's error text for a proposal that was rejected before it was appended. */
     private static final String NOT_LEADER = "Is not leader.";
@@ -95,6 +97,8 @@ public final class JRaftLog implements ReplicatedLog {
     private volatile Leadership leadership = Leadership.NONE;
     private volatile long leaderChanges;
     private volatile long term;
+    /** The latest term whose leader does not know {@link #APPEND_IN_TERM}. */
+    private final AtomicLong uncheckedTerm = new AtomicLong();
     private volatile boolean failed;
     /** Why the log or a snapshot could not be read or applied; null if there was no error. */
     private volatile @Nullable String problem;
@@ -127,7 +131,7 @@ public final class JRaftLog implements ReplicatedLog {
         if (transport != null) {
             transport.onCall(this::answer);
             List.of(new AppendEntriesProcessor(this::cannotLead), new PingRequestProcessor(null),
-                    new RequestVoteRequestProcessor(null),
+                    new VoteProcessor(),
                     new TimeoutNowRequestProcessor(null), new ReadIndexRequestProcessor(null),
                     new InstallSnapshotRequestProcessor(null), new GetFileRequestProcessor(null))
                     .forEach(transport::register);
@@ -237,19 +241,41 @@ public final class JRaftLog implements ReplicatedLog {
     }
 
     @Override
-    public void append(byte[] entry, Consumer<Outcome> callback) {
+    public void append(byte[] entry, long expectedTerm, Consumer<Outcome> callback) {
         Leadership current = leadership;
-        if (failed || !current.known()) {
+        if (failed || !current.known() || current.term() != expectedTerm) {
             callback.accept(Outcome.REJECTED);
         } else if (current.local()) {
-            appendHere(entry, callback);
+            appendHere(ByteBuffer.wrap(entry), expectedTerm, callback);
         } else {
-            // Without a connection the entry is rejected and retried; by then there may be another leader.
-            ask(transport == null
-                    ? null
-                    : transport.connection(RaftGroup.peerOf(current.leaderId()).getEndpoint(), true),
-                    APPEND, entry, answer -> callback.accept(outcomeOf(answer)));
+            forward(entry, current, callback);
         }
+    }
+
+    private void forward(byte[] entry, Leadership leader, Consumer<Outcome> callback) {
+        PeerConnection connection = transport == null
+                ? null
+                : transport.connection(RaftGroup.peerOf(leader.leaderId()).getEndpoint(), true);
+        if (connection == null) {
+            callback.accept(Outcome.REJECTED);
+        } else if (checksTerm(leader.term())) {
+            byte[] body = ByteBuffer.allocate(Long.BYTES + entry.length).putLong(leader.term()).put(entry).array();
+            ask(connection, APPEND_IN_TERM, body, answer -> {
+                if (answer != null && answer.length == 0) {
+                    uncheckedTerm.accumulateAndGet(leader.term(), Math::max);
+                    callback.accept(Outcome.REJECTED);
+                } else {
+                    callback.accept(outcomeOf(answer));
+                }
+            });
+        } else {
+            ask(connection, APPEND, entry, answer -> callback.accept(outcomeOf(answer)));
+        }
+    }
+
+    @Override
+    public boolean checksTerm(long leaderTerm) {
+        return leaderTerm > uncheckedTerm.get();
     }
 
     /**
@@ -266,12 +292,12 @@ public final class JRaftLog implements ReplicatedLog {
                 : OUTCOMES[answer[0]];
     }
 
-    private void appendHere(byte[] entry, Consumer<Outcome> callback) {
+    private void appendHere(ByteBuffer entry, long expectedTerm, Consumer<Outcome> callback) {
         if (group.isSoleVoter()) {
             // The failpoint is hit although nothing is sent, as in etcd.
             Failpoint.RAFT_BEFORE_LEADER_SEND.hit();
         }
-        Task task = new Task(ByteBuffer.wrap(entry), status -> callback.accept(outcomeOf(status)));
+        Task task = new Task(entry, status -> callback.accept(outcomeOf(status)), expectedTerm);
         try {
             node.apply(task);
         } catch (IllegalStateException e) {
@@ -343,19 +369,20 @@ public final class JRaftLog implements ReplicatedLog {
     private static void ask(@Nullable PeerConnection connection, byte kind, byte[] body,
             Consumer<byte @Nullable []> answer) {
         if (connection == null) {
-            // The request was not sent, so an append can safely be retried.
-            answer.accept(kind == APPEND ? new byte[]{(byte) Outcome.REJECTED.ordinal()} : null);
+            answer.accept(null);
             return;
         }
         connection.ask(kind, body, answer, REQUEST_TIMEOUT_MILLIS);
     }
 
     private void answer(byte kind, byte[] body, Consumer<byte[]> answer) {
-        if (kind == APPEND) {
-            if (leadership.local()) {
+        if (kind == APPEND || kind == APPEND_IN_TERM) {
+            Leadership current = leadership;
+            ByteBuffer entry = ByteBuffer.wrap(body);
+            if (current.local() && (kind == APPEND || entry.getLong() == current.term())) {
                 // The response only says whether the entry was accepted; the other member learns of the commit from its
                 // own log.
-                appendHere(body, outcome -> answer.accept(new byte[]{(byte) outcome.ordinal()}));
+                appendHere(entry.slice(), current.term(), outcome -> answer.accept(new byte[]{(byte) outcome.ordinal()}));
             } else {
                 answer.accept(new byte[]{(byte) Outcome.REJECTED.ordinal()});
             }
@@ -397,12 +424,21 @@ public final class JRaftLog implements ReplicatedLog {
 
     @Override
     public long committedIndex() {
-        return node.getLastCommittedIndex();
+        return whileActive(node::getLastCommittedIndex);
     }
 
     @Override
     public long appliedIndex() {
-        return node.getLastAppliedLogIndex();
+        return whileActive(node::getLastAppliedLogIndex);
+    }
+
+    /** Returns an index of the node; 0 if that has stopped or failed. */
+    private static long whileActive(LongSupplier index) {
+        try {
+            return index.getAsLong();
+        } catch (IllegalStateException e) {
+            return 0;
+        }
     }
 
     /**
@@ -537,6 +573,10 @@ public final class JRaftLog implements ReplicatedLog {
             leadership = new Leadership(self, newTerm, true);
             log.info("Became leader at term {}", newTerm);
             state.leading(newTerm);
+            if (notice != null) {
+                // The first entry of this term has committed those of the previous leader, whose clients wait.
+                notice.send(leadership, newTerm, committedIndex());
+            }
         }
 
         @Override

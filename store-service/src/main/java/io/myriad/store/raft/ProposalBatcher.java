@@ -34,9 +34,11 @@ import io.myriad.store.operation.StoreError;
  * never waits.
  *
  * <p><b>Applying.</b> The apply thread unpacks entries ({@link Applier}). Proposals of this member are completed after
- * the batch is visible to readers, with one task per executor. If an entry is lost with its leader, its proposals fail
- * as soon as everything from earlier terms is applied here. As with etcd, the client then does not know whether the
- * operation took effect.
+ * the batch is visible to readers, with one task per executor.
+ *
+ * <p><b>Lost entries.</b> An entry is valid in one term. If it is missing when everything from that term is applied
+ * here, it can never be committed, and is proposed again. Its proposals fail with an unknown outcome instead if the
+ * leader did not check the term, or if a snapshot arrived that may contain the entry.
  *
  * <p><b>Retries.</b> Without a leader an entry is rejected and retried. Operations whose clients have given up are
  * dropped before a retry, because such a client may have written something newer through another member.
@@ -95,6 +97,10 @@ public final class ProposalBatcher implements AutoCloseable {
         private volatile long takenInTerm;
         private boolean holdsSlot = true;
         private boolean givenUp;
+        /** Number of the current attempt. Outcomes of earlier attempts are ignored. */
+        private int attempt;
+        /** Whether the current attempt may have been applied as part of a snapshot. */
+        private boolean maybeInSnapshot;
 
         Batch(long id, List<Proposal> proposals, long deadlineNanos) {
             this.id = id;
@@ -116,11 +122,44 @@ public final class ProposalBatcher implements AutoCloseable {
          * Appends the entry, unless its proposals have already failed: a late write could overtake their clients' next
          * requests.
          */
-        synchronized void append(Consumer<ReplicatedLog.Outcome> callback) {
-            if (!givenUp) {
-                takenInTerm = raftLog.leadership().term();
-                raftLog.append(entry, callback);
+        synchronized void append() {
+            if (givenUp) {
+                return;
             }
+            int number = attempt;
+            maybeInSnapshot = false;
+            takenInTerm = raftLog.leadership().term();
+            raftLog.append(entry, takenInTerm, outcome -> {
+                switch (outcome) {
+                    case ACCEPTED -> {}
+                    case REJECTED -> {
+                        if (endAttempt(number)) {
+                            retryLater(this);
+                        }
+                    }
+                    // The entry may still be applied, but must not block further entries.
+                    case UNKNOWN -> releaseSlot();
+                }
+            });
+        }
+
+        /** Ends an attempt that will never be applied. Returns false if it has already ended. */
+        private synchronized boolean endAttempt(int number) {
+            if (number != attempt) {
+                return false;
+            }
+            attempt++;
+            takenInTerm = 0;
+            return true;
+        }
+
+        /** Ends the current attempt if it is certain to be lost, given that all terms before one are applied. */
+        synchronized boolean endIfLost(long settled) {
+            return isFromBefore(settled) && !maybeInSnapshot && raftLog.checksTerm(takenInTerm) && endAttempt(attempt);
+        }
+
+        synchronized void snapshotLoaded() {
+            maybeInSnapshot = true;
         }
 
         /** Whether the entry can only have been accepted by the leader of an earlier term. */
@@ -272,7 +311,7 @@ public final class ProposalBatcher implements AutoCloseable {
         long id = nextBatchId++;
         Batch batch = new Batch(id, proposals, nanoTime.getAsLong() + timeoutNanos);
         pending.put(id, batch);
-        send(batch);
+        batch.append();
     }
 
     private void parkUntilWork() {
@@ -317,20 +356,6 @@ public final class ProposalBatcher implements AutoCloseable {
         return wanted;
     }
 
-    private void send(Batch batch) {
-        batch.append(outcome -> {
-            switch (outcome) {
-                case ACCEPTED -> {}
-                case REJECTED -> {
-                    batch.takenInTerm = 0;
-                    retryLater(batch);
-                }
-                // The entry may still be applied, but must not block further entries.
-                case UNKNOWN -> batch.releaseSlot();
-            }
-        });
-    }
-
     private void retryLater(Batch batch) {
         if (closed || nanoTime.getAsLong() - batch.deadlineNanos >= 0) {
             fail(batch, raftLog.leadership().known() ? StoreError.TIMEOUT : StoreError.NO_LEADER);
@@ -342,7 +367,7 @@ public final class ProposalBatcher implements AutoCloseable {
             }
             batch.dropAbandoned();
             if (!batch.proposals.isEmpty()) {
-                send(batch);
+                batch.append();
             } else if (pending.remove(batch.id) != null) {
                 batch.releaseSlot();
             }
@@ -355,7 +380,9 @@ public final class ProposalBatcher implements AutoCloseable {
         long settled = settledTerm;
         ReplicatedLog.Leadership leader = raftLog.leadership();
         for (Batch batch : pending.values()) {
-            if (batch.isFromBefore(settled)) {
+            if (batch.endIfLost(settled)) {
+                retryLater(batch);
+            } else if (batch.isFromBefore(settled)) {
                 fail(batch, StoreError.TIMEOUT_LEADER_FAILED);
             } else if (now - batch.deadlineNanos >= 0) {
                 fail(batch, leader.known() ? StoreError.TIMEOUT : StoreError.TIMEOUT_LEADER_FAILED);
@@ -370,14 +397,19 @@ public final class ProposalBatcher implements AutoCloseable {
     }
 
     /**
-     * Waits until everything that a new leader has from earlier terms is applied here. Proposals still missing then
-     * fail at the next {@link #expire}. By then a former leader that is alive has had time to reject entries, and they
-     * were retried with the new one.
+     * Waits until everything that a new leader has from earlier terms is applied here. Lost entries are then proposed
+     * again. Others that are missing fail at the next {@link #expire}, by when a former leader that is alive has had
+     * time to reject them.
      */
     private void settle(long term) {
         raftLog.readIndex(error -> {
             if (error == null) {
                 settledTerm = term;
+                for (Batch batch : pending.values()) {
+                    if (batch.endIfLost(term)) {
+                        retryLater(batch);
+                    }
+                }
             }
             settling.set(false);
         });
@@ -427,6 +459,11 @@ public final class ProposalBatcher implements AutoCloseable {
 
         public Applier(OperationHandler handler) {
             this.handler = handler;
+        }
+
+        /** Records that the state was replaced by a snapshot, which may contain entries in flight. */
+        public void snapshotLoaded() {
+            pending.values().forEach(Batch::snapshotLoaded);
         }
 
         /** Applies the operations of an entry; returns how many there were. */

@@ -75,6 +75,11 @@ public final class RaftGroup {
         return now().voters().contains(id);
     }
 
+    /** The IDs of the voters, except for this member. */
+    public List<Long> otherVoters() {
+        return now().voters().stream().filter(voter -> voter != self).toList();
+    }
+
     /** Returns the number of voters with an ID lower than {@code id}, not counting the failed member {@code gone}. */
     long votersBefore(long id, long gone) {
         return now().voters().stream().filter(voter -> voter < id && voter != gone).count();

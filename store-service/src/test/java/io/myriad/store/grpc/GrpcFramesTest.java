@@ -62,6 +62,27 @@ class GrpcFramesTest {
     }
 
     @Test
+    void aRequestThatCrossesGoAwayIsAnswered() throws Exception {
+        String path = "/" + EchoServer.ONE.getFullMethodName();
+        try (FrameClient client = new FrameClient(server.port())) {
+            client.send(together(call(1, path), frame(PING, 0, 0, new byte[8])));
+            client.next(PING);
+            var closed = server.leave();
+            assertThat(ByteBuffer.wrap(client.next(GO_AWAY).payload()).getInt()).isEqualTo(Integer.MAX_VALUE);
+            byte[] ping = client.next(PING).payload();
+
+            client.send(together(call(3, path), frame(DATA, END_STREAM, 3, message("late"))));
+            assertThat(client.next(DATA).stream()).isEqualTo(3);
+            client.send(frame(PING, 1, 0, ping));
+            assertThat(ByteBuffer.wrap(client.next(GO_AWAY).payload()).getInt()).isEqualTo(3);
+
+            client.send(frame(DATA, END_STREAM, 1, message("in flight")));
+            assertThat(client.next(DATA).stream()).isEqualTo(1);
+            assertThat(closed.await(20, TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
+    @Test
     void aMessageByteByByte() throws IOException {
         try (FrameClient client = new FrameClient(server.port())) {
             client.send(call(1, "/test.Echo/One"));

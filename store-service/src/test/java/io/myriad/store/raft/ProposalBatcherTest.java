@@ -297,11 +297,45 @@ final class ProposalBatcherTest {
         assertThat(asked.reply).isNotDone();
     }
 
+    @Test
+    void aLostEntryIsProposedAgainOnce() throws Exception {
+        log.checksTerm = true;
+        ProposalBatcher driven = new ProposalBatcher(MEMBER, 1, log, 0, TIMEOUT_NANOS, () -> 0, Runnable::run);
+        Asked asked = new Asked("lost", false);
+        driven.propose(asked.proposal);
+        driven.doWork();
+        TestLog.Append first = log.next();
+        log.leadership = new ReplicatedLog.Leadership(MEMBER + 1, 2, false);
+        driven.expire();
+        assertThat(payloads(log.next().entry)).containsExactly("lost");
+
+        first.answer.accept(ReplicatedLog.Outcome.REJECTED);
+        driven.expire();
+        assertThat(log.appended).isEmpty();
+        assertThat(asked.reply).isNotDone();
+    }
+
+    @Test
+    void anEntryThatASnapshotMayContainIsNotProposedAgain() {
+        log.checksTerm = true;
+        ProposalBatcher driven = new ProposalBatcher(MEMBER, 1, log, 0, TIMEOUT_NANOS, () -> 0, Runnable::run);
+        Asked asked = new Asked("unknown", false);
+        driven.propose(asked.proposal);
+        driven.doWork();
+        driven.new Applier((command, payload, decoded, term, answered) -> StoreError.NO_SPACE).snapshotLoaded();
+        log.leadership = new ReplicatedLog.Leadership(MEMBER + 1, 2, false);
+        driven.expire();
+        driven.expire();
+        assertThat(log.appended).hasSize(1);
+        assertThat(asked.reply).isCompletedWithValue(StoreError.TIMEOUT_LEADER_FAILED);
+    }
+
     /** A log that keeps what it is given and lets the test say what becomes of it. */
     private static final class TestLog extends UnusedLog {
         private record Append(byte[] entry, Consumer<Outcome> answer) {}
 
         private final BlockingQueue<Append> appended = new LinkedBlockingQueue<>();
+        private boolean checksTerm;
         private volatile Leadership leadership = new Leadership(MEMBER, 1, true);
 
         Append next() throws InterruptedException {
@@ -311,7 +345,12 @@ final class ProposalBatcherTest {
         }
 
         @Override
-        public void append(byte[] entry, Consumer<Outcome> callback) {
+        public boolean checksTerm(long term) {
+        return checksTerm;
+    }
+
+    @Override
+    public void append(byte[] entry, long term, Consumer<Outcome> callback) {
             appended.add(new Append(entry, callback));
         }
 

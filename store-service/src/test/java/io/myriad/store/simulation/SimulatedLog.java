@@ -28,6 +28,8 @@ final class SimulatedLog implements ReplicatedLog {
     private static final long TICK_NANOS = 40 * Simulation.MILLISECOND;
     private static final int ENTRIES_A_MESSAGE = 8;
     private static final int NOT_TOLD = -2;
+    /** Every so many terms, the leader appends entries of any term, as version 0.5.0 does. */
+    private static final int UNCHECKED_TERM_INTERVAL = 4;
 
     private final SimulatedMember member;
     private final SimulatedCluster cluster;
@@ -338,15 +340,20 @@ final class SimulatedLog implements ReplicatedLog {
     }
 
     @Override
-    public void append(byte[] entry, Consumer<Outcome> callback) {
+    public boolean checksTerm(long term) {
+        return term % UNCHECKED_TERM_INTERVAL != 0;
+    }
+
+    @Override
+    public void append(byte[] entry, long term, Consumer<Outcome> callback) {
         int leader = (int) leadership.leaderId() - 1;
         if (leader < 0) {
             callback.accept(Outcome.REJECTED);
         } else if (leader == self) {
-            appendHere(entry, callback);
+            appendHere(entry, term, callback);
         } else {
             Once<Outcome> once = new Once<>(callback);
-            network.send(self, leader, log -> log.appendHere(entry,
+            network.send(self, leader, log -> log.appendHere(entry, term,
                     outcome -> reply(leader, () -> once.accept(outcome))));
             simulation.later(member.process(), simulation.millis(200, 3000), () -> once.accept(Outcome.UNKNOWN));
         }
@@ -361,8 +368,8 @@ final class SimulatedLog implements ReplicatedLog {
         });
     }
 
-    private void appendHere(byte[] entry, Consumer<Outcome> callback) {
-        if (!leads || simulation.chance(0.02)) {
+    private void appendHere(byte[] entry, long term, Consumer<Outcome> callback) {
+        if (!leads || (checksTerm(term) && term != disk.term()) || simulation.chance(0.02)) {
             callback.accept(Outcome.REJECTED);
             return;
         }

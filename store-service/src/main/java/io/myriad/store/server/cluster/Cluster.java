@@ -92,7 +92,7 @@ public final class Cluster {
     }
 
     /** Whether a member is connected. */
-    boolean isConnected(long id) {
+    public boolean isConnected(long id) {
         return id == self || peers != null && peers.isConnected(id);
     }
 

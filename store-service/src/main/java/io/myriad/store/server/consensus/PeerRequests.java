@@ -12,7 +12,7 @@ public final class PeerRequests {
     public static final byte MEMBERS = PeerTransport.MEMBERS;
     /** Asks whether a member was removed. */
     public static final byte REMOVED = PeerTransport.REMOVED;
-    /** Asks for the applied index. */
+    /** Asks for the applied index. A member that is stopping gives an empty response. */
     public static final byte APPLIED = 6;
     /** Forwards a membership change to the leader. */
     public static final byte CHANGE = 7;

@@ -123,8 +123,16 @@ final class MemberState implements ReplicatedState {
     /** The state may include more entries than the snapshot says; they are not applied again. */
     @Override
     public synchronized void load(Path directory) throws IOException {
-        appliedIndex = snapshots.load(directory);
+        replaced(snapshots.load(directory));
         changed.run();
+    }
+
+    private void replaced(long index) {
+        appliedIndex = index;
+        ProposalBatcher.Applier current = applier;
+        if (current != null) {
+            current.snapshotLoaded();
+        }
     }
 
     @Override

@@ -1,0 +1,28 @@
+package io.myriad.store.raft;
+
+import com.alipay.sofa.jraft.Node;
+import com.alipay.sofa.jraft.rpc.RaftServerService;
+import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
+import com.alipay.sofa.jraft.rpc.impl.core.RequestVoteRequestProcessor;
+import com.google.protobuf.Message;
+
+/**
+ * Handles vote requests, and makes a leader refuse pre-votes. JRaft's leader grants one whenever its slowest follower
+ * has been silent for a while, so that a member that was paused or restarted could depose it with its own vote.
+ */
+final class VoteProcessor extends RequestVoteRequestProcessor {
+
+    VoteProcessor() {
+        super(null);
+    }
+
+    @Override
+    public Message processRequest0(RaftServerService node, RequestVoteRequest request, RpcRequestClosure done) {
+        Message response = super.processRequest0(node, request, done);
+        return request.getPreVote() && response instanceof RequestVoteResponse vote && ((Node) node).isLeader()
+                ? vote.toBuilder().setGranted(false).build()
+                : response;
+    }
+}
