@@ -209,11 +209,8 @@ final class LogSegment implements AutoCloseable {
 
     private void allocate(int needed) throws IOException {
         long target = Math.max(end + needed, allocated) + PREALLOCATE_BYTES;
-        for (long at = allocated; at < target;) {
-            int length = (int) Math.min(PREALLOCATE_BYTES, target - at);
-            writeFully(channel, ZEROS.slice(0, length), at);
-            at += length;
-        }
+        // The space of the frame itself stays a hole, which reads as zeros too, or a large one would be written twice.
+        writeFully(channel, ZEROS.duplicate(), target - PREALLOCATE_BYTES);
         channel.force(true);
         allocated = target;
     }

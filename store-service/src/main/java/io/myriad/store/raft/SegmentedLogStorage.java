@@ -223,7 +223,6 @@ final class SegmentedLogStorage implements LogStorage {
      */
     void beginFile() {
         changing.lock();
-        lock.writeLock().lock();
         try {
             if (!broken && !segments.isEmpty() && segments.getLast().end() > LogSegment.HEADER_BYTES) {
                 roll();
@@ -231,14 +230,20 @@ final class SegmentedLogStorage implements LogStorage {
         } catch (IOException e) {
             fail(e);
         } finally {
-            lock.writeLock().unlock();
             changing.unlock();
         }
     }
 
+    /** Starts a segment. Its fsyncs need not block readers, one of which is the sender of heartbeats. */
     private void roll() throws IOException {
         long number = segments.isEmpty() ? 1 : segments.getLast().number() + 1;
-        add(LogSegment.create(directory, number, firstIndex + count));
+        LogSegment created = LogSegment.create(directory, number, firstIndex + count);
+        lock.writeLock().lock();
+        try {
+            add(created);
+        } finally {
+            lock.writeLock().unlock();
+        }
         forceDirectory();
     }
 
@@ -395,11 +400,11 @@ final class SegmentedLogStorage implements LogStorage {
                 throw new IllegalStateException(
                         "cannot append entry " + index + " after entry " + (firstIndex + count - 1));
             }
-            if (segments.getLast().end() >= SEGMENT_BYTES) {
-                roll();
-            }
-        } finally {
+            } finally {
             lock.writeLock().unlock();
+        }
+        if (segments.getLast().end() >= SEGMENT_BYTES) {
+            roll();
         }
     }
 

@@ -35,6 +35,8 @@ public final class KvService {
 
     /** A range that may return more keys than this runs on a reader thread instead of the event loop. */
     private static final long MAX_KEYS_ON_EVENT_LOOP = 500;
+    /** The same limit if values may have to be read from disk, during which all clients of the loop would wait. */
+    private static final long MAX_EVICTED_KEYS_ON_EVENT_LOOP = 16;
     private static final Logger log = LoggerFactory.getLogger(KvService.class);
 
     private final StoreMember member;
@@ -61,7 +63,9 @@ public final class KvService {
             responder.fail(error);
             return;
         }
-        boolean isShort = isShort(range.query());
+        RangeQuery query = range.query();
+        boolean isShort = isShort(query) && (query.keys().isSingle() || query.limit() <= MAX_EVICTED_KEYS_ON_EVENT_LOOP
+                || member.machine().savedBytes() == 0);
         read(range.serializable(), isShort, responder, range,
                 () -> member.machine().range(range, member.term()));
     }
