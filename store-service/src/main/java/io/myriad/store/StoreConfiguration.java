@@ -64,11 +64,17 @@ public final class StoreConfiguration {
      */
     private static Health health(StoreService service) {
         StoreMember member = service.member();
-        if (member == null || !member.log().leadership().known()) {
+        if (member == null) {
+            return Health.outOfService().withDetail("leader", "none").withDetail("data", "loading").build();
+        }
+        if (!member.log().leadership().known()) {
             return Health.outOfService().withDetail("leader", "none").build();
         }
-        if (!service.hasCaughtUp() || !member.isVoter()) {
-            return Health.outOfService().withDetail("log", "incomplete").build();
+        if (!service.hasCaughtUp() || member.replication().isBehind()) {
+            return Health.outOfService().withDetails(member.replication().progress()).build();
+        }
+        if (!member.isVoter()) {
+            return Health.outOfService().withDetail("vote", "not a voter yet").build();
         }
         String failure = member.failure();
         return (failure == null ? Health.up() : Health.down().withDetail("failure", failure))

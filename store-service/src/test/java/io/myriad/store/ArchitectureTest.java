@@ -15,19 +15,19 @@ final class ArchitectureTest {
     @ArchTest
     static final ArchRule KEYS_KNOW_NOTHING_BUT_THE_WIRE = noClasses().that().resideInAPackage("io.myriad.store.mvcc")
             .should().dependOnClassesThat()
-            .resideInAnyPackage("io.myriad.store", "io.myriad.store.lease", "io.myriad.store.raft",
+            .resideInAnyPackage("io.myriad.store", "io.myriad.store.lease", "io.myriad.store.raft..",
                     "io.myriad.store.state", "io.myriad.store.operation", "io.myriad.store.server..",
                     "org.springframework..", "io.grpc..", "io.netty..", "com.alipay..");
 
     @ArchTest
     static final ArchRule STATE_IS_DETERMINISTIC = noClasses().that()
             .resideInAnyPackage("io.myriad.store.state", "io.myriad.store.operation", "io.myriad.store.lease").should()
-            .dependOnClassesThat().resideInAnyPackage("io.myriad.store.raft", "io.myriad.store.server..",
+            .dependOnClassesThat().resideInAnyPackage("io.myriad.store.raft..", "io.myriad.store.server..",
                     "org.springframework..", "io.grpc..", "io.netty..",
                     "com.alipay..", "java.time..");
 
     @ArchTest
-    static final ArchRule ONLY_THE_LOG_KNOWS_JRAFT = noClasses().that().resideOutsideOfPackage("io.myriad.store.raft")
+    static final ArchRule ONLY_THE_LOG_KNOWS_JRAFT = noClasses().that().resideOutsideOfPackage("io.myriad.store.raft..")
             .should().dependOnClassesThat()
             .resideInAPackage("com.alipay..");
 
@@ -41,7 +41,7 @@ final class ArchitectureTest {
     static final ArchRule GRPC_KNOWS_NOTHING_BUT_THE_WIRE = noClasses().that().resideInAPackage("io.myriad.store.grpc")
             .should().dependOnClassesThat()
             .resideInAnyPackage("io.myriad.store", "io.myriad.store.mvcc", "io.myriad.store.lease",
-                    "io.myriad.store.raft", "io.myriad.store.state", "io.myriad.store.operation",
+                    "io.myriad.store.raft..", "io.myriad.store.state", "io.myriad.store.operation",
                     "io.myriad.store.server..", "io.myriad.store.page",
                     "org.springframework..", "com.alipay..");
 
@@ -49,7 +49,7 @@ final class ArchitectureTest {
     static final ArchRule PAGES_KNOW_NOTHING_OF_THE_STORE = noClasses().that().resideInAPackage("io.myriad.store.page")
             .should().dependOnClassesThat()
             .resideInAnyPackage("io.myriad.store", "io.myriad.store.mvcc", "io.myriad.store.lease",
-                    "io.myriad.store.raft", "io.myriad.store.state", "io.myriad.store.operation",
+                    "io.myriad.store.raft..", "io.myriad.store.state", "io.myriad.store.operation",
                     "io.myriad.store.server..", "io.myriad.store.wire",
                     "org.springframework..", "io.grpc..", "io.netty..", "com.alipay..");
 
@@ -57,7 +57,7 @@ final class ArchitectureTest {
     static final ArchRule BOLT_KNOWS_NOTHING_OF_THE_STORE = noClasses().that().resideInAPackage("io.myriad.store.bolt")
             .should().dependOnClassesThat()
             .resideInAnyPackage("io.myriad.store", "io.myriad.store.mvcc", "io.myriad.store.lease",
-                    "io.myriad.store.raft", "io.myriad.store.state", "io.myriad.store.operation",
+                    "io.myriad.store.raft..", "io.myriad.store.state", "io.myriad.store.operation",
                     "io.myriad.store.server..", "io.myriad.store.wire",
                     "io.myriad.store.page", "org.springframework..", "io.grpc..", "io.netty..", "com.alipay..");
 
@@ -65,7 +65,7 @@ final class ArchitectureTest {
     static final ArchRule FAILPOINTS_KNOW_NOTHING_OF_THE_STORE = noClasses().that()
             .resideInAPackage("io.myriad.store.failpoint").should().dependOnClassesThat()
             .resideInAnyPackage("io.myriad.store", "io.myriad.store.mvcc", "io.myriad.store.lease",
-                    "io.myriad.store.raft", "io.myriad.store.state", "io.myriad.store.operation",
+                    "io.myriad.store.raft..", "io.myriad.store.state", "io.myriad.store.operation",
                     "io.myriad.store.server..", "io.myriad.store.wire",
                     "io.myriad.store.page", "io.myriad.store.bolt", "org.springframework..", "io.grpc..", "io.netty..",
                     "com.alipay..");
@@ -75,7 +75,7 @@ final class ArchitectureTest {
     static final ArchRule VALUES_KNOW_NOTHING_OF_THE_STORE = noClasses().that()
             .resideInAPackage("io.myriad.store.value").should().dependOnClassesThat()
             .resideInAnyPackage("io.myriad.store", "io.myriad.store.mvcc", "io.myriad.store.lease",
-                    "io.myriad.store.raft", "io.myriad.store.state", "io.myriad.store.operation",
+                    "io.myriad.store.raft..", "io.myriad.store.state", "io.myriad.store.operation",
                     "io.myriad.store.server..", "io.myriad.store.wire",
                     "io.myriad.store.page", "io.myriad.store.bolt", "org.springframework..", "io.grpc..",
                     "io.netty.buffer..", "io.netty.channel..",

@@ -28,6 +28,10 @@ import io.myriad.store.disk.OwnerOnly;
 import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.mvcc.CompactedException;
 import io.myriad.store.operation.StoreError;
+import io.myriad.store.raft.snapshot.LazySnapshotStorage;
+import io.myriad.store.raft.snapshot.SnapshotPolicy;
+import io.myriad.store.raft.snapshot.SnapshotProgress;
+import io.myriad.store.raft.snapshot.SnapshotRequests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -76,12 +80,8 @@ public final class JRaftLog implements ReplicatedLog {
     /** Tells JRaft not to truncate the log for a snapshot that was written. */
     private static final RaftError LOG_KEPT = RaftError.EAGAIN;
     private static final Outcome[] OUTCOMES = Outcome.values();
-    /**
-     * Timeout of an InstallSnapshot request, effectively unlimited: a follower responds only when it has received the
-     * whole snapshot. Other requests detect whether it is alive.
-     */
-    private static final int SNAPSHOT_TIMEOUT_MILLIS = (int) TimeUnit.DAYS.toMillis(1);
-    private static final int EVENT_RING_SIZE = 1024;
+    /** Time in one batch of entries after which applying counts as behind. */
+    private static final long LONG_BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final Logger log = LoggerFactory.getLogger(JRaftLog.class);
 
     private final long self;
@@ -103,6 +103,9 @@ public final class JRaftLog implements ReplicatedLog {
     /** Why the log or a snapshot could not be read or applied; null if there was no error. */
     private volatile @Nullable String problem;
     private volatile @Nullable SegmentedLogStorage storage;
+    private volatile @Nullable LazySnapshotStorage snapshotStorage;
+    private volatile boolean applying;
+    private volatile long batchStartNanos;
 
     /**
      * Opens the log and joins the Raft group.
@@ -117,12 +120,12 @@ public final class JRaftLog implements ReplicatedLog {
      */
     public JRaftLog(String group, long self, Collection<Long> initial, Path directory,
             @Nullable PeerTransport transport,
-            ReplicationOptions replication, long valueCacheBytes, LongConsumer forceNanos, ReplicatedState state)
+            ReplicationOptions replication, SnapshotPolicy snapshots, LongConsumer forceNanos, ReplicatedState state)
             throws IOException {
         this.transport = transport;
         this.self = self;
         this.state = state;
-        this.snapshots = new SnapshotPolicy(replication.snapshotEntries(), replication.keptEntries(), valueCacheBytes);
+        this.snapshots = snapshots;
         // Create JRaft's directories first; it would use the default umask.
         OwnerOnly.create(directory.resolve(META_DIRECTORY));
         OwnerOnly.create(directory.resolve(SNAPSHOT_DIRECTORY));
@@ -130,7 +133,7 @@ public final class JRaftLog implements ReplicatedLog {
         NodeManager.getInstance().addAddress(peer.getEndpoint());
         if (transport != null) {
             transport.onCall(this::answer);
-            List.of(new AppendEntriesProcessor(this::cannotLead), new PingRequestProcessor(null),
+            List.of(new AppendEntriesProcessor(this::cannotLead, this::isBusy), new PingRequestProcessor(null),
                     new VoteProcessor(),
                     new TimeoutNowRequestProcessor(null), new ReadIndexRequestProcessor(null),
                     new InstallSnapshotRequestProcessor(null), new GetFileRequestProcessor(null))
@@ -154,49 +157,39 @@ public final class JRaftLog implements ReplicatedLog {
 
     private NodeOptions options(Collection<Long> initial, Path directory, ReplicationOptions replication,
             LongConsumer forceNanos) {
-        RaftTiming timing = replication.timing();
-        boolean sync = replication.sync();
-        SnapshotRateLimiter limiter = new SnapshotRateLimiter(replication.snapshotBytesPerSecond());
-        RaftOptions raft = new RaftOptions();
-        raft.setSync(sync);
-        raft.setSyncMeta(sync);
-        raft.setDisruptorBufferSize(EVENT_RING_SIZE);
-        raft.setMaxByteCountPerRpc(1 << 20);
-        raft.setMaxBodySize(4 << 20);
-        raft.setElectionHeartbeatFactor(timing.electionMillis() / timing.heartbeatMillis());
-        raft.setMaxAppendBufferSize(4 << 20);
-        // Randomizes the election timeout. Together with the check interval, a dead leader is detected in less than two
-        // election timeouts.
-        raft.setMaxElectionDelayMs(Math.max(1, timing.electionMillis() / 2));
-        NodeOptions options = new PeerRpcClient.Options(transport);
+        NodeOptions options = new JRaftOptions(directory, replication, transport);
         options.setServiceFactory(new DefaultJRaftServiceFactory() {
             @Override
             public LogStorage createLogStorage(String uri, RaftOptions unused) {
-                var opened = new SegmentedLogStorage(Path.of(uri), sync, forceNanos, reason -> problem = reason);
+                var opened = new SegmentedLogStorage(Path.of(uri), replication.sync(), forceNanos, reason -> problem = reason);
                 storage = opened;
                 return opened;
             }
 
             @Override
             public SnapshotStorage createSnapshotStorage(NodeOptions given) {
-                return new LazySnapshotStorage(given.getSnapshotUri(), given.getSnapshotTempUri(), raft, state,
-                        snapshots,
-                        limiter);
+                var opened = new LazySnapshotStorage(given.getSnapshotUri(), given.getSnapshotTempUri(),
+                        given.getRaftOptions(), state, snapshots, replication.snapshotBytesPerSecond());
+                snapshotStorage = opened;
+                return opened;
             }
         });
-        options.setRaftOptions(raft);
-        options.setElectionTimeoutMs(timing.electionMillis());
         options.setFsm(new Machine());
-        options.setLogUri(directory.resolve(LOG_DIRECTORY).toString());
-        options.setRaftMetaUri(directory.resolve(META_DIRECTORY).toString());
-        options.setSnapshotUri(directory.resolve(SNAPSHOT_DIRECTORY).toString());
-        options.setSnapshotIntervalSecs(0);
-        options.setRpcInstallSnapshotTimeout(SNAPSHOT_TIMEOUT_MILLIS);
-        options.setDisableCli(true);
-        options.setTimerPoolSize(1);
-        options.setRpcProcessorThreadPoolSize(2);
         options.setInitialConf(new Configuration(initial.stream().map(RaftGroup::peerOf).toList()));
         return options;
+    }
+
+    private boolean isBusy() {
+        return snapshots.isOverdue() || (applying && System.nanoTime() - batchStartNanos > LONG_BATCH_NANOS);
+    }
+
+    /** Returns the progress of the snapshot that this member is receiving; null if there is none. */
+    public @Nullable SnapshotProgress snapshotProgress() {
+        return Objects.requireNonNull(snapshotStorage).progress();
+    }
+
+    private long snapshotIndex() {
+        return Objects.requireNonNull(snapshotStorage).getLastSnapshotIndex();
     }
 
     /** Number of obsolete log files waiting for deletion. */
@@ -219,7 +212,7 @@ public final class JRaftLog implements ReplicatedLog {
     }
 
     /**
-     * Writes a snapshot and truncates the whole log before it, which may leave no entries for slow followers. Does not
+     * Writes a snapshot and truncates the whole log before it, unless another member needs it. Does not
      * block; does nothing while another snapshot is being written.
      */
     public void release() {
@@ -456,6 +449,12 @@ public final class JRaftLog implements ReplicatedLog {
     }
 
     private void writeSnapshot(Runnable done) {
+        long previous = snapshotIndex();
+        if (appliedIndex() == previous && snapshots.keeps(previous)) {
+            // JRaft would write nothing, but drop the whole log.
+            done.run();
+            return;
+        }
         node.snapshot(status -> {
             if (!status.isOk() && status.getRaftError() != LOG_KEPT) {
                 log.warn("Snapshot not written: {}", status.getErrorMsg());
@@ -492,6 +491,8 @@ public final class JRaftLog implements ReplicatedLog {
 
         @Override
         public void onApply(Iterator entries) {
+            batchStartNanos = System.nanoTime();
+            applying = true;
             while (entries.hasNext()) {
                 // The log may still have to send this buffer to other members, so reading must not move its position.
                 ByteBuffer data = entries.getData().duplicate();
@@ -519,6 +520,7 @@ public final class JRaftLog implements ReplicatedLog {
                 entries.next();
             }
             state.batchEnd();
+            applying = false;
             if (notice != null) {
                 notice.send(leadership, term, appliedIndex);
             }
@@ -527,7 +529,7 @@ public final class JRaftLog implements ReplicatedLog {
         @Override
         public void onSnapshotSave(SnapshotWriter writer, Closure done) {
             snapshots.begin();
-            boolean releasesLog = snapshots.releasesLog();
+            boolean releasesLog = snapshots.releasesLog(snapshotIndex());
             ReplicatedState.Snapshot snapshot = state.snapshot();
             Thread.ofPlatform().name("store-snapshot").daemon().start(() -> save(snapshot, releasesLog, writer, done));
         }

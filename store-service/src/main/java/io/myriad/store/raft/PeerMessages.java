@@ -1,15 +1,15 @@
 package io.myriad.store.raft;
 
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
-
 import com.alipay.sofa.jraft.rpc.RpcRequests;
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
-
+import com.google.protobuf.UnsafeByteOperations;
 import io.myriad.store.failpoint.Failpoint;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * The messages that members exchange, JRaft's and the store's own, and their type numbers on the wire. Type numbers
@@ -107,6 +107,9 @@ final class PeerMessages {
         if (parser == null) {
             throw new InvalidProtocolBufferException("unknown message " + number);
         }
-        return parser.parseFrom(bytes);
+        // Entries and chunks of snapshots share the array, which is not used otherwise.
+        CodedInputStream input = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
+        input.enableAliasing(true);
+        return parser.parseFrom(input);
     }
 }

@@ -16,4 +16,20 @@ public interface PeerObserver {
 
     /** A request to a member found no connection, lost it, or timed out. */
     void sendFailed(String member);
+
+    /** A transfer of a snapshot in progress. */
+    @FunctionalInterface
+    interface Transfer {
+        void ended(boolean success);
+    }
+
+    /** This member has started to send a snapshot. */
+    default Transfer sendingSnapshot(String member) {
+        return _ -> {};
+    }
+
+    /** This member has started to receive a snapshot. */
+    default Transfer receivingSnapshot(String member) {
+        return _ -> {};
+    }
 }

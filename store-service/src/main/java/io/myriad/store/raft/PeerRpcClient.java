@@ -4,12 +4,14 @@ import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.ConnectionFailureException;
 import com.alipay.sofa.jraft.error.RemotingException;
-import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
 import com.alipay.sofa.jraft.util.Endpoint;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,18 +22,9 @@ final class PeerRpcClient implements RpcClient {
     private @Nullable PeerTransport transport;
     private @Nullable ReplicatorGroup replicators;
 
-    /** JRaft's options with the transport of the member they belong to. */
-    static final class Options extends NodeOptions {
-        private final @Nullable PeerTransport transport;
-
-        Options(@Nullable PeerTransport transport) {
-            this.transport = transport;
-        }
-    }
-
     @Override
     public boolean init(RpcOptions options) {
-        PeerTransport own = ((Options) options).transport;
+        PeerTransport own = ((JRaftOptions) options).transport();
         ReplicatorGroup group = replicators;
         transport = own;
         if (own != null && group != null) {
@@ -92,9 +85,26 @@ final class PeerRpcClient implements RpcClient {
             if (connection == null) {
                 PeerConnection.complete(callback, null,
                         new ConnectionFailureException("no connection to " + endpoint));
+            } else if (request instanceof InstallSnapshotRequest) {
+                connection.request(request, observed(callback, own.observer().sendingSnapshot(endpoint.getIp())), timeoutMillis);
             } else {
                 connection.request(request, callback, timeoutMillis);
             }
         });
+    }
+
+    private static InvokeCallback observed(InvokeCallback callback, PeerObserver.Transfer transfer) {
+        return new InvokeCallback() {
+            @Override
+            public void complete(@Nullable Object result, @Nullable Throwable error) {
+                transfer.ended(result instanceof InstallSnapshotResponse response && response.getSuccess());
+                callback.complete(result, error);
+            }
+
+            @Override
+            public @Nullable Executor executor() {
+                return callback.executor();
+            }
+        };
     }
 }

@@ -1,29 +1,14 @@
 package io.myriad.store.raft;
 
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Consumer;
-
+import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.Connection;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.myriad.store.failpoint.Failpoint;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
@@ -44,11 +29,27 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import io.myriad.store.failpoint.Failpoint;
 
 /**
  * The transport between the members of a cluster: JRaft's messages and the store's own requests over TCP, with mutual
@@ -80,7 +81,8 @@ public final class PeerTransport implements AutoCloseable {
     private static final int CLOSE_TIMEOUT_MILLIS = 1000;
     private static final int PROCESSOR_THREADS = 4;
     private static final int MAX_WAITING_REQUESTS = 10_000;
-    private static final int WRITE_BUFFER_HIGH_BYTES = 8 << 20;
+    /** JRaft sends no heartbeat above this, so it exceeds the entries that can be in flight. */
+    private static final int WRITE_BUFFER_HIGH_BYTES = 32 << 20;
     private static final Logger log = LoggerFactory.getLogger(PeerTransport.class);
 
     private final long clusterId;
@@ -390,7 +392,9 @@ public final class PeerTransport implements AutoCloseable {
             log.warn("Ignoring unknown request {} from {}", request.getClass().getName(), connection.remoteAddress());
             return;
         }
-        Context context = new Context(connection, number);
+        Context context = new Context(connection, number, request instanceof InstallSnapshotRequest install
+                ? observer.receivingSnapshot(PeerId.parsePeer(install.getServerId()).getIp())
+                : null);
         try {
             executorOf(request).execute(() -> processor.handleRequest(context, request));
         } catch (RejectedExecutionException e) {
@@ -420,9 +424,12 @@ public final class PeerTransport implements AutoCloseable {
     }
 
     /** Sends the response of a processor. */
-    private record Context(PeerConnection connection, int number) implements RpcContext {
+    private record Context(PeerConnection connection, int number, PeerObserver.@Nullable Transfer transfer) implements RpcContext {
         @Override
         public void sendResponse(Object response) {
+            if (transfer != null) {
+                transfer.ended(response instanceof InstallSnapshotResponse install && install.getSuccess());
+            }
             connection.respond(number, response);
         }
 

@@ -1,11 +1,12 @@
 package io.myriad.store.raft;
 
+import io.myriad.store.raft.snapshot.FullState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /** The state machine that the log drives. The log's single apply thread makes all calls, except where noted. */
-public interface ReplicatedState {
+public interface ReplicatedState extends FullState {
 
     /** Applies a committed entry. Called once for each index, ascending. */
     void apply(long index, long term, ByteBuffer entry);
@@ -16,11 +17,7 @@ public interface ReplicatedState {
     /** Captures the state for a snapshot. */
     Snapshot snapshot();
 
-    /**
-     * Adds the full state, which only other members need, to a snapshot directory written by this member. May be called
-     * from any thread.
-     */
-    void addFullState(Path directory) throws IOException;
+    
 
     /** Replaces the state with that of a snapshot directory. */
     void load(Path directory) throws IOException;
@@ -43,8 +40,8 @@ public interface ReplicatedState {
     /** A state captured for a snapshot. */
     interface Snapshot extends AutoCloseable {
         /**
-         * Writes the state, synced to disk, and returns the names of all files of the snapshot, including those that
-         * {@link #addFullState} adds later. May be called from any thread.
+         * Writes the state, synced to disk, and returns the names of all files of the snapshot, including
+         * {@link FullState#FILE}, which is only streamed. May be called from any thread.
          */
         String[] write(Path directory) throws IOException;
 

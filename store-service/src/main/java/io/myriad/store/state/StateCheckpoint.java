@@ -1,15 +1,5 @@
 package io.myriad.store.state;
 
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.ClosedChannelException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.function.LongConsumer;
-
-import org.jspecify.annotations.Nullable;
-
 import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.mvcc.SnapshotSource;
 import io.myriad.store.mvcc.ValueBudget;
@@ -17,6 +7,17 @@ import io.myriad.store.page.PageFile;
 import io.myriad.store.page.PageReader;
 import io.myriad.store.page.PageTransaction;
 import io.myriad.store.value.ExternalValues;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the state machine's state to a page file incrementally: the versions written, and those removed by compaction,
@@ -407,9 +408,16 @@ public final class StateCheckpoint implements AutoCloseable {
      * Restores a state exported by another member and returns its applied index. It is written to the file first and
      * loaded from there, because it may not fit in memory.
      */
-    public long restore(Path exported) throws IOException {
+    public long restore(String name, InputStream exported) throws IOException {
         Failpoint.APPLY_BEFORE_OPEN_SNAPSHOT.hit();
-        return restore(entries -> StateExport.read(exported, entries));
+        return restore(entries -> StateExport.read(name, exported, entries));
+    }
+
+    /** Like {@link #restore(String, InputStream)}, for a file. */
+    public long restore(Path exported) throws IOException {
+        try (InputStream content = new BufferedInputStream(Files.newInputStream(exported))) {
+            return restore(exported.toString(), content);
+        }
     }
 
     /** Checks for free disk space. */
@@ -475,8 +483,8 @@ public final class StateCheckpoint implements AutoCloseable {
         }
     }
 
-    /** Writes a consistent copy of the file's state for another member, and syncs it to disk. */
-    public void export(Path target) throws IOException {
+    /** Writes a consistent copy of the file's state for another member. */
+    public void export(OutputStream target) throws IOException {
         try (PageReader reader = file.read()) {
             StateExport.write(reader, values, target);
         }

@@ -1,11 +1,13 @@
 package io.myriad.store.state;
 
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
+import io.myriad.store.mvcc.KeyVersion;
+import io.myriad.store.page.PageReader;
+import io.myriad.store.page.PageTransaction;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.WritableByteChannel;
@@ -15,22 +17,17 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
-
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.store.disk.DurableFile;
-import io.myriad.store.mvcc.KeyVersion;
-import io.myriad.store.page.PageReader;
-
 /**
- * The state of a page file as one file, as sent to another member: magic, format, applied index, entries in key order,
+ * The state of a page file as one stream, as sent to another member: magic, format, applied index, entries in key order,
  * each preceded by the lengths of key and value, then a length of -1 and a checksum of everything before.
  */
 final class StateExport {
 
     private static final int MAGIC = 0x4D595245;
     private static final int FORMAT = 1;
-    private static final int BUFFER_BYTES = 1 << 18;
+    
 
     private StateExport() {}
 
@@ -41,14 +38,11 @@ final class StateExport {
     }
 
     /**
-     * Writes a state with all its values, including those in a value store. The file is created atomically and synced
-     * to disk.
+     * Writes a state with all its values, including those in a value store. 
      */
-    static void write(PageReader state, CheckpointValues values, Path target) throws IOException {
-        DurableFile.replace(target, channel -> {
-            CheckedOutputStream checked = new CheckedOutputStream(
-                    new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES), new CRC32C());
-            DataOutputStream out = new DataOutputStream(checked);
+    static void write(PageReader state, CheckpointValues values, OutputStream target) throws IOException {
+        CheckedOutputStream checked = new CheckedOutputStream(target, new CRC32C());
+        DataOutputStream out = new DataOutputStream(checked);
             WritableByteChannel bytes = Channels.newChannel(out);
             Sink entries = (key, value) -> {
                 out.writeInt(key.remaining());
@@ -68,7 +62,6 @@ final class StateExport {
             out.writeInt(-1);
             out.writeLong(checked.getChecksum().getValue());
             out.flush();
-        });
     }
 
     /** Forwards entries in order, replacing references by their values, which it reads in batches. */
@@ -126,11 +119,11 @@ final class StateExport {
     /** The applied index of a state. */
     static long appliedIndex(Path source) throws IOException {
         try (DataInputStream in = new DataInputStream(Files.newInputStream(source))) {
-            return readHeader(source, in);
+            return readHeader(source.toString(), in);
         }
     }
 
-    private static long readHeader(Path source, DataInputStream in) throws IOException {
+    private static long readHeader(String source, DataInputStream in) throws IOException {
         if (in.readInt() != MAGIC) {
             throw new IOException(source + " is not a snapshot of this store");
         }
@@ -142,33 +135,32 @@ final class StateExport {
     }
 
     /**
-     * Reads a state and returns its applied index. The entries passed to the sink are valid only if this returns
-     * normally.
+     * Reads a state and returns its applied index. The entries passed to the sink are correct only if this returns
+     * normally, and their buffers are reused.
+     *
+     * @param source names the stream in errors
      */
-    static long read(Path source, Sink sink) throws IOException {
-        long size = Files.size(source);
-        try (InputStream raw = Files.newInputStream(source)) {
-            CheckedInputStream checked = new CheckedInputStream(new BufferedInputStream(raw, BUFFER_BYTES),
-                    new CRC32C());
+    static long read(String source, InputStream raw, Sink sink) throws IOException {
+        CheckedInputStream checked = new CheckedInputStream(raw, new CRC32C());
+        byte[] value = new byte[0];
             DataInputStream in = new DataInputStream(checked);
             long appliedIndex = readHeader(source, in);
             for (int keyLength; (keyLength = in.readInt()) != -1;) {
                 int valueLength = in.readInt();
-                if (keyLength < 0 || valueLength < 0 || keyLength > size || valueLength > size) {
+                if (keyLength < 0 || valueLength < 0 || keyLength > PageTransaction.MAX_KEY_BYTES || valueLength > PageTransaction.MAX_VALUE_BYTES) {
                     throw new IOException(
                             source + " is corrupt: invalid entry lengths " + keyLength + " and " + valueLength);
                 }
                 byte[] key = new byte[keyLength];
-                byte[] value = new byte[valueLength];
+                value = value.length < valueLength ? new byte[valueLength] : value;
                 in.readFully(key);
-                in.readFully(value);
-                sink.accept(ByteBuffer.wrap(key), ByteBuffer.wrap(value));
+                in.readFully(value, 0, valueLength);
+                sink.accept(ByteBuffer.wrap(key), ByteBuffer.wrap(value, 0, valueLength));
             }
             long expected = checked.getChecksum().getValue();
             if (in.readLong() != expected) {
                 throw new IOException(source + " is corrupt: checksum mismatch");
             }
             return appliedIndex;
-        }
     }
 }

@@ -1,10 +1,10 @@
 package io.myriad.store.simulation;
 
+import io.myriad.store.raft.ReplicatedState;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-
-import io.myriad.store.raft.ReplicatedState;
 
 /** What is done with a member's state, in order and each time a while later: entries, changes of leadership, snapshots. It stands for the log's apply thread and for the one that writes snapshots. */
 final class ApplyQueue {
@@ -52,7 +52,7 @@ final class ApplyQueue {
     /** The member starts: its snapshot is the state. */
     void start() {
         if (disk.snapshot() != null) {
-            load(disk.snapshot(), disk.snapshotIndex(), false);
+            load(disk.snapshot(), disk.snapshotIndex());
         }
     }
 
@@ -129,39 +129,47 @@ final class ApplyQueue {
         }
     }
 
+    /** Installs another member's state. Returns false if the transfer broke off, or the member crashed. */
+    boolean install(Path directory, byte[] export) {
+        boolean crashes = simulation.chance(member.cluster().isCalm() ? 0 : 0.2);
+        boolean cut = simulation.chance(0.1);
+        if (crashes) {
+            member.pages().failAfter(simulation.random.nextInt(12));
+        }
+        try {
+            state.install(directory, new ByteArrayInputStream(export, 0, export.length / (cut ? 2 : 1)), export.length);
+        } catch (IOException | IllegalStateException e) {
+            if (!crashes && !cut) {
+                throw new AssertionError(member + " cannot install a snapshot", e);
+            }
+        }
+        member.pages().repair();
+        if (crashes) {
+            member.crash();
+        }
+        // The log may also drop a snapshot whose state was installed.
+        return !crashes && !cut && simulation.chance(0.9);
+    }
+
     /** Another member's state is here and is to be loaded. */
     void received(Path directory, long index) {
         committed = index;
         loading = true;
         run(() -> {
-            boolean fails = simulation.chance(member.cluster().isCalm() ? 0 : 0.2);
-            if (fails) {
-                member.pages().failAfter(simulation.random.nextInt(12));
-            }
-            boolean loaded = load(directory, index, fails);
-            member.pages().repair();
-            loading = false;
-            if (loaded) {
-                applied.run();
-            } else {
-                member.crash(); // and begins with the snapshot when it is started anew
-            }
+            load(directory, index);
+ loading = false;
+ applied.run();
         });
     }
 
-    private boolean load(Path directory, long index, boolean mayFail) {
+    private void load(Path directory, long index) {
         try {
             state.load(directory);
         } catch (IOException e) {
-            if (mayFail) {
-                simulation.trace(member, "could not load a snapshot:", e.getMessage());
-                return false;
-            }
             throw new AssertionError(member + " cannot load its snapshot at " + index, e);
         }
         appliedIndex = index;
         committed = Math.max(committed, index);
         simulation.trace(member, "loaded the snapshot at", index);
-        return true;
     }
 }

@@ -1,18 +1,18 @@
 package io.myriad.store.simulation;
 
+import io.myriad.store.operation.StoreError;
+import io.myriad.store.raft.ReplicatedLog;
+import io.myriad.store.raft.ReplicatedState;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-
 import org.jspecify.annotations.Nullable;
-
-import io.myriad.store.operation.StoreError;
-import io.myriad.store.raft.ReplicatedLog;
-import io.myriad.store.raft.ReplicatedState;
 
 /**
  * A replicated log that may do all that {@link ReplicatedLog} allows: a small Raft (Ongaro and Ousterhout: In Search of an Understandable Consensus Algorithm, 2014) whose messages get lost, late and twice. Elections are
@@ -308,15 +308,16 @@ final class SimulatedLog implements ReplicatedLog {
             return; // it is not sent with each heartbeat
         }
         try {
-            state.addFullState(disk.snapshot());
+            ByteArrayOutputStream export = new ByteArrayOutputStream();
+ state.export(export);
             Map<String, byte[]> files = SnapshotFiles.read(disk.snapshot());
-            network.send(self, to, log -> log.onSnapshot(self, term, index, indexTerm, files));
+            network.send(self, to, log -> log.onSnapshot(self, term, index, indexTerm, files, export.toByteArray()));
         } catch (IOException e) {
-            throw new AssertionError(member + " cannot add the full state to its snapshot", e);
+            throw new AssertionError(member + " cannot export its state", e);
         }
     }
 
-    private void onSnapshot(int from, long term, long index, long indexTerm, Map<String, byte[]> files) {
+    private void onSnapshot(int from, long term, long index, long indexTerm, Map<String, byte[]> files, byte[] export) {
         if (term < disk.term()) {
             return;
         }
@@ -325,7 +326,11 @@ final class SimulatedLog implements ReplicatedLog {
             answer(from, commit, true, 0);
         } else if (!apply.isBusy()) {
             simulation.trace(member, "received a snapshot at", index);
-            disk.begin(SnapshotFiles.write(cluster.newDirectory(), files), index, indexTerm);
+            Path directory = SnapshotFiles.write(cluster.newDirectory(), files);
+            if (!apply.install(directory, export)) {
+ return;
+ }
+ disk.begin(directory, index, indexTerm);
             commit = index;
             apply.received(disk.snapshot(), index);
             answer(from, index, true, 0);

@@ -1,24 +1,5 @@
 package io.myriad.store.state;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
-import java.util.Random;
-import java.util.TreeMap;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import io.myriad.store.api.Member;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.lease.LeaseTable;
@@ -31,6 +12,25 @@ import io.myriad.store.mvcc.WriteView;
 import io.myriad.store.operation.Command;
 import io.myriad.store.operation.ResponseHeader;
 import io.myriad.store.value.InMemoryValues;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -185,7 +185,9 @@ final class StateCheckpointTest {
         dispatched = 0; // what compaction left to be removed stays, to be compared
         if (other) {
             Path exported = directory.resolve("exported");
-            checkpoint.export(exported);
+            try (OutputStream target = new BufferedOutputStream(Files.newOutputStream(exported))) {
+ checkpoint.export(target);
+}
             checkpoint.close();
             open("other" + index + ".pages");
             assertThat(checkpoint.restore(exported)).isEqualTo(index);
@@ -278,7 +280,9 @@ final class StateCheckpointTest {
             state.write();
         }
         Path exported = directory.resolve("exported");
-        checkpoint.export(exported);
+        try (OutputStream target = new BufferedOutputStream(Files.newOutputStream(exported))) {
+ checkpoint.export(target);
+}
         byte[] sound = Files.readAllBytes(exported);
         StoreMachine read = machine();
         try (StateCheckpoint empty = new StateCheckpoint(directory.resolve("empty.pages"), read,

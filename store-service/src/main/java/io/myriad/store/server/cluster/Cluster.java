@@ -81,6 +81,11 @@ public final class Cluster {
         return current.known() ? current : current.begin(last.list());
     }
 
+    /** The IDs of the other members. */
+    public List<Long> others() {
+        return current().list().stream().map(Member::getID).filter(id -> id != self).toList();
+    }
+
     /** Whether the members are in the log, so that they can be changed. */
     boolean isKnown() {
         return state.get().known();

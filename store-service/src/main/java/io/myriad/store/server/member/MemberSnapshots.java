@@ -1,23 +1,27 @@
 package io.myriad.store.server.member;
 
+import io.myriad.store.failpoint.Failpoint;
+import io.myriad.store.raft.ReplicatedState;
+import io.myriad.store.raft.snapshot.FullState;
+import io.myriad.store.server.maintenance.DiskSpace;
+import io.myriad.store.state.DatabaseSize;
+import io.myriad.store.state.StateCheckpoint;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.myriad.store.failpoint.Failpoint;
-import io.myriad.store.raft.ReplicatedState;
-import io.myriad.store.server.maintenance.DiskSpace;
-import io.myriad.store.state.StateCheckpoint;
-
 /**
  * The content of Raft snapshots. The state itself is in the page file, so a snapshot contains only the applied index
- * of the page file at that time. The full state is added when another member requests the snapshot.
+ * of the page file at that time. The full state is streamed to the page file of a member that requests the snapshot.
+ * Only snapshots that version 0.5.0 has received contain it as a file.
  *
  * <p>Page file and snapshot are not written atomically, so the page file, or a full state exported later, may include
  * more entries than the snapshot says. Both store their own applied index.
@@ -25,7 +29,7 @@ import io.myriad.store.state.StateCheckpoint;
 final class MemberSnapshots {
 
     private static final String MARK_FILE = "checkpoint";
-    private static final String STATE_FILE = "state";
+    
     private static final Logger log = LoggerFactory.getLogger(MemberSnapshots.class);
 
     private final StateCheckpoint checkpoint;
@@ -49,7 +53,7 @@ final class MemberSnapshots {
                         StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE,
                         StandardOpenOption.DSYNC);
                 log.info("Saved snapshot at index {}", index);
-                return new String[]{MARK_FILE, STATE_FILE};
+                return new String[]{MARK_FILE, FullState.FILE};
             }
 
             @Override
@@ -59,24 +63,36 @@ final class MemberSnapshots {
         };
     }
 
-    /** Writes the full state for another member. Takes as long as reading the page file. */
-    synchronized void addFullState(Path directory) throws IOException {
-        Path file = directory.resolve(STATE_FILE);
-        if (!Files.exists(file)) {
-            disk.requireRoomFor(checkpoint.size().usedBytes());
-            checkpoint.export(file);
-        }
+    long exportBytes() {
+        return checkpoint.size().keyValueBytes();
+    }
+
+    void export(OutputStream target) throws IOException {
+        checkpoint.export(target);
+    }
+
+    /** Whether the page file is known to include an index. An empty one has index 0, as has the initial state. */
+    boolean includes(long index) {
+        return index > 0 && checkpoint.appliedIndex() >= index;
+    }
+
+    /** Replaces page file and state with an export of about the given length, and returns its applied index. */
+    long install(InputStream export, long bytes) throws IOException {
+        DatabaseSize size = checkpoint.size();
+        disk.requireRoomToSave(Math.max(0, bytes - (size.fileBytes() - size.usedBytes())));
+        Failpoint.RAFT_BEFORE_APPLY_SNAP.hit();
+        long applied = checkpoint.restore("the leader's snapshot", export);
+        Failpoint.RAFT_AFTER_APPLY_SNAP.hit();
+        return applied;
     }
 
     /** Loads the state of a snapshot, or a newer one, into the state machine and returns its applied index. */
     long load(Path directory) throws IOException {
         Path sent = newerState(directory);
-        if (sent == null) {
-            return checkpoint.restore();
-        }
-        Failpoint.RAFT_BEFORE_APPLY_SNAP.hit();
-        long applied = checkpoint.restore(sent);
-        Failpoint.RAFT_AFTER_APPLY_SNAP.hit();
+        long start = System.nanoTime();
+        long applied = sent == null ? checkpoint.restore() : checkpoint.restore(sent);
+        log.info("Loaded {} MiB at index {} in {} ms", checkpoint.size().usedBytes() >> 20, applied,
+                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
         return applied;
     }
 
@@ -86,14 +102,19 @@ final class MemberSnapshots {
         return sent == null ? checkpoint.appliedIndex() : StateCheckpoint.appliedIndex(sent);
     }
 
-    /** Returns the file with the full state received from another member; null if the page file is at least as new. */
-    private @Nullable Path newerState(Path directory) throws IOException {
+    /** Returns the applied index that a snapshot requires of the state. */
+    static long markOf(Path directory) throws IOException {
         Path mark = directory.resolve(MARK_FILE);
         if (!Files.exists(mark)) {
             throw new IOException("unsupported snapshot format: it was written by a version without a page file");
         }
-        long needed = ByteBuffer.wrap(Files.readAllBytes(mark)).getLong();
-        Path received = directory.resolve(STATE_FILE);
+        return ByteBuffer.wrap(Files.readAllBytes(mark)).getLong();
+    }
+
+    /** Returns the file with the full state received from another member; null if the page file is at least as new. */
+    private @Nullable Path newerState(Path directory) throws IOException {
+        long needed = markOf(directory);
+        Path received = directory.resolve(FullState.FILE);
         boolean sent = Files.exists(received);
         // An empty page file has applied index 0, and so does the state before the first entry.
         if (checkpoint.appliedIndex() >= needed && (needed > 0 || !sent)) {

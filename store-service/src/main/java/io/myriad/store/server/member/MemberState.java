@@ -1,15 +1,5 @@
 package io.myriad.store.server.member;
 
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.util.Objects;
-import java.util.concurrent.CountDownLatch;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-
-import org.jspecify.annotations.Nullable;
-
 import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.raft.ProposalBatcher;
@@ -17,6 +7,16 @@ import io.myriad.store.raft.ReplicatedState;
 import io.myriad.store.state.EtcdExport;
 import io.myriad.store.state.Membership;
 import io.myriad.store.state.StoreMachine;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects the Raft log to the member: committed entries go to the state machine, snapshots to the page file,
@@ -33,9 +33,11 @@ final class MemberState implements ReplicatedState {
     /** Blocks the apply thread until {@link #open}, because the log may deliver entries earlier. */
     private final CountDownLatch opened = new CountDownLatch(1);
     private volatile ProposalBatcher.@Nullable Applier applier;
-    /** Index of the last entry applied to the state machine. Used by the apply thread. */
+    /** Index of the last entry applied to the state machine.  */
     private long appliedIndex;
     private long appliedTerm;
+    /** Whether the state machine already has the state of the snapshot that is loaded next. */
+    private boolean installed;
 
     /**
      * @param changed called on the apply thread when a new state was published
@@ -116,14 +118,45 @@ final class MemberState implements ReplicatedState {
     }
 
     @Override
-    public void addFullState(Path directory) throws IOException {
-        snapshots.addFullState(directory);
+    public long exportBytes() {
+        return snapshots.exportBytes();
+    }
+
+    @Override
+    public void export(OutputStream target) throws IOException {
+        snapshots.export(target);
+    }
+
+    /** Also replaces the state in memory, whose evicted values were in the old page file. */
+    @Override
+    public synchronized void install(Path directory, InputStream export, long bytes) throws IOException {
+        long needed = MemberSnapshots.markOf(directory);
+        if (snapshots.includes(needed)) {
+            return;
+        }
+        if (appliedIndex > needed) {
+            throw new IOException("the snapshot has index " + needed + ", but this member has applied " + appliedIndex);
+        }
+        installed = false;
+        try {
+            replaced(snapshots.install(export, bytes));
+        } catch (IOException | RuntimeException e) {
+            if (snapshots.includes(needed)) {
+                // The page file was replaced, and no longer matches the state in memory.
+                failed.accept("failed to load the leader's snapshot: " + e.getMessage());
+            }
+            throw e;
+        }
+        installed = true;
     }
 
     /** The state may include more entries than the snapshot says; they are not applied again. */
     @Override
     public synchronized void load(Path directory) throws IOException {
-        replaced(snapshots.load(directory));
+        if (!installed) {
+ replaced(snapshots.load(directory));
+}
+ installed = false;
         changed.run();
     }
 

@@ -19,6 +19,8 @@ import io.myriad.store.raft.Member;
 import io.myriad.store.raft.PeerTransport;
 import io.myriad.store.raft.Proposal;
 import io.myriad.store.raft.ProposalBatcher;
+import io.myriad.store.raft.snapshot.LogRetention;
+import io.myriad.store.raft.snapshot.SnapshotPolicy;
 import io.myriad.store.server.cluster.Bootstrap;
 import io.myriad.store.server.cluster.Cluster;
 import io.myriad.store.server.cluster.ClusterChanges;
@@ -29,6 +31,7 @@ import io.myriad.store.server.consensus.LeaderResignation;
 import io.myriad.store.server.consensus.LeadershipTransfer;
 import io.myriad.store.server.consensus.LinearizableReads;
 import io.myriad.store.server.consensus.PeerRequests;
+import io.myriad.store.server.consensus.ReplicationMonitor;
 import io.myriad.store.server.lease.LeaderLeases;
 import io.myriad.store.server.lease.LeaseCalls;
 import io.myriad.store.server.lease.LeaseCheckpoints;
@@ -98,6 +101,7 @@ public final class StoreMember implements AutoCloseable {
     private final CompactionBatches compactions;
     private final LinearizableReads reads;
     private final LeadershipTransfer transfer;
+    private final ReplicationMonitor replication;
     private final Cluster cluster;
     private final ClusterChanges changes;
     private final SpaceQuota quota;
@@ -141,10 +145,13 @@ public final class StoreMember implements AutoCloseable {
                 System.currentTimeMillis() << 20 & Long.MAX_VALUE ^ bootstrap.self().id() << 48 & Long.MAX_VALUE);
         this.readers = newReaders();
         this.state = new MemberState(machine, snapshots, leaseClock, nanoTime, this::changed, this::cannotWrite);
+        LogRetention retention = new LogRetention(bootstrap.usableBytes());
+        SnapshotPolicy policy = SnapshotPolicy.of(options.raft().snapshotEntries(), options.raft().keptEntries(),
+                options.space().valueCacheBytes(), retention);
         try {
             this.log = new JRaftLog(bootstrap.group(), bootstrap.self().id(),
                     bootstrap.members().stream().map(Member::id).toList(), bootstrap.raftDirectory(),
-                    transport, options.raft(), options.space().valueCacheBytes(), forceNanos, state);
+                    transport, options.raft(), policy, forceNanos, state);
         } catch (IOException | RuntimeException e) {
             checkpoint.close();
             throw e;
@@ -166,6 +173,7 @@ public final class StoreMember implements AutoCloseable {
                 new LeaderLeases(machine, leaseClock, log, reads, leaseCheckpoints, nanoTime));
         this.cluster = new Cluster(bootstrap, bootstrap.known(), log, transport, machine::membership,
                 new MembersFile(bootstrap.raftDirectory()), internal::beginCluster, this::end);
+        this.replication = new ReplicationMonitor(log, retention, cluster::others, nanoTime);
         this.changes = new ClusterChanges(options, log, cluster, this::propose, System::currentTimeMillis, nanoTime);
         this.corruption = new CorruptionCheck(bootstrap.self().id(), options,
                 () -> cluster.current().list().stream().map(io.myriad.store.api.Member::getID).toList(),
@@ -195,7 +203,7 @@ public final class StoreMember implements AutoCloseable {
                 proposals::expire, leaderRequests::doWork,
                 () -> quota.doWork(databaseSize().usedBytes(), memoryBytes()),
                 expiry::doWork, leaseCheckpoints::doWork,
-                () -> corruption.doWork(log.leadership().local()), idleLog::doWork));
+                () -> corruption.doWork(log.leadership().local()), replication::doWork, idleLog::doWork));
     }
 
     private void start() {
@@ -235,6 +243,10 @@ public final class StoreMember implements AutoCloseable {
 
     public JRaftLog log() {
         return log;
+    }
+
+    public ReplicationMonitor replication() {
+        return replication;
     }
 
     public WatchAgent watches() {

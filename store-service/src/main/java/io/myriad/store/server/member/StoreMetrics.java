@@ -1,23 +1,26 @@
 package io.myriad.store.server.member;
 
+import io.grpc.ServerStreamTracer;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+import io.myriad.process.HeapShare;
+import io.myriad.store.mvcc.ValueCacheStats;
+import io.myriad.store.raft.PeerTransport;
+import io.myriad.store.raft.snapshot.SnapshotProgress;
+import io.myriad.store.server.options.Versions;
+import io.myriad.store.state.OperationCounts;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
-
-import io.grpc.ServerStreamTracer;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Timer;
-
-import io.myriad.process.HeapShare;
-import io.myriad.store.mvcc.ValueCacheStats;
-import io.myriad.store.raft.PeerTransport;
-import io.myriad.store.server.options.Versions;
-import io.myriad.store.state.OperationCounts;
 
 /**
  * The store's metrics, with etcd's names, labels and bucket bounds. Those that do not apply to this store are omitted.
@@ -74,6 +77,7 @@ public final class StoreMetrics {
     /** Registers the metrics of a member. */
     public void register(StoreMember member) {
         registerCluster(member);
+        registerProgress(member);
         registerKeys(member);
         registerSpace(member);
     }
@@ -100,6 +104,22 @@ public final class StoreMetrics {
         counter("etcd_server_learner_promote_successes", member, m -> m.changes().promotions());
         member.changes().onRefusedPromotion(
                 error -> registry.counter("etcd_server_learner_promote_failures", "Reason", error.text()).increment());
+    }
+
+    private void registerProgress(StoreMember member) {
+        MultiGauge lag = MultiGauge.builder("myriad_store_follower_lag_entries").register(registry);
+        Map<Long, Long> latest = new ConcurrentHashMap<>();
+        member.replication().onFollowerLags(lags -> {
+            latest.putAll(lags);
+            lag.register(lags.keySet().stream().<MultiGauge.Row<?>>map(
+                    id -> MultiGauge.Row.of(Tags.of("To", Long.toHexString(id)), () -> latest.getOrDefault(id, 0L))).toList());
+            latest.keySet().retainAll(lags.keySet());
+        });
+        gauge("myriad_store_log_bytes", () -> member.log().fileBytes());
+        gauge("myriad_store_snapshot_received_bytes",
+                () -> member.log().snapshotProgress() instanceof SnapshotProgress now ? now.receivedBytes() : 0);
+        gauge("myriad_store_snapshot_expected_bytes",
+                () -> member.log().snapshotProgress() instanceof SnapshotProgress now ? now.expectedBytes() : 0);
     }
 
     private void registerKeys(StoreMember member) {

@@ -1,4 +1,4 @@
-package io.myriad.store.raft;
+package io.myriad.store.raft.snapshot;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,4 @@
-package io.myriad.store.raft;
-
-import java.io.IOException;
+package io.myriad.store.raft.snapshot;
 
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.SnapshotCopierOptions;
@@ -10,31 +8,31 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.myriad.store.failpoint.Failpoint;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.store.failpoint.Failpoint;
-
 /**
- * Extends JRaft's snapshot storage so that the full state is added to a snapshot only when another member requests it
- * ({@link LazySnapshotFiles}).
+ * Extends JRaft's snapshot storage so that the full state is exported only when another member requests it
+ * ({@link LazySnapshotFiles}), and installed while it arrives ({@link SnapshotDownload}).
  */
-final class LazySnapshotStorage extends LocalSnapshotStorage {
+public final class LazySnapshotStorage extends LocalSnapshotStorage {
 
-    private final ReplicatedState state;
+    private final FullState state;
     private final RaftOptions options;
     private final SnapshotPolicy policy;
     private final SnapshotRateLimiter limiter;
     private @Nullable Endpoint address;
-    /** Whether a snapshot is being received from another member. */
-    private volatile boolean receiving;
+    private volatile @Nullable SnapshotDownload download;
 
-    LazySnapshotStorage(String uri, @Nullable String temporaryUri, RaftOptions options, ReplicatedState state,
-            SnapshotPolicy policy, SnapshotRateLimiter limiter) {
+    /** Snapshots are sent at a limited number of bytes per second, unless that is 0. */
+    public LazySnapshotStorage(String uri, @Nullable String temporaryUri, RaftOptions options, FullState state,
+            SnapshotPolicy policy, long bytesPerSecond) {
         super(uri, temporaryUri, options);
         this.options = options;
         this.state = state;
         this.policy = policy;
-        this.limiter = limiter;
+        this.limiter = new SnapshotRateLimiter(bytesPerSecond);
     }
 
     @Override
@@ -45,10 +43,6 @@ final class LazySnapshotStorage extends LocalSnapshotStorage {
 
     @Override
     public @Nullable SnapshotReader open() {
-        if (receiving) {
-            receiving = false;
-            Failpoint.RAFT_AFTER_SAVE_SNAP.hit();
-        }
         SnapshotReader opened = super.open();
         if (opened == null) {
             return null;
@@ -61,13 +55,22 @@ final class LazySnapshotStorage extends LocalSnapshotStorage {
     @Override
     public SnapshotCopier startToCopyFrom(String uri, SnapshotCopierOptions given) {
         Failpoint.RAFT_BEFORE_SAVE_SNAP.hit();
-        receiving = true;
-        return super.startToCopyFrom(uri, given);
+        SnapshotDownload started = new SnapshotDownload(uri, given, this, state);
+        download = started;
+        started.start();
+        return started;
+    }
+
+    /** Returns the progress of the snapshot that is being received; null if there is none. */
+    public @Nullable SnapshotProgress progress() {
+        SnapshotDownload latest = download;
+        return latest == null ? null : latest.progress();
     }
 
     /** A snapshot that other members can download. */
     private final class Reader extends LocalSnapshotReader {
         private long number;
+        private @Nullable LazySnapshotFiles files;
 
         Reader(String path) {
             super(LazySnapshotStorage.this, null, address, options, path);
@@ -76,8 +79,9 @@ final class LazySnapshotStorage extends LocalSnapshotStorage {
         /** Called while the leader holds the node's lock, so it must not do any I/O. */
         @Override
         public String generateURIForCopy() {
-            if (number == 0) {
-                number = FileService.getInstance().addReader(new LazySnapshotFiles(this, options, state, limiter));
+            if (files == null) {
+                files = new LazySnapshotFiles(this, options, state, limiter);
+                number = FileService.getInstance().addReader(files);
                 policy.transferStarted();
             }
             return REMOTE_SNAPSHOT_URI_SCHEME + address + "/" + number;
@@ -85,9 +89,10 @@ final class LazySnapshotStorage extends LocalSnapshotStorage {
 
         @Override
         public void close() throws IOException {
-            if (number != 0) {
+            if (files != null) {
                 FileService.getInstance().removeReader(number);
-                number = 0;
+                files.close();
+                files = null;
                 policy.transferEnded();
             }
             super.close();

@@ -1,4 +1,4 @@
-package io.myriad.store.raft;
+package io.myriad.store.raft.snapshot;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,18 +8,18 @@ import java.util.function.Consumer;
  * Queues requests for snapshots. JRaft rejects a request while it writes a snapshot, which lacks the entries applied
  * since it began. Requests that arrive meanwhile wait and share the next snapshot. Thread-safe.
  */
-final class SnapshotRequests {
+public final class SnapshotRequests {
     private final Consumer<Runnable> writer;
     private List<Runnable> waiting = new ArrayList<>();
     private boolean writing;
 
     /** @param writer starts a snapshot and runs the given callback when it has ended */
-    SnapshotRequests(Consumer<Runnable> writer) {
+    public SnapshotRequests(Consumer<Runnable> writer) {
         this.writer = writer;
     }
 
     /** @param done runs after a snapshot that was started after this call */
-    void add(Runnable done) {
+    public void add(Runnable done) {
         synchronized (this) {
             if (writing) {
                 waiting.add(done);
