@@ -188,7 +188,8 @@ public final class JRaftLog implements ReplicatedLog {
         return Objects.requireNonNull(snapshotStorage).progress();
     }
 
-    private long snapshotIndex() {
+    /** Index of the latest snapshot; 0 if there is none, so that the log is complete. */
+    public long snapshotIndex() {
         return Objects.requireNonNull(snapshotStorage).getLastSnapshotIndex();
     }
 

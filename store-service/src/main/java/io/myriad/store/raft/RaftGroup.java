@@ -158,8 +158,15 @@ public final class RaftGroup {
      *
      * <p>JRaft checks for a silent leader only once per one or two election timeouts, so it takes up to three to detect
      * a failure. This checks more often.
+     *
+     * @param receivingSnapshot suspends the check: the member cannot campaign then, and one late heartbeat would make
+     *         JRaft cancel the download
      */
-    public void watchLeader() {
+    public void watchLeader(boolean receivingSnapshot) {
+        if (receivingSnapshot) {
+            electionTimerOf(node).stop();
+            return;
+        }
         if (!isVoter(self)) {
             return;
         }

@@ -23,6 +23,7 @@ final class LazySnapshotFiles extends SnapshotFileReader implements AutoCloseabl
 
     private final ExportPipe export;
     private final SnapshotRateLimiter limiter;
+    private volatile boolean requested;
 
     /** Serves the files of an open snapshot. */
     LazySnapshotFiles(SnapshotReader snapshot, RaftOptions options, FullState state, SnapshotRateLimiter limiter) {
@@ -42,6 +43,7 @@ final class LazySnapshotFiles extends SnapshotFileReader implements AutoCloseabl
     @Override
     public int readFile(ByteBufferCollector target, String file, long offset, long maxCount)
             throws IOException, RetryAgainException {
+        requested = true;
         if (!file.equals(FullState.FILE)) {
             return super.readFile(target, file, offset, maxCount);
         }
@@ -52,6 +54,10 @@ final class LazySnapshotFiles extends SnapshotFileReader implements AutoCloseabl
         limiter.await(chunk.position());
         target.setBuffer(chunk);
         return chunk.hasRemaining() ? EOF : chunk.position();
+    }
+
+    boolean wasRequested() {
+        return requested;
     }
 
     @Override

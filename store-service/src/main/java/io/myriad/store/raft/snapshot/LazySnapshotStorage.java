@@ -92,8 +92,8 @@ public final class LazySnapshotStorage extends LocalSnapshotStorage {
             if (files != null) {
                 FileService.getInstance().removeReader(number);
                 files.close();
+                policy.transferEnded(files.wasRequested());
                 files = null;
-                policy.transferEnded();
             }
             super.close();
         }

@@ -41,10 +41,15 @@ public final class LogRetention {
         peers.replace(member, new Peer(index, Contact.RESPONDING));
     }
 
-    /** Records that a member did not respond. Returns the last index that it has reported, or 0. */
-    public synchronized long absent(long member) {
-        Peer known = peers.computeIfPresent(member,
+    /** Records that a member did not respond.  */
+    public synchronized void absent(long member) {
+ peers.computeIfPresent(member,
                 (_, peer) -> peer.contact == Contact.RESPONDING ? new Peer(peer.appliedIndex, Contact.ABSENT) : peer);
+        }
+
+    /** Returns the last index that a member has reported, or 0. */
+    public synchronized long appliedIndex(long member) {
+        Peer known = peers.get(member);
         return known == null ? 0 : known.appliedIndex;
     }
 

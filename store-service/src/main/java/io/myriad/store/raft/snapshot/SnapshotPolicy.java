@@ -154,11 +154,15 @@ public final class SnapshotPolicy {
     /** Records that a snapshot transfer to another member has started. */
     synchronized void transferStarted() {
         transfers++;
-        afterTransfer = true;
     }
 
-    /** Records that a snapshot transfer has finished or failed. */
-    synchronized void transferEnded() {
+    /**
+     * Records that a snapshot transfer has finished or failed.
+     *
+     * @param requested whether the member has requested any of it; JRaft also offers snapshots to stopped members
+     */
+    synchronized void transferEnded(boolean requested) {
         transfers--;
+        afterTransfer |= requested;
     }
 }

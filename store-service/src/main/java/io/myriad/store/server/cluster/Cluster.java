@@ -1,24 +1,24 @@
 package io.myriad.store.server.cluster;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.myriad.store.api.Member;
 import io.myriad.store.api.MemberListResponse;
 import io.myriad.store.api.ResponseHeader;
 import io.myriad.store.raft.JRaftLog;
 import io.myriad.store.raft.PeerTransport;
+import io.myriad.store.raft.snapshot.LogRetention;
 import io.myriad.store.server.consensus.PeerRequests;
 import io.myriad.store.state.Membership;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * This member's view of the cluster. When the list of members changes, it updates the Raft configuration, peer
@@ -39,6 +39,7 @@ public final class Cluster {
     private final long clusterId;
     private final long self;
     private final JRaftLog raftLog;
+    private final LogRetention progress;
     private final @Nullable PeerTransport peers;
     private final Supplier<Membership> state;
     private final MembersFile file;
@@ -56,7 +57,7 @@ public final class Cluster {
      * @param begin proposes the initial members
      * @param end called once when this member was removed
      */
-    public Cluster(Bootstrap bootstrap, Membership last, JRaftLog raftLog, @Nullable PeerTransport peers,
+    public Cluster(Bootstrap bootstrap, Membership last, JRaftLog raftLog, LogRetention progress, @Nullable PeerTransport peers,
             Supplier<Membership> state, MembersFile file, Consumer<Membership> begin, Consumer<String> end)
             throws IOException {
         this.clusterId = bootstrap.clusterId();
@@ -64,6 +65,7 @@ public final class Cluster {
         this.last = last;
         this.learner = last.isLearner(self);
         this.raftLog = raftLog;
+        this.progress = progress;
         this.peers = peers;
         this.state = state;
         this.file = file;
@@ -142,7 +144,7 @@ public final class Cluster {
     /** Runs the periodic membership checks. To be called every few hundred milliseconds. */
     public void doWork() {
         if (!raftLog.leadership().local()) {
-            raftLog.group().watchLeader();
+            raftLog.group().watchLeader(raftLog.snapshotProgress() != null);
         }
         if (ticks++ % REMOVAL_CHECK_TICKS == 0 || state.get().removed().contains(self)) {
             askWhetherRemoved();
@@ -164,8 +166,20 @@ public final class Cluster {
         if (!now.known()) {
             begin.accept(last);
         } else {
-            raftLog.group().follow(ids(now.voters()), ids(now.learners()), this::isConnected, this::follow);
+            List<Long> voters = new ArrayList<>();
+            List<Long> learners = new ArrayList<>(ids(now.learners()));
+            ids(now.voters()).forEach(id -> (awaitsSnapshot(id) ? learners : voters).add(id));
+            raftLog.group().follow(voters, learners, this::isConnected, this::follow);
         }
+    }
+
+    /**
+     * Whether a new voter still needs its first snapshot, which it receives as a learner. JRaft would cancel the
+     * transfer to a new voter whenever its response to a heartbeat is late.
+     */
+    private boolean awaitsSnapshot(long id) {
+        return !raftLog.group().isVoter(id) && raftLog.snapshotIndex() > 0 && progress.appliedIndex(id) == 0
+                && isConnected(id);
     }
 
     private static List<Long> ids(List<Member> members) {

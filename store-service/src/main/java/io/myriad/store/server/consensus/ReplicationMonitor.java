@@ -67,15 +67,14 @@ public final class ReplicationMonitor {
         listener.accept(raftLog.leadership().local() ? Map.copyOf(followerLags) : Map.of());
         for (long member : members) {
             raftLog.ask(member, PeerRequests.APPLIED, new byte[0], response -> {
-                long index;
                 if (response != null && response.length == Long.BYTES) {
-                    index = ByteBuffer.wrap(response).getLong();
+                    long index = ByteBuffer.wrap(response).getLong();
                     retention.applied(member, index);
                     lag.reported(index);
                 } else {
-                    index = retention.absent(member);
+                    retention.absent(member);
                 }
-                followerLags.put(member, Math.max(0, applied - index));
+                followerLags.put(member, Math.max(0, applied - retention.appliedIndex(member)));
             });
         }
     }

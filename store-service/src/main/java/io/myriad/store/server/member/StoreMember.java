@@ -171,7 +171,7 @@ public final class StoreMember implements AutoCloseable {
         LeaseCheckpoints leaseCheckpoints = new LeaseCheckpoints(leaseClock, nanoTime, this::propose);
         this.leaseCalls = new LeaseCalls(log, log::askLeader, leaderRequests,
                 new LeaderLeases(machine, leaseClock, log, reads, leaseCheckpoints, nanoTime));
-        this.cluster = new Cluster(bootstrap, bootstrap.known(), log, transport, machine::membership,
+        this.cluster = new Cluster(bootstrap, bootstrap.known(), log, retention, transport, machine::membership,
                 new MembersFile(bootstrap.raftDirectory()), internal::beginCluster, this::end);
         this.replication = new ReplicationMonitor(log, retention, cluster::others, nanoTime);
         this.changes = new ClusterChanges(options, log, cluster, this::propose, System::currentTimeMillis, nanoTime);

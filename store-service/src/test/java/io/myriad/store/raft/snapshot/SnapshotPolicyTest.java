@@ -42,7 +42,7 @@ final class SnapshotPolicyTest {
     void keepsTheLogAfterATransferUntilItsReceiverHasCaughtUp() {
         retention.track(List.of(2L));
         policy.transferStarted();
-        policy.transferEnded();
+        policy.transferEnded(true);
         apply(20, 1);
         assertThat(policy.releasesLog(10)).isFalse();
         retention.applied(2, 11);
@@ -99,9 +99,9 @@ final class SnapshotPolicyTest {
         policy.transferStarted();
         apply(10, 1);
         assertThat(policy.isDue(1)).as("memory does not wait for a member").isTrue();
-        policy.transferEnded();
+        policy.transferEnded(true);
         assertThat(policy.releasesLog(1)).as("one still gets it").isFalse();
-        policy.transferEnded();
+        policy.transferEnded(true);
         assertThat(policy.releasesLog(1)).isTrue();
     }
 
