@@ -1,19 +1,21 @@
 package io.myriad.store;
 
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.myriad.store.api.CompactionRequest;
-import io.myriad.testing.Await;
-import io.myriad.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import io.myriad.store.api.CompactionRequest;
+import io.myriad.testing.Await;
+import io.myriad.testing.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,10 +1,5 @@
 package io.myriad.store;
 
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.myriad.store.raft.JRaftLog;
-import io.myriad.testing.Await;
-import io.myriad.testing.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +9,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import io.myriad.store.raft.JRaftLog;
+import io.myriad.testing.Await;
+import io.myriad.testing.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

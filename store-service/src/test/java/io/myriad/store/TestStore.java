@@ -1,14 +1,5 @@
 package io.myriad.store;
 
-import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.myriad.starter.EmbeddedService;
-import io.myriad.store.api.KVGrpc;
-import io.myriad.store.api.LeaseGrpc;
-import io.myriad.store.api.MaintenanceGrpc;
-import io.myriad.store.server.member.StoreMember;
-import io.myriad.testing.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,11 +11,22 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
+
+import io.myriad.starter.EmbeddedService;
+import io.myriad.store.api.KVGrpc;
+import io.myriad.store.api.LeaseGrpc;
+import io.myriad.store.api.MaintenanceGrpc;
+import io.myriad.store.server.member.StoreMember;
+import io.myriad.testing.FreePorts;
 
 /** A store in this process, on free ports, with a client. */
 final class TestStore implements AutoCloseable {
@@ -110,10 +112,10 @@ final class TestStore implements AutoCloseable {
     }
 
     MeterRegistry metrics() {
- return context.getBean(MeterRegistry.class);
- }
+        return context.getBean(MeterRegistry.class);
+    }
 
- ManagedChannel channel() {
+    ManagedChannel channel() {
         return channel;
     }
 

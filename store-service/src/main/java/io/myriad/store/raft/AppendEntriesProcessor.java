@@ -1,5 +1,10 @@
 package io.myriad.store.raft;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
+
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RaftServerService;
@@ -9,10 +14,6 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.impl.core.NodeRequestProcessor;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import com.google.protobuf.Message;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +64,8 @@ final class AppendEntriesProcessor extends NodeRequestProcessor<AppendEntriesReq
     protected @Nullable Message processRequest0(RaftServerService node, AppendEntriesRequest request,
             RpcRequestClosure done) {
         if (!admit(request)) {
-            return RpcFactoryHelper.responseFactory().newResponse(defaultResp(), RaftError.EBUSY, "applying earlier entries");
+            return RpcFactoryHelper.responseFactory().newResponse(defaultResp(), RaftError.EBUSY,
+                    "applying earlier entries");
         }
         PeerId leader = new PeerId();
         return leader.parse(request.getServerId()) && refused.test(RaftGroup.idOf(leader))

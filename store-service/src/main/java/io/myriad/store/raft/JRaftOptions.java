@@ -1,9 +1,10 @@
 package io.myriad.store.raft;
 
-import com.alipay.sofa.jraft.option.NodeOptions;
-import com.alipay.sofa.jraft.option.RaftOptions;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+
+import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.option.RaftOptions;
 import org.jspecify.annotations.Nullable;
 
 /** JRaft's options for a member, with its transport. */
@@ -59,7 +60,5 @@ final class JRaftOptions extends NodeOptions {
      * consult a quorum, so slow responses need not cause an election.
      */
     @Override
-    public int getLeaderLeaseTimeoutMs() {
-        return STEP_DOWN_TIMEOUTS * getElectionTimeoutMs();
-    }
+    public int getLeaderLeaseTimeoutMs() { return STEP_DOWN_TIMEOUTS * getElectionTimeoutMs(); }
 }

@@ -1,15 +1,17 @@
 package io.myriad.store.raft;
 
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+
 import com.alipay.sofa.jraft.rpc.RpcRequests;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
+
 import io.myriad.store.failpoint.Failpoint;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * The messages that members exchange, JRaft's and the store's own, and their type numbers on the wire. Type numbers

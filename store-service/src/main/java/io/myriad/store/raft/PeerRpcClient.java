@@ -1,5 +1,7 @@
 package io.myriad.store.raft;
 
+import java.util.concurrent.Executor;
+
 import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.ConnectionFailureException;
@@ -8,10 +10,10 @@ import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
 import com.alipay.sofa.jraft.util.Endpoint;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,12 +23,15 @@ final class PeerRpcClient implements RpcClient {
 
     private @Nullable PeerTransport transport;
     private @Nullable ReplicatorGroup replicators;
+    /** Minimum timeout of heartbeats. JRaft's own is so short that a slow follower would count as a silent one. */
+    private long heartbeatTimeoutMillis;
 
     @Override
     public boolean init(RpcOptions options) {
         PeerTransport own = ((JRaftOptions) options).transport();
         ReplicatorGroup group = replicators;
         transport = own;
+        heartbeatTimeoutMillis = ((JRaftOptions) options).getLeaderLeaseTimeoutMs();
         if (own != null && group != null) {
             own.onConnect(endpoint -> group.checkReplicator(new PeerId(endpoint, 0), true));
         }
@@ -86,7 +91,10 @@ final class PeerRpcClient implements RpcClient {
                 PeerConnection.complete(callback, null,
                         new ConnectionFailureException("no connection to " + endpoint));
             } else if (request instanceof InstallSnapshotRequest) {
-                connection.request(request, observed(callback, own.observer().sendingSnapshot(endpoint.getIp())), timeoutMillis);
+                connection.request(request, observed(callback, own.observer().sendingSnapshot(endpoint.getIp())),
+                        timeoutMillis);
+            } else if (request instanceof AppendEntriesRequest) {
+                connection.request(request, callback, Math.max(timeoutMillis, heartbeatTimeoutMillis));
             } else {
                 connection.request(request, callback, timeoutMillis);
             }

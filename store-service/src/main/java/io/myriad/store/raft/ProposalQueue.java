@@ -16,7 +16,6 @@ final class ProposalQueue {
     /** Maximum payload of a small proposal. The renewal of a node's Lease has less than 1 KiB. */
     static final int SMALL_BYTES = 1280;
 
-
     private final int capacity;
     private final ConcurrentLinkedQueue<Proposal> small = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<Proposal> large = new ConcurrentLinkedQueue<>();

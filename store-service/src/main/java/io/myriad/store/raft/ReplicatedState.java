@@ -1,9 +1,10 @@
 package io.myriad.store.raft;
 
-import io.myriad.store.raft.snapshot.FullState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+
+import io.myriad.store.raft.snapshot.FullState;
 
 /** The state machine that the log drives. The log's single apply thread makes all calls, except where noted. */
 public interface ReplicatedState extends FullState {
@@ -16,8 +17,6 @@ public interface ReplicatedState extends FullState {
 
     /** Captures the state for a snapshot. */
     Snapshot snapshot();
-
-    
 
     /** Replaces the state with that of a snapshot directory. */
     void load(Path directory) throws IOException;

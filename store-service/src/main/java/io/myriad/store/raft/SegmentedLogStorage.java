@@ -400,7 +400,7 @@ final class SegmentedLogStorage implements LogStorage {
                 throw new IllegalStateException(
                         "cannot append entry " + index + " after entry " + (firstIndex + count - 1));
             }
-            } finally {
+        } finally {
             lock.writeLock().unlock();
         }
         if (segments.getLast().end() >= SEGMENT_BYTES) {

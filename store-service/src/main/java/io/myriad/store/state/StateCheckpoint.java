@@ -1,12 +1,5 @@
 package io.myriad.store.state;
 
-import io.myriad.store.failpoint.Failpoint;
-import io.myriad.store.mvcc.SnapshotSource;
-import io.myriad.store.mvcc.ValueBudget;
-import io.myriad.store.page.PageFile;
-import io.myriad.store.page.PageReader;
-import io.myriad.store.page.PageTransaction;
-import io.myriad.store.value.ExternalValues;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +10,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongConsumer;
+
 import org.jspecify.annotations.Nullable;
+
+import io.myriad.store.failpoint.Failpoint;
+import io.myriad.store.mvcc.SnapshotSource;
+import io.myriad.store.mvcc.ValueBudget;
+import io.myriad.store.page.PageFile;
+import io.myriad.store.page.PageReader;
+import io.myriad.store.page.PageTransaction;
+import io.myriad.store.value.ExternalValues;
 
 /**
  * Writes the state machine's state to a page file incrementally: the versions written, and those removed by compaction,

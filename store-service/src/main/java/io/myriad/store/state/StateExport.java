@@ -1,8 +1,5 @@
 package io.myriad.store.state;
 
-import io.myriad.store.mvcc.KeyVersion;
-import io.myriad.store.page.PageReader;
-import io.myriad.store.page.PageTransaction;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -17,7 +14,12 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
+
 import org.jspecify.annotations.Nullable;
+
+import io.myriad.store.mvcc.KeyVersion;
+import io.myriad.store.page.PageReader;
+import io.myriad.store.page.PageTransaction;
 
 /**
  * The state of a page file as one stream, as sent to another member: magic, format, applied index, entries in key order,
@@ -27,7 +29,6 @@ final class StateExport {
 
     private static final int MAGIC = 0x4D595245;
     private static final int FORMAT = 1;
-    
 
     private StateExport() {}
 
@@ -38,30 +39,30 @@ final class StateExport {
     }
 
     /**
-     * Writes a state with all its values, including those in a value store. 
+     * Writes a state with all its values, including those in a value store.
      */
     static void write(PageReader state, CheckpointValues values, OutputStream target) throws IOException {
         CheckedOutputStream checked = new CheckedOutputStream(target, new CRC32C());
         DataOutputStream out = new DataOutputStream(checked);
-            WritableByteChannel bytes = Channels.newChannel(out);
-            Sink entries = (key, value) -> {
-                out.writeInt(key.remaining());
-                out.writeInt(value.remaining());
-                bytes.write(key);
-                bytes.write(value);
-            };
-            out.writeInt(MAGIC);
-            out.writeInt(FORMAT);
-            out.writeLong(state.appliedIndex());
-            References references = new References(state, values, entries);
-            state.visit(new byte[0], null, (key, value) -> {
-                references.accept(key, value);
-                return true;
-            });
-            references.resolve();
-            out.writeInt(-1);
-            out.writeLong(checked.getChecksum().getValue());
-            out.flush();
+        WritableByteChannel bytes = Channels.newChannel(out);
+        Sink entries = (key, value) -> {
+            out.writeInt(key.remaining());
+            out.writeInt(value.remaining());
+            bytes.write(key);
+            bytes.write(value);
+        };
+        out.writeInt(MAGIC);
+        out.writeInt(FORMAT);
+        out.writeLong(state.appliedIndex());
+        References references = new References(state, values, entries);
+        state.visit(new byte[0], null, (key, value) -> {
+            references.accept(key, value);
+            return true;
+        });
+        references.resolve();
+        out.writeInt(-1);
+        out.writeLong(checked.getChecksum().getValue());
+        out.flush();
     }
 
     /** Forwards entries in order, replacing references by their values, which it reads in batches. */
@@ -143,24 +144,25 @@ final class StateExport {
     static long read(String source, InputStream raw, Sink sink) throws IOException {
         CheckedInputStream checked = new CheckedInputStream(raw, new CRC32C());
         byte[] value = new byte[0];
-            DataInputStream in = new DataInputStream(checked);
-            long appliedIndex = readHeader(source, in);
-            for (int keyLength; (keyLength = in.readInt()) != -1;) {
-                int valueLength = in.readInt();
-                if (keyLength < 0 || valueLength < 0 || keyLength > PageTransaction.MAX_KEY_BYTES || valueLength > PageTransaction.MAX_VALUE_BYTES) {
-                    throw new IOException(
-                            source + " is corrupt: invalid entry lengths " + keyLength + " and " + valueLength);
-                }
-                byte[] key = new byte[keyLength];
-                value = value.length < valueLength ? new byte[valueLength] : value;
-                in.readFully(key);
-                in.readFully(value, 0, valueLength);
-                sink.accept(ByteBuffer.wrap(key), ByteBuffer.wrap(value, 0, valueLength));
+        DataInputStream in = new DataInputStream(checked);
+        long appliedIndex = readHeader(source, in);
+        for (int keyLength; (keyLength = in.readInt()) != -1;) {
+            int valueLength = in.readInt();
+            if (keyLength < 0 || valueLength < 0 || keyLength > PageTransaction.MAX_KEY_BYTES
+                    || valueLength > PageTransaction.MAX_VALUE_BYTES) {
+                throw new IOException(
+                        source + " is corrupt: invalid entry lengths " + keyLength + " and " + valueLength);
             }
-            long expected = checked.getChecksum().getValue();
-            if (in.readLong() != expected) {
-                throw new IOException(source + " is corrupt: checksum mismatch");
-            }
-            return appliedIndex;
+            byte[] key = new byte[keyLength];
+            value = value.length < valueLength ? new byte[valueLength] : value;
+            in.readFully(key);
+            in.readFully(value, 0, valueLength);
+            sink.accept(ByteBuffer.wrap(key), ByteBuffer.wrap(value, 0, valueLength));
+        }
+        long expected = checked.getChecksum().getValue();
+        if (in.readLong() != expected) {
+            throw new IOException(source + " is corrupt: checksum mismatch");
+        }
+        return appliedIndex;
     }
 }

@@ -346,11 +346,11 @@ final class ProposalBatcherTest {
 
         @Override
         public boolean checksTerm(long term) {
-        return checksTerm;
-    }
+            return checksTerm;
+        }
 
-    @Override
-    public void append(byte[] entry, long term, Consumer<Outcome> callback) {
+        @Override
+        public void append(byte[] entry, long term, Consumer<Outcome> callback) {
             appended.add(new Append(entry, callback));
         }
 

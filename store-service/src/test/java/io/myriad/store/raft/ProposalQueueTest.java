@@ -35,7 +35,8 @@ final class ProposalQueueTest {
         ProposalQueue queue = new ProposalQueue(10);
         Stream.of(16_000, 16_001, 16_002, 700, 701, 702, 703).map(ProposalQueueTest::proposal).forEach(queue::offer);
 
-        assertThat(queue.take(4, 20_000)).extracting(each -> each.payload().length).containsExactly(700, 701, 16_000, 702);
+        assertThat(queue.take(4, 20_000)).extracting(each -> each.payload().length).containsExactly(700, 701, 16_000,
+                702);
         assertThat(queue.takeAll()).hasSize(3);
     }
 

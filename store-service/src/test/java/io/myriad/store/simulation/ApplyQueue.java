@@ -1,10 +1,11 @@
 package io.myriad.store.simulation;
 
-import io.myriad.store.raft.ReplicatedState;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+
+import io.myriad.store.raft.ReplicatedState;
 
 /** What is done with a member's state, in order and each time a while later: entries, changes of leadership, snapshots. It stands for the log's apply thread and for the one that writes snapshots. */
 final class ApplyQueue {
@@ -157,8 +158,8 @@ final class ApplyQueue {
         loading = true;
         run(() -> {
             load(directory, index);
- loading = false;
- applied.run();
+            loading = false;
+            applied.run();
         });
     }
 

@@ -1,8 +1,5 @@
 package io.myriad.store.simulation;
 
-import io.myriad.store.operation.StoreError;
-import io.myriad.store.raft.ReplicatedLog;
-import io.myriad.store.raft.ReplicatedState;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +9,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+
 import org.jspecify.annotations.Nullable;
+
+import io.myriad.store.operation.StoreError;
+import io.myriad.store.raft.ReplicatedLog;
+import io.myriad.store.raft.ReplicatedState;
 
 /**
  * A replicated log that may do all that {@link ReplicatedLog} allows: a small Raft (Ongaro and Ousterhout: In Search of an Understandable Consensus Algorithm, 2014) whose messages get lost, late and twice. Elections are
@@ -309,7 +311,7 @@ final class SimulatedLog implements ReplicatedLog {
         }
         try {
             ByteArrayOutputStream export = new ByteArrayOutputStream();
- state.export(export);
+            state.export(export);
             Map<String, byte[]> files = SnapshotFiles.read(disk.snapshot());
             network.send(self, to, log -> log.onSnapshot(self, term, index, indexTerm, files, export.toByteArray()));
         } catch (IOException e) {
@@ -328,9 +330,9 @@ final class SimulatedLog implements ReplicatedLog {
             simulation.trace(member, "received a snapshot at", index);
             Path directory = SnapshotFiles.write(cluster.newDirectory(), files);
             if (!apply.install(directory, export)) {
- return;
- }
- disk.begin(directory, index, indexTerm);
+                return;
+            }
+            disk.begin(directory, index, indexTerm);
             commit = index;
             apply.received(disk.snapshot(), index);
             answer(from, index, true, 0);

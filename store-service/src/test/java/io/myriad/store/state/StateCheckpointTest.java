@@ -1,17 +1,5 @@
 package io.myriad.store.state;
 
-import io.myriad.store.api.Member;
-import io.myriad.store.lease.LeaseClock;
-import io.myriad.store.lease.LeaseTable;
-import io.myriad.store.lease.RemainingTime;
-import io.myriad.store.mvcc.KeyRange;
-import io.myriad.store.mvcc.Slice;
-import io.myriad.store.mvcc.SnapshotSource;
-import io.myriad.store.mvcc.ValueBudget;
-import io.myriad.store.mvcc.WriteView;
-import io.myriad.store.operation.Command;
-import io.myriad.store.operation.ResponseHeader;
-import io.myriad.store.value.InMemoryValues;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +20,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import io.myriad.store.api.Member;
+import io.myriad.store.lease.LeaseClock;
+import io.myriad.store.lease.LeaseTable;
+import io.myriad.store.lease.RemainingTime;
+import io.myriad.store.mvcc.KeyRange;
+import io.myriad.store.mvcc.Slice;
+import io.myriad.store.mvcc.SnapshotSource;
+import io.myriad.store.mvcc.ValueBudget;
+import io.myriad.store.mvcc.WriteView;
+import io.myriad.store.operation.Command;
+import io.myriad.store.operation.ResponseHeader;
+import io.myriad.store.value.InMemoryValues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -186,8 +188,8 @@ final class StateCheckpointTest {
         if (other) {
             Path exported = directory.resolve("exported");
             try (OutputStream target = new BufferedOutputStream(Files.newOutputStream(exported))) {
- checkpoint.export(target);
-}
+                checkpoint.export(target);
+            }
             checkpoint.close();
             open("other" + index + ".pages");
             assertThat(checkpoint.restore(exported)).isEqualTo(index);
@@ -281,8 +283,8 @@ final class StateCheckpointTest {
         }
         Path exported = directory.resolve("exported");
         try (OutputStream target = new BufferedOutputStream(Files.newOutputStream(exported))) {
- checkpoint.export(target);
-}
+            checkpoint.export(target);
+        }
         byte[] sound = Files.readAllBytes(exported);
         StoreMachine read = machine();
         try (StateCheckpoint empty = new StateCheckpoint(directory.resolve("empty.pages"), read,

@@ -1,6 +1,16 @@
 package io.myriad.store.state;
 
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
 import com.google.protobuf.ByteString;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import io.myriad.store.api.AlarmRequest;
 import io.myriad.store.api.AlarmType;
 import io.myriad.store.api.AuthRoleAddRequest;
@@ -10,14 +20,6 @@ import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.mvcc.ValueBudget;
 import io.myriad.store.operation.Command;
 import io.myriad.store.operation.ResponseHeader;
-import java.io.BufferedOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -69,8 +71,8 @@ final class StateSectionsTest {
                 captured.write();
             }
             try (OutputStream target = new BufferedOutputStream(Files.newOutputStream(exported))) {
- checkpoint.export(target);
-}
+                checkpoint.export(target);
+            }
         }
         StoreMachine restored = machine();
         try (StateCheckpoint checkpoint = new StateCheckpoint(directory.resolve("state.pages"), restored,

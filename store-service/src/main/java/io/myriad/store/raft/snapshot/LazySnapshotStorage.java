@@ -1,5 +1,7 @@
 package io.myriad.store.raft.snapshot;
 
+import java.io.IOException;
+
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.SnapshotCopierOptions;
 import com.alipay.sofa.jraft.storage.FileService;
@@ -8,9 +10,9 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.myriad.store.failpoint.Failpoint;
-import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+
+import io.myriad.store.failpoint.Failpoint;
 
 /**
  * Extends JRaft's snapshot storage so that the full state is exported only when another member requests it

@@ -43,9 +43,9 @@ public final class LogRetention {
 
     /** Records that a member did not respond.  */
     public synchronized void absent(long member) {
- peers.computeIfPresent(member,
+        peers.computeIfPresent(member,
                 (_, peer) -> peer.contact == Contact.RESPONDING ? new Peer(peer.appliedIndex, Contact.ABSENT) : peer);
-        }
+    }
 
     /** Returns the last index that a member has reported, or 0. */
     public synchronized long appliedIndex(long member) {

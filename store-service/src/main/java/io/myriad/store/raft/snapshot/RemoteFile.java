@@ -1,6 +1,5 @@
 package io.myriad.store.raft.snapshot;
 
-import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -8,6 +7,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
+
+import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a file of another member's snapshot. The next chunk is requested while the current one is consumed. */
@@ -36,9 +37,7 @@ final class RemoteFile extends InputStream {
     }
 
     /** Whether the last chunk was received. Thread-safe. */
-    boolean isComplete() {
-        return complete;
-    }
+    boolean isComplete() { return complete; }
 
     @Override
     public int read() throws IOException {

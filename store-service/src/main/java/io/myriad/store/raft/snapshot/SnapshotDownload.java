@@ -1,5 +1,12 @@
 package io.myriad.store.raft.snapshot;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -15,17 +22,12 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.myriad.store.disk.DurableFile;
-import io.myriad.store.failpoint.Failpoint;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.myriad.store.disk.DurableFile;
+import io.myriad.store.failpoint.Failpoint;
 
 /**
  * Downloads the leader's snapshot. Unlike JRaft's copier, it installs the full state while that arrives, without a
@@ -55,7 +57,8 @@ final class SnapshotDownload extends SnapshotCopier {
     /** The URI has the form {@code remote://MEMBER:PORT/READER}. */
     SnapshotDownload(String uri, SnapshotCopierOptions options, LocalSnapshotStorage storage, FullState state) {
         int slash = uri.lastIndexOf('/');
-        this.leader = PeerId.parsePeer(uri.substring(Snapshot.REMOTE_SNAPSHOT_URI_SCHEME.length(), slash)).getEndpoint();
+        this.leader = PeerId.parsePeer(uri.substring(Snapshot.REMOTE_SNAPSHOT_URI_SCHEME.length(), slash))
+                .getEndpoint();
         this.readerId = Long.parseLong(uri.substring(slash + 1));
         this.options = options;
         this.storage = storage;
@@ -177,9 +180,7 @@ final class SnapshotDownload extends SnapshotCopier {
     }
 
     @Override
-    public @Nullable SnapshotReader getReader() {
-        return reader;
-    }
+    public @Nullable SnapshotReader getReader() { return reader; }
 
     @Override
     public void close() {

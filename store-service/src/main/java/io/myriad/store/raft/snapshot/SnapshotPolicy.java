@@ -1,8 +1,9 @@
 package io.myriad.store.raft.snapshot;
 
-import io.myriad.process.HeapShare;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.myriad.process.HeapShare;
 
 /**
  * Decides when to write a snapshot, and whether the log may be compacted for it.
@@ -85,7 +86,9 @@ public final class SnapshotPolicy {
     public synchronized boolean isRunning() { return running; }
 
     /** Whether the next snapshot is due by size before the current one is written. */
-    public synchronized boolean isOverdue() { return running && bytes >= everyBytes; }
+    public synchronized boolean isOverdue() {
+        return running && bytes >= everyBytes;
+    }
 
     /** Records that a snapshot has started. */
     public synchronized void begin() {

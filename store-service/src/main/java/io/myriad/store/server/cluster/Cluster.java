@@ -1,13 +1,5 @@
 package io.myriad.store.server.cluster;
 
-import io.myriad.store.api.Member;
-import io.myriad.store.api.MemberListResponse;
-import io.myriad.store.api.ResponseHeader;
-import io.myriad.store.raft.JRaftLog;
-import io.myriad.store.raft.PeerTransport;
-import io.myriad.store.raft.snapshot.LogRetention;
-import io.myriad.store.server.consensus.PeerRequests;
-import io.myriad.store.state.Membership;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -16,9 +8,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.myriad.store.api.Member;
+import io.myriad.store.api.MemberListResponse;
+import io.myriad.store.api.ResponseHeader;
+import io.myriad.store.raft.JRaftLog;
+import io.myriad.store.raft.PeerTransport;
+import io.myriad.store.raft.snapshot.LogRetention;
+import io.myriad.store.server.consensus.PeerRequests;
+import io.myriad.store.state.Membership;
 
 /**
  * This member's view of the cluster. When the list of members changes, it updates the Raft configuration, peer
@@ -57,7 +59,8 @@ public final class Cluster {
      * @param begin proposes the initial members
      * @param end called once when this member was removed
      */
-    public Cluster(Bootstrap bootstrap, Membership last, JRaftLog raftLog, LogRetention progress, @Nullable PeerTransport peers,
+    public Cluster(Bootstrap bootstrap, Membership last, JRaftLog raftLog, LogRetention progress,
+            @Nullable PeerTransport peers,
             Supplier<Membership> state, MembersFile file, Consumer<Membership> begin, Consumer<String> end)
             throws IOException {
         this.clusterId = bootstrap.clusterId();

@@ -1,8 +1,5 @@
 package io.myriad.store.server.consensus;
 
-import io.myriad.store.raft.JRaftLog;
-import io.myriad.store.raft.RaftTiming;
-import io.myriad.store.raft.ReplicatedLog.Leadership;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +7,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.myriad.store.raft.JRaftLog;
+import io.myriad.store.raft.RaftTiming;
+import io.myriad.store.raft.ReplicatedLog.Leadership;
 
 /** Hands leadership over before a member stops, so that no entry is lost and no election timeout passes. */
 public final class LeaderResignation {

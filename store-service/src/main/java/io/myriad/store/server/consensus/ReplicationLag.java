@@ -32,9 +32,7 @@ final class ReplicationLag {
         }
     }
 
-    synchronized boolean isBehind() {
-        return behind;
-    }
+    synchronized boolean isBehind() { return behind; }
 
     /** Returns how many entries after an index other members have applied. */
     synchronized long entriesAfter(long index) {

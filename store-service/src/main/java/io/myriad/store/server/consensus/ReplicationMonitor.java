@@ -1,8 +1,5 @@
 package io.myriad.store.server.consensus;
 
-import io.myriad.store.raft.JRaftLog;
-import io.myriad.store.raft.snapshot.LogRetention;
-import io.myriad.store.raft.snapshot.SnapshotProgress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
@@ -11,8 +8,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.myriad.store.raft.JRaftLog;
+import io.myriad.store.raft.snapshot.LogRetention;
+import io.myriad.store.raft.snapshot.SnapshotProgress;
 
 /**
  * Asks the other members how far they have applied the log, and reports who is behind. Followers do so too, since they

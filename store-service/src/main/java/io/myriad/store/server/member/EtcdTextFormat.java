@@ -17,11 +17,11 @@ final class EtcdTextFormat {
     private static final List<String> GAUGES_WITH_TOTAL = List.of("etcd_server_proposals_committed",
             "etcd_server_proposals_applied", "etcd_debugging_mvcc_keys", "etcd_debugging_mvcc_watch_stream",
             "etcd_debugging_mvcc_watcher", "etcd_debugging_mvcc_slow_watcher", "etcd_debugging_lease",
- "etcd_network_snapshot_send_inflights", "etcd_network_snapshot_receive_inflights");
+            "etcd_network_snapshot_send_inflights", "etcd_network_snapshot_receive_inflights");
     private static final List<String> COUNTERS_WITHOUT_TOTAL = List.of("etcd_server_learner_promote_successes",
             "etcd_server_learner_promote_failures", "etcd_network_snapshot_send_success",
- "etcd_network_snapshot_send_failures", "etcd_network_snapshot_receive_success",
- "etcd_network_snapshot_receive_failures");
+            "etcd_network_snapshot_send_failures", "etcd_network_snapshot_receive_success",
+            "etcd_network_snapshot_receive_failures");
     private static final Map<String, String> ETCD_NAMES = etcdNames();
 
     private static final Pattern NAME = Pattern.compile("^(# HELP |# TYPE |)(etcd_\\w+)", Pattern.MULTILINE);

@@ -1,11 +1,5 @@
 package io.myriad.store.server.member;
 
-import io.myriad.store.failpoint.Failpoint;
-import io.myriad.store.raft.ReplicatedState;
-import io.myriad.store.raft.snapshot.FullState;
-import io.myriad.store.server.maintenance.DiskSpace;
-import io.myriad.store.state.DatabaseSize;
-import io.myriad.store.state.StateCheckpoint;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -14,9 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.myriad.store.failpoint.Failpoint;
+import io.myriad.store.raft.ReplicatedState;
+import io.myriad.store.raft.snapshot.FullState;
+import io.myriad.store.server.maintenance.DiskSpace;
+import io.myriad.store.state.DatabaseSize;
+import io.myriad.store.state.StateCheckpoint;
 
 /**
  * The content of Raft snapshots. The state itself is in the page file, so a snapshot contains only the applied index
@@ -29,7 +31,7 @@ import org.slf4j.LoggerFactory;
 final class MemberSnapshots {
 
     private static final String MARK_FILE = "checkpoint";
-    
+
     private static final Logger log = LoggerFactory.getLogger(MemberSnapshots.class);
 
     private final StateCheckpoint checkpoint;

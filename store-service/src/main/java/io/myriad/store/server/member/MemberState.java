@@ -1,12 +1,5 @@
 package io.myriad.store.server.member;
 
-import io.myriad.store.failpoint.Failpoint;
-import io.myriad.store.lease.LeaseClock;
-import io.myriad.store.raft.ProposalBatcher;
-import io.myriad.store.raft.ReplicatedState;
-import io.myriad.store.state.EtcdExport;
-import io.myriad.store.state.Membership;
-import io.myriad.store.state.StoreMachine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,7 +9,16 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+
 import org.jspecify.annotations.Nullable;
+
+import io.myriad.store.failpoint.Failpoint;
+import io.myriad.store.lease.LeaseClock;
+import io.myriad.store.raft.ProposalBatcher;
+import io.myriad.store.raft.ReplicatedState;
+import io.myriad.store.state.EtcdExport;
+import io.myriad.store.state.Membership;
+import io.myriad.store.state.StoreMachine;
 
 /**
  * Connects the Raft log to the member: committed entries go to the state machine, snapshots to the page file,
@@ -154,9 +156,9 @@ final class MemberState implements ReplicatedState {
     @Override
     public synchronized void load(Path directory) throws IOException {
         if (!installed) {
- replaced(snapshots.load(directory));
-}
- installed = false;
+            replaced(snapshots.load(directory));
+        }
+        installed = false;
         changed.run();
     }
 

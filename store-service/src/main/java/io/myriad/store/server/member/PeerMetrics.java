@@ -1,15 +1,17 @@
 package io.myriad.store.server.member;
 
-import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Timer;
-import io.myriad.store.raft.PeerObserver;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+
+import io.myriad.store.raft.PeerObserver;
 
 /** Round-trip times, send failures and snapshot transfers for each other member, under etcd's names. Thread-safe. */
 final class PeerMetrics implements PeerObserver {
@@ -58,7 +60,8 @@ final class PeerMetrics implements PeerObserver {
                 registry.counter("etcd_network_snapshot_send_success", "To", id),
                 registry.counter("etcd_network_snapshot_send_failures", "To", id),
                 Timer.builder("etcd_network_snapshot_send_total_duration_seconds").tag("To", id)
-                        .serviceLevelObjectives(TRANSFERS).register(registry))).begin();
+                        .serviceLevelObjectives(TRANSFERS).register(registry)))
+                .begin();
     }
 
     @Override
@@ -68,7 +71,8 @@ final class PeerMetrics implements PeerObserver {
                 registry.counter("etcd_network_snapshot_receive_success", "From", id),
                 registry.counter("etcd_network_snapshot_receive_failures", "From", id),
                 Timer.builder("etcd_network_snapshot_receive_total_duration_seconds").tag("From", id)
-                        .serviceLevelObjectives(TRANSFERS).register(registry))).begin();
+                        .serviceLevelObjectives(TRANSFERS).register(registry)))
+                .begin();
     }
 
     private AtomicInteger gauge(String name, String label, String member) {

@@ -1,5 +1,25 @@
 package io.myriad.store.server.member;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.myriad.process.HeapShare;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.lease.LeaseTable;
@@ -50,24 +70,6 @@ import io.myriad.store.state.EtcdExport;
 import io.myriad.store.state.StateCheckpoint;
 import io.myriad.store.state.StoreMachine;
 import io.myriad.store.value.ExternalValues;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.Random;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A running member of the store: the Raft log, the state machine, watchers and the lease clock. The gRPC services are
@@ -460,7 +462,8 @@ public final class StoreMember implements AutoCloseable {
             case PeerRequests.MEMBERS -> answer.accept(cluster.answerMembers());
             case PeerRequests.REMOVED -> answer.accept(cluster.answerWhetherRemoved(body));
             case PeerRequests.APPLIED ->
-                answer.accept(stopping ? new byte[0] : ByteBuffer.allocate(Long.BYTES).putLong(log.appliedIndex()).array());
+                answer.accept(
+                        stopping ? new byte[0] : ByteBuffer.allocate(Long.BYTES).putLong(log.appliedIndex()).array());
             case PeerRequests.CHANGE -> changes.respond(body, answer);
             case PeerRequests.CHECKSUM -> corruption.answer(body, answer);
             default -> leaseCalls.respond(request, body, answer);

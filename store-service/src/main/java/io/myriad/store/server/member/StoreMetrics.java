@@ -1,18 +1,5 @@
 package io.myriad.store.server.member;
 
-import io.grpc.ServerStreamTracer;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.MultiGauge;
-import io.micrometer.core.instrument.Tags;
-import io.micrometer.core.instrument.Timer;
-import io.myriad.process.HeapShare;
-import io.myriad.store.mvcc.ValueCacheStats;
-import io.myriad.store.raft.PeerTransport;
-import io.myriad.store.raft.snapshot.SnapshotProgress;
-import io.myriad.store.server.options.Versions;
-import io.myriad.store.state.OperationCounts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +8,21 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+
+import io.grpc.ServerStreamTracer;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+
+import io.myriad.process.HeapShare;
+import io.myriad.store.mvcc.ValueCacheStats;
+import io.myriad.store.raft.PeerTransport;
+import io.myriad.store.raft.snapshot.SnapshotProgress;
+import io.myriad.store.server.options.Versions;
+import io.myriad.store.state.OperationCounts;
 
 /**
  * The store's metrics, with etcd's names, labels and bucket bounds. Those that do not apply to this store are omitted.
@@ -112,7 +114,8 @@ public final class StoreMetrics {
         member.replication().onFollowerLags(lags -> {
             latest.putAll(lags);
             lag.register(lags.keySet().stream().<MultiGauge.Row<?>>map(
-                    id -> MultiGauge.Row.of(Tags.of("To", Long.toHexString(id)), () -> latest.getOrDefault(id, 0L))).toList());
+                    id -> MultiGauge.Row.of(Tags.of("To", Long.toHexString(id)), () -> latest.getOrDefault(id, 0L)))
+                    .toList());
             latest.keySet().retainAll(lags.keySet());
         });
         gauge("myriad_store_log_bytes", () -> member.log().fileBytes());

@@ -1,6 +1,7 @@
 package io.myriad.store.raft.snapshot;
 
 import java.util.List;
+
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

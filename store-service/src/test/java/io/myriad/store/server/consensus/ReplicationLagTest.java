@@ -1,7 +1,8 @@
 package io.myriad.store.server.consensus;
 
-import io.myriad.store.raft.snapshot.SnapshotProgress;
 import org.junit.jupiter.api.Test;
+
+import io.myriad.store.raft.snapshot.SnapshotProgress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

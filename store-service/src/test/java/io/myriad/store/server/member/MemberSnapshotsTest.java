@@ -1,5 +1,13 @@
 package io.myriad.store.server.member;
 
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.mvcc.ValueBudget;
 import io.myriad.store.operation.ResponseHeader;
@@ -8,12 +16,6 @@ import io.myriad.store.raft.snapshot.FullState;
 import io.myriad.store.server.maintenance.DiskSpace;
 import io.myriad.store.state.StateCheckpoint;
 import io.myriad.store.state.StoreMachine;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,8 +42,8 @@ final class MemberSnapshotsTest {
             }
             assertThat(snapshots.load(snapshot)).isZero();
             try (OutputStream target = Files.newOutputStream(snapshot.resolve(FullState.FILE))) {
- snapshots.export(target);
-}
+                snapshots.export(target);
+            }
             assertThat(new MemberSnapshots(other, new DiskSpace(directory, () -> -1)).load(snapshot)).isZero();
         }
     }
