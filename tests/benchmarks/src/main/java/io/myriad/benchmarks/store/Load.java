@@ -10,10 +10,15 @@ import java.util.Map;
  * @param members the cluster size
  * @param run the implementation
  * @param rounds the maximum number of runs on one store; 1 for workloads that fill it
+ * @param flags additional flags of both stores
  */
-record Load(String name, int members, Run run, int rounds) {
+record Load(String name, int members, Run run, int rounds, List<String> flags) {
 
     static final int ANY_ROUNDS = Integer.MAX_VALUE;
+
+    Load(String name, int members, Run run, int rounds) {
+        this(name, members, run, rounds, List.of());
+    }
 
     /** Runs a workload and returns its results. */
     @FunctionalInterface
@@ -54,6 +59,8 @@ record Load(String name, int members, Run run, int rounds) {
                 new Load("heartbeats", 1, new HeartbeatLoad(10_000), ANY_ROUNDS),
                 new Load("memory", 1, new MemoryLoad(1_000_000), 1),
                 new Load("defragment", 1, new DefragmentLoad(settings.gigabytes()), 1),
-                new Load("holes", 1, new FragmentationLoad(settings.gigabytes()), 1));
+                new Load("holes", 1, new FragmentationLoad(settings.gigabytes()), 1),
+                new Load("snapshot", 3, new RecoveryLoad(settings.gigabytes()), 1, RecoveryLoad.SHORT_LOG),
+                new Load("catch-up", 3, new RecoveryLoad(settings.gigabytes()), 1));
     }
 }

@@ -12,7 +12,9 @@ enum Metric {
     MAX_MILLIS("slowest, ms"),
     MEMORY("MiB resident"),
     EXTRA_MEMORY("MiB more at the peak"),
-    SECONDS("s");
+    SECONDS("s"),
+    STOP_SECONDS("s to stop"),
+    RESTART_SECONDS("s to start again");
 
     private final String unit;
 

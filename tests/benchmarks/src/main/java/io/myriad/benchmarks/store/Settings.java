@@ -12,7 +12,7 @@ import java.util.Set;
  * @param directory the directory for data
  * @param rounds the number of measured rounds per workload
  * @param only the workloads to run; empty for all
- * @param gigabytes the amount of data in the workloads {@code defragment} and {@code holes}
+ * @param gigabytes the amount of data in the workloads that fill a store
  * @param json whether to print JSON instead of a table
  */
 record Settings(Path jdk, Path build, Path peers, Path directory, int rounds, Set<String> only, int gigabytes,

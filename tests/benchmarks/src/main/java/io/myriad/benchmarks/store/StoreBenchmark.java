@@ -37,8 +37,8 @@ public final class StoreBenchmark {
     }
 
     private static void measure(Load load, Settings settings, Report report) throws Exception {
-        try (StoreCluster etcd = StoreCluster.etcd(settings, load.members());
-                StoreCluster myriad = StoreCluster.myriad(settings, load.members())) {
+        try (StoreCluster etcd = StoreCluster.etcd(settings, load);
+                StoreCluster myriad = StoreCluster.myriad(settings, load)) {
             List<StoreCluster> both = List.of(etcd, myriad);
             int rounds = Math.min(settings.rounds(), load.rounds());
             boolean warm = load.rounds() > 1;

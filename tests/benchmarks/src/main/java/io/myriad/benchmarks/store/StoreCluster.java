@@ -36,12 +36,12 @@ final class StoreCluster implements AutoCloseable {
         this.directory = directory;
     }
 
-    static StoreCluster etcd(Settings settings, int members) throws IOException, InterruptedException {
-        return start("etcd", settings, members, List.of(settings.peers().resolve("bin/etcd").toString()));
+    static StoreCluster etcd(Settings settings, Load load) throws IOException, InterruptedException {
+        return start("etcd", settings, load, List.of(settings.peers().resolve("bin/etcd").toString()));
     }
 
-    static StoreCluster myriad(Settings settings, int members) throws IOException, InterruptedException {
-        return start("myriad", settings, members,
+    static StoreCluster myriad(Settings settings, Load load) throws IOException, InterruptedException {
+        return start("myriad", settings, load,
                 List.of(settings.jdk().resolve("bin/java").toString(),
                         "-cp", settings.build().resolve("services.jar").toString(),
                         "@" + settings.build().resolve("services.jvmargs"),
@@ -49,17 +49,17 @@ final class StoreCluster implements AutoCloseable {
                         HEAP_LIMIT, "io.myriad.store.StoreApplication"));
     }
 
-    private static StoreCluster start(String name, Settings settings, int members, List<String> program)
+    private static StoreCluster start(String name, Settings settings, Load load, List<String> program)
             throws IOException, InterruptedException {
         StoreCluster cluster = new StoreCluster(name, Files.createTempDirectory(settings.directory(), name));
         List<Integer> peers = new ArrayList<>();
         StringBuilder initial = new StringBuilder();
-        for (int i = 0; i < members; i++) {
+        for (int i = 0; i < load.members(); i++) {
             cluster.ports.add(FreePorts.one());
             peers.add(FreePorts.one());
             initial.append(i == 0 ? "" : ",").append("m").append(i).append("=http://127.0.0.1:").append(peers.get(i));
         }
-        for (int i = 0; i < members; i++) {
+        for (int i = 0; i < load.members(); i++) {
             String client = "http://127.0.0.1:" + cluster.ports.get(i);
             String peer = "http://127.0.0.1:" + peers.get(i);
             List<String> command = new ArrayList<>(program);
@@ -67,6 +67,7 @@ final class StoreCluster implements AutoCloseable {
                     "--listen-client-urls=" + client, "--advertise-client-urls=" + client,
                     "--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer,
                     "--initial-cluster=" + initial, "--quota-backend-bytes=" + QUOTA, "--log-level=warn"));
+            command.addAll(load.flags());
             cluster.commands.add(command);
         }
         cluster.startProcesses();
@@ -75,13 +76,34 @@ final class StoreCluster implements AutoCloseable {
 
     private void startProcesses() throws IOException, InterruptedException {
         for (int i = 0; i < commands.size(); i++) {
-            processes.add(new ProcessBuilder(commands.get(i)).redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("m" + i + ".log").toFile()))
-                    .start());
+            startProcess(i);
         }
         for (int port : ports) {
             awaitRead(port);
         }
+    }
+
+    private void startProcess(int member) throws IOException {
+        processes.add(new ProcessBuilder(commands.get(member)).redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("m" + member + ".log").toFile()))
+                .start());
+    }
+
+    /** Stops the last member, and returns the seconds that this took. */
+    double stopLast() throws InterruptedException {
+        long began = System.nanoTime();
+        Process last = processes.removeLast();
+        last.destroy();
+        awaitExit(last);
+        return (System.nanoTime() - began) / 1e9;
+    }
+
+    /** Starts the last member; returns the seconds until its first linearizable read. */
+    double startLast() throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        startProcess(processes.size());
+        awaitRead(ports.getLast());
+        return (System.nanoTime() - began) / 1e9;
     }
 
     private void awaitRead(int port) throws IOException, InterruptedException {
@@ -150,11 +172,15 @@ final class StoreCluster implements AutoCloseable {
     private void stopProcesses() throws InterruptedException {
         processes.forEach(Process::destroy);
         for (Process process : processes) {
-            if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly().waitFor();
-            }
+            awaitExit(process);
         }
         processes.clear();
+    }
+
+    private static void awaitExit(Process process) throws InterruptedException {
+        if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+            process.destroyForcibly().waitFor();
+        }
     }
 
     @Override

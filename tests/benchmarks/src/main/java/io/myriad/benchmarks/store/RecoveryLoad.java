@@ -1,0 +1,40 @@
+package io.myriad.benchmarks.store;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+import io.grpc.ManagedChannel;
+
+/**
+ * Fills a cluster with values of the size of pods while its last member is stopped. Measures the time from that
+ * member's start until it serves linearizable reads, and then stops and starts it once more.
+ */
+final class RecoveryLoad implements Load.Run {
+
+    /** Makes both stores drop their logs, so that the member needs a snapshot. */
+    static final List<String> SHORT_LOG = List.of("--snapshot-count=100", "--snapshot-catchup-entries=10");
+    private static final int VALUE_BYTES = 15_000;
+
+    private final long keys;
+
+    RecoveryLoad(int gigabytes) {
+        this.keys = gigabytes * 1_000_000_000L / VALUE_BYTES;
+    }
+
+    @Override
+    public Map<Metric, Double> on(StoreCluster cluster) throws Exception {
+        cluster.stopLast();
+        ManagedChannel channel = cluster.channel();
+        try {
+            Filler.fill(channel, "recovery/", keys, VALUE_BYTES);
+        } finally {
+            channel.shutdownNow();
+        }
+        Map<Metric, Double> figures = new EnumMap<>(Metric.class);
+        figures.put(Metric.SECONDS, cluster.startLast());
+        figures.put(Metric.STOP_SECONDS, cluster.stopLast());
+        figures.put(Metric.RESTART_SECONDS, cluster.startLast());
+        return figures;
+    }
+}
