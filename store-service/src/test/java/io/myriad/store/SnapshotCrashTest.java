@@ -21,8 +21,8 @@ final class SnapshotCrashTest {
      * otherwise one before the state is received, one before it is used, and one after that.
      */
     private static final List<String> MOMENTS = Boolean.getBoolean("myriad.failpoints.all")
-            ? List.of("raftBeforeFollowerSend", "raftBeforeSaveSnap", "raftAfterSaveSnap", "raftBeforeApplySnap",
-                    "applyBeforeOpenSnapshot", "applyAfterOpenSnapshot", "raftAfterApplySnap", "raftAfterWALRelease")
+            ? List.of("raftBeforeFollowerSend", "raftBeforeSaveSnap", "raftBeforeApplySnap", "applyBeforeOpenSnapshot",
+                    "applyAfterOpenSnapshot", "raftAfterApplySnap", "raftAfterSaveSnap", "raftAfterWALRelease")
             : List.of("raftBeforeSaveSnap", "raftBeforeApplySnap", "raftAfterApplySnap");
 
     @TempDir
