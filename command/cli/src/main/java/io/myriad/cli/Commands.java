@@ -96,7 +96,7 @@ final class Commands {
                     "myriad nodes fail node-3 --kind reboot --duration 2m --output json")),
             Map.entry("nodes recover",
                     List.of("myriad nodes recover node-3", "myriad nodes recover --all")),
-            Map.entry("restart", List.of("myriad restart apiserver", "myriad restart store-2 --name ha --kill")),
+            Map.entry("restart", List.of("myriad restart apiserver", "myriad restart --rolling --name ha", "myriad restart store-2 --name ha --kill")),
             Map.entry("logs", List.of("myriad logs apiserver", "myriad logs scheduler -f")),
             Map.entry("kubectl", List.of("myriad kubectl get pods -A", "myriad kubectl --name ha logs deploy/web")),
             Map.entry("token create", List.of("myriad token create --print-join-command",

@@ -379,6 +379,33 @@ final class MyriadTest {
     }
 
     @Test
+    void aRollingRestartProtectsTheQuorum() throws Exception {
+        // With this many nodes, the processes also start in stages.
+        assertThat(myriad("create", "cluster", "--stores", "3", "--controllers", "0", "--schedulers", "0", "--nodes",
+                "201")).as(err()).isZero();
+        Path data = Files.createDirectories(cluster().directory().data());
+        Path lagging = Files.createFile(data.resolve("store-3.lagging"));
+        assertThat(myriad("restart", "--rolling", "--wait", "1s")).isOne();
+        assertThat(err()).contains("store-3 is not ready after 1 s (log: 7 entries behind)");
+        Files.delete(lagging);
+
+        Path unready = Files.writeString(data.resolve("store-3.unready"),
+                "{components: {store: {details: {snapshot: received 1.2 of 2.6 GiB}}}}");
+        assertThat(output("status")).contains("store-3 is not ready: snapshot: received 1.2 of 2.6 GiB");
+        assertThat(myriad("restart", "--rolling", "--wait", "1s")).isOne();
+        assertThat(err()).contains("received 1.2 of 2.6 GiB", "Not restarted: store-1, store-2, store-3");
+        assertThat(cluster().directory().supervisor().exits()).isEmpty();
+        assertThat(myriad("restart", "store-2")).as(err()).isZero();
+        assertThat(err()).contains("Warning: restarting store-2 interrupts all writes");
+        Files.delete(unready);
+
+        assertThat(myriad("restart", "--rolling")).as(err()).isZero();
+        assertThat(err()).containsSubsequence("✓ Restarting store-2", "✓ Restarting store-3",
+                "✓ Restarting store-1 (leader)", "interrupts the API", "✓ Restarting apiserver",
+                "✓ Restarting hollow-nodes").doesNotContain("interrupts all writes");
+    }
+
+    @Test
     void restartStartsTheNewBuild() throws Exception {
         assertThat(myriad("create", "cluster", "--nodes", "0")).as(err()).isZero();
         ProcessIdentity process = cluster().directory().supervisor().process("all-in-one").orElseThrow();
@@ -565,6 +592,10 @@ final class MyriadTest {
         assertThat(complaint("stop"))
                 .isEqualTo("myriad: cluster 'myriad' not found. Create it with: myriad create cluster --name myriad\n");
         assertThat(complaint("restart", "store", "--kill", "--graceful")).contains("mutually exclusive");
+        assertThat(complaint("restart")).contains("either a COMPONENT");
+        assertThat(complaint("restart", "store", "--rolling")).contains("either a COMPONENT");
+        assertThat(complaint("restart", "--rolling", "--kill")).contains("cannot be combined");
+        assertThat(complaint("restart", "--rolling", "--wait", "0s")).contains("longer than 0s");
         assertThat(complaint("restart", "store", "--wait", "soon")).contains("--wait", "must be a duration");
         assertThat(complaint("create", "cluster", "--listen", "198.51.100.1")).startsWith(
                 "myriad: the API server cannot listen on 198.51.100.1: this machine has the addresses ");

@@ -12,6 +12,7 @@ import io.myriad.local.cluster.ClusterState;
 import io.myriad.local.cluster.Clusters;
 import io.myriad.local.cluster.Component;
 import io.myriad.local.lifecycle.Lifecycle;
+import io.myriad.local.lifecycle.RollingRestart;
 import io.myriad.local.lifecycle.Session;
 import io.myriad.terminal.UserError;
 
@@ -21,18 +22,20 @@ import static io.myriad.cli.command.CommandSpecs.named;
 import static io.myriad.cli.command.CommandSpecs.positional;
 import static io.myriad.cli.command.CommandSpecs.waiting;
 
-/** {@code restart COMPONENT}. */
+/** {@code restart COMPONENT} and {@code restart --rolling}. */
 public final class RestartCommand implements Action {
     private static final String GRACEFUL = "--graceful";
     private static final String KILL = "--kill";
+    private static final String ROLLING = "--rolling";
 
     public static CommandSpec spec() {
-        return named(command(new RestartCommand(), "Restart one service of a cluster."))
-                .addPositional(positional("COMPONENT", "a name from 'myriad status'"))
+        return named(command(new RestartCommand(), "Restart one service of a cluster, or all in turn."))
+                .addPositional(positional("COMPONENT", "a name from 'myriad status'").toBuilder().arity("0..1").required(false).build())
+                .addOption(flag(ROLLING, "restart all processes with the current build, each when the others are ready; leaders last"))
                 .addOption(flag(GRACEFUL, "shut the service down gracefully, as in an upgrade (default)"))
                 .addOption(flag(KILL, "kill the service to simulate a crash"))
                 .addOption(
-                        waiting("how long to wait for the service to be ready, such as 90s or 2m; 0s does not wait"));
+                        waiting("how long to wait for a service to be ready, such as 90s or 2m; 0s does not wait"));
     }
 
     @Override
@@ -42,10 +45,22 @@ public final class RestartCommand implements Action {
             throw new UserError(GRACEFUL + " and " + KILL + " are mutually exclusive");
         }
         Duration wait = Arguments.waitLimit(arguments);
+        boolean rolling = Arguments.isSet(arguments, ROLLING);
+        if (rolling == arguments.hasMatchedPositional(0)) {
+            throw new UserError("name either a COMPONENT from 'myriad status', or " + ROLLING + " for all of them");
+        }
+        Arguments.refuseBoth(ROLLING, KILL, arguments);
+        if (rolling && !wait.isPositive()) {
+            throw new UserError(ROLLING + " waits for each process, so --wait must be longer than 0s");
+        }
         String name = Arguments.clusterName(arguments, session);
         Clusters clusters = session.clusters();
         try (Clusters.Lock lock = clusters.lock(name)) {
             ClusterState state = clusters.loadRunning(name);
+            if (rolling) {
+                new RollingRestart(session, state).run(wait, step -> {});
+                return;
+            }
             Component component = state.cluster().requireComponent(Arguments.argument(arguments));
             new Lifecycle(session, state).restart(component, !kill, wait);
         }

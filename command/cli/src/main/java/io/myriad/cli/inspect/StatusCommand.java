@@ -98,15 +98,7 @@ public final class StatusCommand implements Action {
      * service without a leader.
      */
     private static String leader(Component component, Management management) {
-        Optional<String> gauge = switch (component.kind()) {
-            case STORE -> Optional.of("etcd_server_is_leader");
-            case CONTROLLER, SCHEDULER -> Optional.of("leader_election_master_status");
-            case APISERVER, HOLLOW_NODES -> Optional.empty();
-        };
-        if (gauge.isEmpty() || component.count() == 1) {
-            return "-";
-        }
-        return management.isGaugeSet(gauge.get()) ? "yes" : "no";
+        return component.leaderGauge().map(gauge -> management.isGaugeSet(gauge) ? "yes" : "no").orElse("-");
     }
 
     private static String text(Cluster cluster, List<ServiceStatus> services, Optional<ProcessIdentity> guard,

@@ -1,14 +1,11 @@
 package io.myriad.local.client;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -33,15 +30,11 @@ public final class Management {
 
     /** Whether the service reports that it is ready. A service that does not respond is not. */
     public boolean isReady() {
-        return problem(health -> "").isEmpty(); // Polled frequently during startup, so the body is not parsed.
+        return problem().isEmpty();
     }
 
     /** Returns the service's reason for not being ready, or empty if it is ready. */
     public Optional<String> problem() {
-        return problem(Management::describe);
-    }
-
-    private Optional<String> problem(Function<String, String> description) {
         try {
             HttpURLConnection connection = open("/actuator/health/readiness");
             boolean ready = connection.getResponseCode() == HttpURLConnection.HTTP_OK;
@@ -49,7 +42,7 @@ public final class Management {
             try (InputStream body = answer == null ? InputStream.nullInputStream() : answer) {
                 return ready
                         ? Optional.empty()
-                        : Optional.of(description.apply(new String(body.readAllBytes(), UTF_8)));
+                        : Optional.of(describe(new String(body.readAllBytes(), UTF_8)));
             }
         } catch (IOException e) {
             return Optional.of("does not answer at port " + port);
@@ -59,8 +52,7 @@ public final class Management {
     /** Returns the details of the health components that are not UP, such as {@code leader: none}. */
     private static String describe(String text) {
         try {
-            Object root = new Yaml(new SafeConstructor(new LoaderOptions())).load(text); // JSON is a subset of YAML
-            String details = map(map(root).get("components")).values().stream()
+            String details = map(parse(text).get("components")).values().stream()
                     .filter(part -> !"UP".equals(map(part).get("status")))
                     .flatMap(part -> map(map(part).get("details")).entrySet().stream())
                     .map(detail -> detail.getKey() + ": " + detail.getValue()).collect(Collectors.joining(", "));
@@ -70,6 +62,10 @@ public final class Management {
         }
     }
 
+    private static Map<?, ?> parse(String json) {
+        return map(new Yaml(new SafeConstructor(new LoaderOptions())).load(json)); // JSON is a subset of YAML
+    }
+
     private static Map<?, ?> map(@Nullable Object value) {
         return value instanceof Map<?, ?> map ? map : Map.of();
     }
@@ -77,17 +73,35 @@ public final class Management {
     /** Whether any series of the named gauge has the value 1. Returns false if the metrics cannot be read. */
     public boolean isGaugeSet(String name) {
         try {
-            HttpURLConnection connection = open("/actuator/prometheus");
-            try (BufferedReader lines = new BufferedReader(new InputStreamReader(connection.getInputStream(), UTF_8))) {
-                boolean[] set = new boolean[1];
-                lines.lines()
-                        .filter(line -> line.startsWith(name) && line.length() > name.length()
-                                && "{ ".indexOf(line.charAt(name.length())) >= 0)
-                        .forEach(line -> set[0] |= Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)) == 1);
-                return set[0];
-            }
-        } catch (IOException | NumberFormatException e) {
+            return readGauge(name);
+        } catch (IOException e) {
             return false;
+        }
+    }
+
+    /** Whether any series of the named gauge has the value 1. */
+    public boolean readGauge(String name) throws IOException {
+        try (InputStream metrics = open("/actuator/prometheus").getInputStream()) {
+            return new String(metrics.readAllBytes(), UTF_8).lines()
+                    .filter(line -> line.startsWith(name + "{") || line.startsWith(name + " "))
+                    .anyMatch(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)) == 1);
+        } catch (NumberFormatException e) {
+            throw new IOException("the value of " + name + " is not a number", e);
+        }
+    }
+
+    /** A store member's ID and its position in the Raft log. */
+    public record Raft(long memberId, long committedIndex, long appliedIndex) {}
+
+    /** Returns the Raft status of a member of the store. */
+    public Raft raft() throws IOException {
+        try {
+            Map<?, ?> status = parse(new String(read("raft", "application/json"), UTF_8));
+            return new Raft(Long.parseUnsignedLong(String.valueOf(status.get("memberId")), 16),
+                    Long.parseLong(String.valueOf(status.get("committedIndex"))),
+                    Long.parseLong(String.valueOf(status.get("appliedIndex"))));
+        } catch (YAMLException | NumberFormatException e) {
+            throw new IOException("the response at port " + port + " is not a Raft status", e);
         }
     }
 

@@ -76,7 +76,7 @@ public record ClusterDirectory(Path root) {
         TextFile.replace(root.resolve(IMPORTED_NODES), nodes + "\n");
     }
 
-    int importedNodes() {
+    public int importedNodes() {
         try {
             return Integer.parseInt(Files.readString(root.resolve(IMPORTED_NODES)).strip());
         } catch (IOException | NumberFormatException e) {

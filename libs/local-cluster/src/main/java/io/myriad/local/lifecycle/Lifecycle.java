@@ -18,7 +18,6 @@ import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.TransportException;
 import io.myriad.files.FileErrors;
 import io.myriad.files.TextFile;
-import io.myriad.local.client.Management;
 import io.myriad.local.client.NodeCount;
 import io.myriad.local.client.PoolReadiness;
 import io.myriad.local.cluster.AdminClients;
@@ -30,10 +29,8 @@ import io.myriad.local.cluster.ClusterState;
 import io.myriad.local.cluster.Component;
 import io.myriad.local.cluster.JavaCommand;
 import io.myriad.local.cluster.Pki;
-import io.myriad.local.cluster.Port;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.kubeconfig.KubeconfigFile;
-import io.myriad.local.process.ProcessExit;
 import io.myriad.local.process.Supervisor;
 import io.myriad.local.settings.ClusterSize;
 import io.myriad.model.pool.NodeSizes;
@@ -51,15 +48,12 @@ public final class Lifecycle {
     public static final Duration STOP_GRACE = Duration.ofSeconds(20);
     /** The timeout for an API server to become ready, unless {@code --wait} is longer. */
     private static final Duration API_LIMIT = Duration.ofMinutes(2);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
-    /** The pause after a poll, as a multiple of the poll's duration. */
-    private static final int POLL_SHARE = 4;
-    private static final int LOG_TAIL_LINES = 15;
 
     private final Session session;
     private final Progress progress;
     private final Cluster cluster;
     private final Supervisor supervisor;
+    private final ServiceWait wait;
     private ClusterState state;
     private boolean contextMerged;
     /** The background task that issues the user's certificate; already complete if none is needed. */
@@ -71,6 +65,7 @@ public final class Lifecycle {
         this.state = state;
         this.cluster = state.cluster();
         this.supervisor = cluster.directory().supervisor();
+        this.wait = new ServiceWait(cluster, session);
     }
 
     public String clusterName() {
@@ -123,14 +118,14 @@ public final class Lifecycle {
      * start, since the store would be restarted if its flags changed.
      */
     public void releaseInitialSnapshot() throws IOException, InterruptedException {
-        await(API_LIMIT, supervisor.exits().size(), cluster.components(ServiceKind.STORE).toList());
+        wait.ready(API_LIMIT, supervisor.exits().size(), cluster.components(ServiceKind.STORE).toList(), wait.lines());
         Files.write(cluster.directory().initialSnapshot(), new byte[0]);
     }
 
     /** Whether all services report that they are ready. */
     public boolean isReady() {
         return cluster.components()
-                .allMatch(component -> new Management(cluster.port(component, Port.MANAGEMENT)).isReady());
+                .allMatch(component -> wait.management(component).isReady());
     }
 
     private void issueUser() {
@@ -156,7 +151,7 @@ public final class Lifecycle {
 
     private void startProcesses(boolean moved) throws IOException {
         cluster.directory().prepare();
-        defineProcesses();
+        defineFirstProcesses();
         AllInOneArguments.reset(cluster.directory());
         if (cluster.size().inOneProcess()) {
             supervisor.start();
@@ -170,19 +165,32 @@ public final class Lifecycle {
         }
     }
 
-    private void writeBootstrapObjects(boolean moved) throws IOException {
+    void writeBootstrapObjects(boolean moved) throws IOException {
         BootstrapObjects.write(cluster.directory().bootstrapObjects(), cluster.directory().pki(), cluster.version(),
                 cluster.apiServerUrls().getFirst(), cluster.serviceRange(), moved, cluster.size().simulators() > 0);
     }
 
     private void awaitReady(int exits, Duration waitLimit) throws IOException, InterruptedException {
-        awaitApi(exits, waitLimit.compareTo(API_LIMIT) > 0 ? waitLimit : API_LIMIT);
-        awaitUser();
-        // Merge while the nodes start, but no earlier: a cluster that fails to start must not change the current
-        // context.
-        mergeContext();
+        List<List<Component>> stages = StartOrder.of(cluster);
+        List<Component> servers = cluster.components(ServiceKind.APISERVER).filter(stages.getFirst()::contains).toList();
+        try {
+            awaitApi(exits, waitLimit.compareTo(API_LIMIT) > 0 ? waitLimit : API_LIMIT, servers);
+            awaitUser();
+            // Merge while the nodes start, but no earlier: a cluster that fails to start must not change the current
+            // context.
+            mergeContext();
+            if (waitLimit.isPositive()) {
+                for (List<Component> stage : stages.subList(1, stages.size())) {
+                    launch(stage);
+                    awaitReplicas(exits, waitLimit, stage);
+                }
+            }
+        } finally {
+            // The cluster must become complete even if nobody waits for it any longer.
+            launch(cluster.components().toList());
+        }
         if (waitLimit.isPositive()) {
-            awaitReplicas(exits, waitLimit.plus(longestNodeStart()));
+            awaitReplicas(exits, waitLimit, stages.getFirst().stream().filter(other -> !servers.contains(other)).toList());
             awaitNodes(exits, waitLimit);
         }
     }
@@ -226,31 +234,59 @@ public final class Lifecycle {
         }
     }
 
-    private void defineProcesses() throws IOException {
+    /** Defines the processes that start first, and removes the definitions of the others from an earlier run. */
+    private void defineFirstProcesses() throws IOException {
         JavaCommand java = session.java().get();
+        List<Component> first = StartOrder.of(cluster).getFirst();
         for (ProcessSpec process : cluster.processes()) {
-            supervisor.define(process.name(), java.of(process, cluster));
+            if (first.containsAll(process.components())) {
+                supervisor.define(process.name(), java.of(process, cluster));
+            } else {
+                supervisor.remove(process.name(), Duration.ZERO);
+            }
         }
     }
 
-    private void awaitApi(int exits, Duration limit) throws IOException, InterruptedException {
+    /** Starts those of the services that the supervisor does not run yet. */
+    private void launch(List<Component> components) throws IOException {
+        List<String> defined = supervisor.names();
+        List<ProcessSpec> missing = cluster.processes().stream()
+                .filter(process -> components.containsAll(process.components()) && !defined.contains(process.name()))
+                .toList();
+        for (ProcessSpec process : missing) {
+            supervisor.define(process.name(), session.java().get().of(process, cluster));
+        }
+        if (!missing.isEmpty()) {
+            supervisor.start();
+        }
+    }
+
+    private void awaitApi(int exits, Duration limit, List<Component> servers) throws IOException, InterruptedException {
         progress.step("Starting " + summary(), step -> {
             if (cluster.size().inOneProcess()) {
                 // Poll a file first: HTTP requests would slow down a process that is still starting.
                 awaitApplied(limit, exits);
             }
-            await(limit, exits, cluster.components(ServiceKind.APISERVER).toList());
+            await(limit, exits, servers, step);
             return "";
         });
     }
 
-    private void awaitReplicas(int exits, Duration limit) throws IOException, InterruptedException {
-        List<Component> others = cluster.components().filter(component -> component.kind() != ServiceKind.APISERVER)
-                .toList();
-        progress.step("Waiting for " + others.stream().map(Component::name).collect(Collectors.joining(", ")), step -> {
-            await(limit, exits, others);
+    private void awaitReplicas(int exits, Duration limit, List<Component> replicas)
+            throws IOException, InterruptedException {
+        progress.step("Waiting for " + names(replicas), step -> {
+            await(limit.plus(longestNodeStart()), exits, replicas, step);
             return "";
         });
+    }
+
+    private void await(Duration limit, int exits, List<Component> components, Progress.Step step)
+            throws IOException, InterruptedException {
+        wait.ready(limit, exits, components, ServiceWait.detailOf(step));
+    }
+
+    static String names(List<Component> components) {
+        return components.stream().map(Component::name).collect(Collectors.joining(", "));
     }
 
     private void awaitNodes(int exits, Duration limit) throws IOException, InterruptedException {
@@ -294,61 +330,14 @@ public final class Lifecycle {
                 problem = " (" + e.getMessage() + ")";
             }
             step.detail("(" + ready + ")");
-            failOnExit(exits);
+            wait.failOnExit(exits);
             if (System.nanoTime() > deadlineNanos) {
                 throw new UserError("after " + limit.toSeconds() + " s only " + ready + " of "
                         + nodes(wanted) + " are ready" + problem
-                        + logTail(cluster.components(ServiceKind.HOLLOW_NODES).findFirst().orElseThrow()));
+                        + wait.logTail(cluster.components(ServiceKind.HOLLOW_NODES).findFirst().orElseThrow()));
             }
-            pauseAfterPoll(startNanos);
+            ServiceWait.pauseAfterPoll(startNanos);
         }
-    }
-
-    /** Pauses in proportion to the poll's duration, so that polling leaves the CPU to the starting services. */
-    private static void pauseAfterPoll(long startNanos) throws InterruptedException {
-        long pauseNanos = (System.nanoTime() - startNanos) * POLL_SHARE;
-        Thread.sleep(Duration.ofNanos(Math.max(POLL_INTERVAL.toNanos(), pauseNanos)));
-    }
-
-    /** Waits until the services are ready. Fails early if a process exits. */
-    private void await(Duration limit, int exits, List<Component> components)
-            throws IOException, InterruptedException {
-        long deadlineNanos = System.nanoTime() + limit.toNanos();
-        for (Component component : components) {
-            Management management = new Management(cluster.port(component, Port.MANAGEMENT));
-            for (long startNanos = System.nanoTime(); !management.isReady(); startNanos = System.nanoTime()) {
-                failOnExit(exits);
-                if (System.nanoTime() > deadlineNanos) {
-                    throw new UserError(component.name() + " is not ready after " + limit.toSeconds() + " s"
-                            + management.problem().map(problem -> " (" + problem + ")").orElse("")
-                            + logTail(component));
-                }
-                pauseAfterPoll(startNanos);
-            }
-        }
-    }
-
-    private void failOnExit(int before) throws IOException {
-        List<ProcessExit> exits = supervisor.exits();
-        if (exits.size() > before) {
-            ProcessExit exit = exits.get(before);
-            throw new UserError(exit.name() + " exited: " + exit.cause() + logTail(exit.name()));
-        }
-    }
-
-    private String logTail(Component component) throws IOException {
-        return logTail(cluster.process(component).name());
-    }
-
-    private String logTail(String process) throws IOException {
-        Path log = cluster.directory().log(process);
-        if (!Files.exists(log)) {
-            return "";
-        }
-        List<String> lines = Files.readAllLines(log);
-        List<String> tail = lines.subList(Math.max(0, lines.size() - LOG_TAIL_LINES), lines.size());
-        return tail.stream().map(line -> "\n  " + line)
-                .collect(Collectors.joining("", "\nLast lines of " + process + ".log:", ""));
     }
 
     /** Stops all processes in reverse dependency order. */
@@ -407,9 +396,7 @@ public final class Lifecycle {
             throws IOException, InterruptedException {
         ProcessSpec process = cluster.process(component);
         boolean alone = process.components().size() == 1;
-        JavaCommand java = session.java().get();
-        // A running process keeps using the build that it was started from.
-        boolean newBuild = !supervisor.isDefinedWith(process.name(), java.flagsFile());
+        boolean newBuild = hasOtherBuild(process);
         boolean whole = alone || !gracefully || newBuild;
         // Check all services of the process, since it applies every change to its arguments.
         ServiceCheck.run(session, cluster, process.components().stream().map(Component::kind));
@@ -419,17 +406,11 @@ public final class Lifecycle {
         String title = "Restarting " + component.name()
                 + (alone || !whole ? "" : " and everything else in " + process.name())
                 + (newBuild ? " with the new build" : "");
+        warnOfInterruption(component, whole, (int) cluster.components(component.kind())
+                .filter(other -> !other.equals(component) && wait.management(other).isReady()).count());
         progress.step(title, step -> {
-            // Redefine the process only for a new build or edited flags, so that manual edits of its command, such as a
-            // debugger's, survive.
-            if (newBuild || whole && supervisor.isDefinedBefore(process.name(), cluster.directory().state())) {
-                writeArguments();
-                supervisor.define(process.name(), java.of(process, cluster));
-            }
             if (whole) {
-                AllInOneArguments.forgetApplied(cluster.directory());
-                supervisor.restart(process.name(), gracefully ? "restart requested" : "kill requested",
-                        gracefully ? STOP_GRACE : Duration.ZERO);
+                restartProcess(process, gracefully);
             } else {
                 state = state.withRestart(component);
                 state.write();
@@ -437,25 +418,58 @@ public final class Lifecycle {
                 awaitApplied(API_LIMIT, supervisor.exits().size());
             }
             if (waitLimit.isPositive()) {
-                if (whole && !alone) {
-                    awaitApplied(waitLimit, supervisor.exits().size());
-                }
-                await(waitLimit, supervisor.exits().size(), alone ? List.of(component) : process.components());
+                awaitProcess(process, waitLimit, supervisor.exits().size(), step);
             }
             return "";
         });
+    }
+
+    /** Warns if no other instance takes over while one restarts, alone or with its whole process. */
+    void warnOfInterruption(Component component, boolean whole, int readyOthers) {
+        Optional<String> interruption = whole && cluster.size().inOneProcess()
+                ? Optional.of(Cluster.ALL_IN_ONE + " interrupts all services")
+                : RestartRules.interruption(component, readyOthers).map(effect -> component.name() + " " + effect);
+        interruption.ifPresent(text -> progress.line("Warning: restarting " + text + "."));
+    }
+
+    /** Whether a process was started from another build than this command's. */
+    boolean hasOtherBuild(ProcessSpec process) throws IOException {
+        return !supervisor.isDefinedWith(process.name(), session.java().get().flagsFile());
+    }
+
+    /** Stops a process, and returns when the supervisor has launched it with the current build. */
+    void restartProcess(ProcessSpec process, boolean gracefully) throws IOException {
+        // Redefine the process only for a new build or edited flags, so that manual edits of its command, such as a
+        // debugger's, survive.
+        if (hasOtherBuild(process) || supervisor.isDefinedBefore(process.name(), cluster.directory().state())) {
+            writeArguments();
+            supervisor.define(process.name(), session.java().get().of(process, cluster));
+        }
+        AllInOneArguments.forgetApplied(cluster.directory());
+        supervisor.restart(process.name(), gracefully ? "restart requested" : "kill requested",
+                gracefully ? STOP_GRACE : Duration.ZERO);
+    }
+
+    /** Waits until all services of a restarted process are ready. */
+    void awaitProcess(ProcessSpec process, Duration limit, int exits, Progress.Step step)
+            throws IOException, InterruptedException {
+        if (cluster.size().inOneProcess()) {
+            awaitApplied(limit, exits);
+        }
+        wait.ready(limit, exits, process.components(),
+                session.terminal().interactive() ? ServiceWait.detailOf(step) : wait.lines());
     }
 
     /** Waits until the all-in-one process has applied the current generation of its arguments. */
     private void awaitApplied(Duration limit, int exits) throws IOException, InterruptedException {
         long deadlineNanos = System.nanoTime() + limit.toNanos();
         while (AllInOneArguments.appliedGeneration(cluster.directory()) < state.generation()) {
-            failOnExit(exits);
+            wait.failOnExit(exits);
             if (System.nanoTime() > deadlineNanos) {
                 throw new UserError(Cluster.ALL_IN_ONE + " did not apply its new configuration within "
-                        + limit.toSeconds() + " s" + logTail(Cluster.ALL_IN_ONE));
+                        + limit.toSeconds() + " s" + wait.logTail(Cluster.ALL_IN_ONE));
             }
-            Thread.sleep(POLL_INTERVAL);
+            Thread.sleep(ServiceWait.POLL_INTERVAL);
         }
         Optional<String> failure = AllInOneArguments.failure(cluster.directory());
         if (failure.isPresent()) {
@@ -490,7 +504,7 @@ public final class Lifecycle {
         if (waitLimit.isPositive()) {
             int exits = supervisor.exits().size();
             // A simulator is ready once it has also updated its Nodes and their ResourceSlices.
-            await(waitLimit.plus(longestNodeStart()), exits, simulators);
+            wait.ready(waitLimit.plus(longestNodeStart()), exits, simulators, wait.lines());
             awaitNodes(exits, waitLimit);
         }
     }
