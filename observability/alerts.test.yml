@@ -405,3 +405,42 @@ tests:
             exp_annotations:
               summary: A client of the API server uses a certificate that expires within seven days
               runbook: docs/runbook.md#clientcertificateexpiressoon
+
+  - name: two changes of leader, as in a rolling update, and then a third
+    interval: 1m
+    input_series:
+      - {series: 'leader_election_master_status{job="controller",release="r",instance="a",name="l"}', values: 1 1 0 1 1 1 0x30}
+      - {series: 'leader_election_master_status{job="controller",release="r",instance="b",name="l"}', values: 0 0 1 0 0 0 1x30}
+      - {series: 'leader_election_master_status{job="scheduler",release="r",instance="a",name="l"}', values: 1 1 0 1 1 1 0x30}
+      - {series: 'leader_election_master_status{job="scheduler",release="r",instance="b",name="l"}', values: 0 0 1 0 0 0 1x30}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: ManyLeaderChanges}
+      - eval_time: 6m
+        alertname: ManyLeaderChanges
+        exp_alerts:
+          - exp_labels: {severity: warning, component: controller, job: controller, release: r}
+            exp_annotations:
+              summary: The controller replicas have lost the leadership 3 times in 15 minutes
+              runbook: docs/runbook.md#manyleaderchanges
+          - exp_labels: {severity: warning, component: scheduler, job: scheduler, release: r}
+            exp_annotations:
+              summary: The scheduler replicas have lost the leadership 3 times in 15 minutes
+              runbook: docs/runbook.md#manyleaderchanges
+      - {eval_time: 20m, alertname: ManyLeaderChanges}
+
+  - name: one member catches up, and another stays behind while the leader changes
+    interval: 1m
+    input_series:
+      - {series: 'myriad_store_follower_lag_entries{job="store",release="r",instance="a",To="b"}', values: 9000 4000 3 0 stale}
+      - {series: 'myriad_store_follower_lag_entries{job="store",release="r",instance="a",To="c"}', values: 9000x3 stale}
+      - {series: 'myriad_store_follower_lag_entries{job="store",release="r",instance="b",To="c"}', values: _x4 9000x5 0}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: StoreMemberBehind}
+      - eval_time: 6m
+        alertname: StoreMemberBehind
+        exp_alerts:
+          - exp_labels: {severity: warning, job: store, release: r, To: c}
+            exp_annotations:
+              summary: Store member c has been more than 1,000 entries behind the leader for five minutes
+              runbook: docs/runbook.md#storememberbehind
+      - {eval_time: 10m, alertname: StoreMemberBehind}

@@ -46,6 +46,14 @@ groups:
         annotations:
           summary: Store {{ $labels.instance }} sees frequent leader changes; the members are overloaded or their network is slow
           runbook: docs/runbook.md#storemanyleaderchanges
+      - alert: StoreMemberBehind
+        # Only the leader reports the lag. Without its instance label, the alert outlasts a change of leader.
+        expr: max by (job, release, To) (myriad_store_follower_lag_entries{job="store"}) > 1000
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Store member {{ $labels.To }} has been more than 1,000 entries behind the leader for five minutes
+          runbook: docs/runbook.md#storememberbehind
       - alert: StoreDiskFillingUp
         expr: |
           predict_linear(myriad_store_disk_available_bytes{job="store"}[1h], 6 * 3600) < 0
@@ -182,6 +190,13 @@ groups:
         annotations:
           summary: "{{ $value }} controller replicas report being the leader"
           runbook: docs/runbook.md#twoleaders
+      - alert: ManyLeaderChanges
+        # resets() counts the falls from 1 to 0. A rolling update causes at most two.
+        expr: sum by (job, release) (resets(leader_election_master_status{job="controller"}[15m])) >= 3
+        labels: {severity: warning, component: controller}
+        annotations:
+          summary: The controller replicas have lost the leadership {{ $value }} times in 15 minutes
+          runbook: docs/runbook.md#manyleaderchanges
       - alert: WorkQueueGrows
         expr: workqueue_depth{job="controller"} > 100
         for: 10m
@@ -208,6 +223,12 @@ groups:
         annotations:
           summary: "{{ $value }} scheduler replicas report being the leader"
           runbook: docs/runbook.md#twoleaders
+      - alert: ManyLeaderChanges
+        expr: sum by (job, release) (resets(leader_election_master_status{job="scheduler"}[15m])) >= 3
+        labels: {severity: warning, component: scheduler}
+        annotations:
+          summary: The scheduler replicas have lost the leadership {{ $value }} times in 15 minutes
+          runbook: docs/runbook.md#manyleaderchanges
       - alert: PodsPending
         expr: max by (job, release) (scheduler_pending_pods{job="scheduler",queue="unschedulable"}) > 0
         for: 15m
