@@ -23,7 +23,7 @@ final class ScrapedPages {
     /** What a store has only if it has other members. */
     static final Set<String> OF_PEERS = Set.of("etcd_network_peer_sent_bytes_total",
             "etcd_network_peer_received_bytes_total", "etcd_network_peer_sent_failures_total",
-            "etcd_network_peer_round_trip_time_seconds_bucket");
+            "etcd_network_peer_round_trip_time_seconds_bucket", "myriad_store_follower_lag_entries");
     /** Prometheus' own series, and one that exists from the first failure on. */
     private static final Set<String> NOT_SERVED = Set.of("up", "etcd_request_errors_total");
     private static final String LINUX_ONLY = "process_resident_memory_bytes";
