@@ -23,6 +23,8 @@ size: small
 store:
   # 1 or 3 members. It cannot be changed later by changing this value.
   replicas: 3
+  # Whether to upgrade while one member of three is not ready. Writes then stop while another one is replaced.
+  allowQuorumLoss: false
   persistence:
     enabled: true
     # It can be raised if the storage class allows expansion.

@@ -165,16 +165,17 @@ capabilities: {drop: [ALL]}
 name: {{ index . 1 }}
 {{ include "myriad.image" (list $root (index . 1)) }}
 securityContext: {{- include "myriad.containerSecurity" . | nindent 2 }}
+terminationMessagePolicy: FallbackToLogsOnError
 startupProbe:
   {{- include "myriad.probe" (list $root (index . 1) $port "readiness") | nindent 2 }}
   periodSeconds: 2
-  timeoutSeconds: 3
+  timeoutSeconds: 5
   # Half an hour: a service that waits for the others, or for a busy processor, would begin anew if it was killed, and never get ready.
   failureThreshold: 900
 readinessProbe:
   {{- include "myriad.probe" (list $root (index . 1) $port "readiness") | nindent 2 }}
   periodSeconds: 5
-  timeoutSeconds: 3
+  timeoutSeconds: 5
 livenessProbe:
   {{- include "myriad.probe" (list $root (index . 1) $port "liveness") | nindent 2 }}
   periodSeconds: 10

@@ -6,12 +6,16 @@ metadata:
   labels: {{- include "myriad.labels" (list . "controller") | nindent 4 }}
 spec:
   replicas: {{ .Values.controller.replicas }}
+  # A replica stops only when its replacement has filled its caches, and can take over at once.
+  strategy:
+    rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
   selector:
     matchLabels: {{- include "myriad.selector" (list . "controller") | nindent 6 }}
   template:
     metadata: {{- include "myriad.podMetadata" (list . "controller" .Values.controller) | nindent 6 }}
     spec:
       {{- include "myriad.podSettings" (list . "controller" .Values.controller) | nindent 6 }}
+      terminationGracePeriodSeconds: 60
       containers:
         - {{- include "myriad.container" (list . "controller" .Values.controller "https") | nindent 10 }}
           args:

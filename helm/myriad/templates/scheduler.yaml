@@ -6,12 +6,16 @@ metadata:
   labels: {{- include "myriad.labels" (list . "scheduler") | nindent 4 }}
 spec:
   replicas: {{ .Values.scheduler.replicas }}
+  # A replica stops only when its replacement has filled its caches, and can take over at once.
+  strategy:
+    rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
   selector:
     matchLabels: {{- include "myriad.selector" (list . "scheduler") | nindent 6 }}
   template:
     metadata: {{- include "myriad.podMetadata" (list . "scheduler" .Values.scheduler) | nindent 6 }}
     spec:
       {{- include "myriad.podSettings" (list . "scheduler" .Values.scheduler) | nindent 6 }}
+      terminationGracePeriodSeconds: 60
       containers:
         - {{- include "myriad.container" (list . "scheduler" .Values.scheduler "https") | nindent 10 }}
           args:

@@ -1,6 +1,17 @@
 {{- $name := include "myriad.fullname" . -}}
 {{- if not (include "myriad.externalStore" .) }}
 {{- $installed := fromJson (include "myriad.installed" (list . "apps/v1" "StatefulSet" (printf "%s-store" $name))) }}
+{{- /*
+With podManagementPolicy Parallel, Kubernetes may replace a member while another is not ready. An upgrade is allowed if the quorum is
+lost already, or if an update is stuck at the member that it has replaced, since it may be the repair.
+*/}}
+{{- with $installed.status }}
+{{- $members := int $installed.spec.replicas }}
+{{- $ready := int .readyReplicas }}
+{{- if and (not $.Values.store.allowQuorumLoss) (lt $ready $members) (eq $ready (int (add1 (div $members 2)))) (eq (toString .currentRevision) (toString .updateRevision)) }}
+{{- fail (printf "only %d of the store's %d members are ready, so replacing one would stop all writes. Wait for the others (kubectl describe pods --namespace %s --selector app.kubernetes.io/component=store), or set store.allowQuorumLoss=true" $ready $members $.Release.Namespace) }}
+{{- end }}
+{{- end }}
 apiVersion: v1
 kind: Service
 metadata:
@@ -26,6 +37,8 @@ spec:
   serviceName: {{ $name }}-store
   replicas: {{ .Values.store.replicas }}
   podManagementPolicy: Parallel
+  # An update continues only when the new member has stayed ready, which means that it votes and has caught up.
+  minReadySeconds: 10
   selector:
     matchLabels: {{- include "myriad.selector" (list . "store") | nindent 6 }}
   template:
@@ -54,6 +67,10 @@ spec:
             - --listen-metrics-urls=https://0.0.0.0:2381
             - --metrics-trusted-ca-file=/pki/ca.crt
             - --management-port=8081
+            {{- if not (regexMatch "(?i)value.?cache.?bytes" (toJson .Values.store)) }}
+            # API servers cache all objects, and read them only at startup.
+            - --value-cache-bytes=4194304
+            {{- end }}
             {{- range .Values.store.extraFlags }}
             - {{ . | quote }}
             {{- end }}

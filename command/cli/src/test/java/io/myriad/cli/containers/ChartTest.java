@@ -223,6 +223,23 @@ final class ChartTest {
     }
 
     @Test
+    void refusesAnUpgradeThatWouldCostTheQuorum(@TempDir Path directory) throws IOException {
+        Path chart = copyChart(directory);
+        // The values stand in for the installed StatefulSet.
+        Path store = chart.resolve("templates/store.yaml");
+        Files.writeString(store, Files.readString(store).replaceFirst("installed := .*", """
+                installed := dict "spec" (dict "replicas" 3) "status" .Values.podAnnotations }}"""));
+        Files.delete(chart.resolve("values.schema.json"));
+        String degraded = "podAnnotations.readyReplicas=2";
+
+        assertThatThrownBy(() -> render(chart, degraded)).hasMessageContaining("only 2 of the store's 3 members");
+        assertThat(render(chart, degraded, "store.allowQuorumLoss=true")).isNotEmpty();
+        assertThat(render(chart, degraded, "podAnnotations.updateRevision=stuck")).isNotEmpty();
+        assertThat(render(chart, "podAnnotations.readyReplicas=1")).isNotEmpty();
+        assertThat(render(chart, "podAnnotations.readyReplicas=3")).isNotEmpty();
+    }
+
+    @Test
     void theKubeletAsksOverTheNetwork() {
         for (Map<String, Object> pod : podSpecs(render())) {
             for (Map<String, Object> container : maps(pod, "containers")) {
