@@ -45,7 +45,7 @@ class ComposeTest {
     private static final int API_PORT = 6443;
     private static final int SOCKET_SECONDS = 5;
     private static final Duration PATIENCE = Duration.ofMinutes(20);
-    /** How long the health checks of docker-compose.yml allow a service to start. */
+    /** How long docker/rolling-update allows a service to start. */
     private static final Duration START_PERIOD = Duration.ofMinutes(5);
     private static final String PROJECT = "com.docker.compose.project";
     private static final String BASE_IMAGE = "myriad-base-busybox";
@@ -186,7 +186,7 @@ class ComposeTest {
         Web.awaitAvailable(client, 4);
     }
 
-    /** As docker/rolling-update does it. A failure includes the service's log, which is removed with the container. */
+    /** Starts one service. A failure includes the service's log, which is removed with the container. */
     private static void up(Program compose, String service, String... flags) {
         List<String> command = new ArrayList<>(List.of("up", "--detach", "--no-deps", "--wait"));
         command.addAll(List.of(flags));
