@@ -47,19 +47,24 @@ x-service: &service
   <<: *container
   restart: unless-stopped
   environment: *environment
+  # A service hands over its leadership, and completes its requests.
+  stop_grace_period: 60s
 
 x-health: &health
   # Each costs a process in the container.
-  interval: 5s
-  timeout: 3s
+  interval: ${HEALTH_INTERVAL:-5s}
+  # Includes the start of that process, which competes with the service for the container's share of the CPU.
+  timeout: 10s
   retries: 6
-  # Not counted as failures: a machine that starts ten of them at a time takes its time.
-  start_period: 300s
+  # Failures do not count until the first success: a store may receive a snapshot first, and a simulator registers all its nodes.
+  start_period: 30m
 
 # What differs between the members is in their environment, as etcd's flags can be.
 x-store: &store
   <<: *service
-  mem_limit: 1g
+  mem_limit: ${STORE_MEMORY:-1g}
+  # When the CPU is short, stores and API servers get more than the default of 1024, since all others wait for them.
+  cpu_shares: 2048
   image: ${IMAGE_REGISTRY:-myriad}/store:${IMAGE_TAG:-0.5.0}
   command:
     - --data-dir=/var/lib/myriad
@@ -79,6 +84,8 @@ x-store: &store
     - --peer-client-cert-auth=true
     - --listen-metrics-urls=https://0.0.0.0:2381
     - --metrics-trusted-ca-file=/pki/ca.crt
+    # API servers cache all objects, and read them only at startup.
+    - --value-cache-bytes=4194304
     - --management-port=8081
   # For `myriad snapshot` and etcdctl, at a free port of this machine. It requires a client certificate.
   ports: ["127.0.0.1::2379"]
@@ -87,11 +94,11 @@ x-store: &store
   healthcheck:
     <<: *health
     test: [CMD, myriad-health, "8081", readiness]
-  stop_grace_period: 30s
 
 x-apiserver: &apiserver
   <<: *service
-  mem_limit: 2g
+  mem_limit: ${APISERVER_MEMORY:-2g}
+  cpu_shares: 4096
   image: ${IMAGE_REGISTRY:-myriad}/apiserver:${IMAGE_TAG:-0.5.0}
   command:
     - --etcd-servers=https://store-1:2379,https://store-2:2379,https://store-3:2379
@@ -136,18 +143,16 @@ x-apiserver: &apiserver
   healthcheck:
     <<: *health
     test: [CMD, myriad-health, "8082", readiness]
-  # It finishes what it has begun.
-  stop_grace_period: 30s
 
 x-client: &client
   <<: *service
-  mem_limit: 1g
   depends_on:
     apiserver-1: {condition: service_healthy}
     apiserver-2: {condition: service_healthy}
 
 x-controller: &controller
   <<: *client
+  mem_limit: ${CONTROLLER_MEMORY:-1g}
   volumes: ["keys-controller:/pki:ro"]
   image: ${IMAGE_REGISTRY:-myriad}/controller:${IMAGE_TAG:-0.5.0}
   command:
@@ -178,6 +183,7 @@ x-controller: &controller
 
 x-scheduler: &scheduler
   <<: *client
+  mem_limit: ${SCHEDULER_MEMORY:-1g}
   volumes: ["keys-scheduler:/pki:ro"]
   image: ${IMAGE_REGISTRY:-myriad}/scheduler:${IMAGE_TAG:-0.5.0}
   command:
@@ -326,6 +332,9 @@ services:
 
   hollow-nodes:
     <<: *client
+    mem_limit: ${HOLLOW_NODES_MEMORY:-1g}
+    # It sends the heartbeats of all nodes.
+    cpu_shares: 2048
     volumes:
       - keys-hollow-nodes:/pki:ro
       - {type: bind, source: "${POOLS:-/dev/null}", target: /etc/myriad/pools.yaml, read_only: true, bind: {create_host_path: false}}
@@ -354,6 +363,8 @@ services:
 
   dashboard:
     <<: *client
+    mem_limit: ${DASHBOARD_MEMORY:-1g}
+    cpu_shares: 512
     # Its management port stays on the container's loopback address.
     environment: {}
     volumes: ["keys-dashboard:/pki:ro"]
