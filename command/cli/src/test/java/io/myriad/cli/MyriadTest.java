@@ -398,6 +398,7 @@ final class MyriadTest {
         assertThat(myriad("restart", "store-2")).as(err()).isZero();
         assertThat(err()).contains("Warning: restarting store-2 interrupts all writes");
         Files.delete(unready);
+        err.reset();
 
         assertThat(myriad("restart", "--rolling")).as(err()).isZero();
         assertThat(err()).containsSubsequence("✓ Restarting store-2", "✓ Restarting store-3",
