@@ -30,8 +30,10 @@ public final class RestartCommand implements Action {
 
     public static CommandSpec spec() {
         return named(command(new RestartCommand(), "Restart one service of a cluster, or all in turn."))
-                .addPositional(positional("COMPONENT", "a name from 'myriad status'").toBuilder().arity("0..1").required(false).build())
-                .addOption(flag(ROLLING, "restart all processes with the current build, each when the others are ready; leaders last"))
+                .addPositional(positional("COMPONENT", "a name from 'myriad status'").toBuilder().arity("0..1")
+                        .required(false).build())
+                .addOption(flag(ROLLING,
+                        "restart all processes with the current build, each when the others are ready; leaders last"))
                 .addOption(flag(GRACEFUL, "shut the service down gracefully, as in an upgrade (default)"))
                 .addOption(flag(KILL, "kill the service to simulate a crash"))
                 .addOption(

@@ -172,7 +172,8 @@ public final class Lifecycle {
 
     private void awaitReady(int exits, Duration waitLimit) throws IOException, InterruptedException {
         List<List<Component>> stages = StartOrder.of(cluster);
-        List<Component> servers = cluster.components(ServiceKind.APISERVER).filter(stages.getFirst()::contains).toList();
+        List<Component> servers = cluster.components(ServiceKind.APISERVER).filter(stages.getFirst()::contains)
+                .toList();
         try {
             awaitApi(exits, waitLimit.compareTo(API_LIMIT) > 0 ? waitLimit : API_LIMIT, servers);
             awaitUser();
@@ -190,7 +191,8 @@ public final class Lifecycle {
             launch(cluster.components().toList());
         }
         if (waitLimit.isPositive()) {
-            awaitReplicas(exits, waitLimit, stages.getFirst().stream().filter(other -> !servers.contains(other)).toList());
+            awaitReplicas(exits, waitLimit,
+                    stages.getFirst().stream().filter(other -> !servers.contains(other)).toList());
             awaitNodes(exits, waitLimit);
         }
     }

@@ -122,7 +122,8 @@ final class ServiceWait {
 
     /** Returns a display of a store member's progress in a step's line, which only terminals show. */
     static Consumer<Problem> detailOf(Progress.Step step) {
-        return problem -> step.detail(problem.component().kind() == ServiceKind.STORE ? "(" + problem.reason() + ")" : "");
+        return problem -> step
+                .detail(problem.component().kind() == ServiceKind.STORE ? "(" + problem.reason() + ")" : "");
     }
 
     /** Pauses in proportion to the poll's duration, so that polling leaves the CPU to the starting services. */
