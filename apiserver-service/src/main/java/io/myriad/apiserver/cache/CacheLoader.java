@@ -7,6 +7,7 @@ import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.KeyValueStore.Change;
 import io.myriad.apiserver.storage.KeyValueStore.CompactedException;
+import io.myriad.apiserver.storage.PastChanges;
 import io.myriad.apiserver.storage.StoredKind;
 
 /** Reads all objects of a resource from the store, in pages of a few megabytes at a single revision. */
@@ -14,6 +15,9 @@ final class CacheLoader {
     private static final int FIRST_PAGE = 500;
     private static final int MAX_PAGE = 10_000;
     private static final long PAGE_BYTES = 4L << 20;
+    /** How often the history is requested, and the factor by which it is shortened each time. */
+    private static final int HISTORY_ATTEMPTS = 3;
+    private static final int HISTORY_DIVISOR = 16;
 
     /**
      * The result of the initial list.
@@ -37,24 +41,31 @@ final class CacheLoader {
     }
 
     /**
-     * Lists the objects at an earlier revision and reads the changes since, so that watches started on another API
-     * server can resume on this one. Falls back to the current objects if that history is unavailable.
+     * Reads the recent changes and then lists the objects as they were before them, so that watches started on another
+     * API server can resume on this one. A history that is too large or too slow is shortened, and finally left out.
      *
      * @param revisions how many revisions to go back, limited by the last compaction
      */
     Loaded loadWithPast(int revisions, CacheMemory memory) throws CompactedException, InterruptedException {
         KeyValueStore.Revisions now = store.revisions();
         long past = Math.max(1, Math.max(now.compactedRevision(), now.revision() - revisions));
-        if (past >= now.revision()) {
-            return load(ObjectTree.EMPTY);
+        for (int attempt = 0; attempt < HISTORY_ATTEMPTS && past < now.revision(); attempt++) {
+            PastChanges.Read since = store.changes(past, now.revision(), memory);
+            if (since != null) {
+                return loadBefore(since, past);
+            }
+            past = now.revision() - (now.revision() - past) / HISTORY_DIVISOR;
         }
+        return load(ObjectTree.EMPTY);
+    }
+
+    private Loaded loadBefore(PastChanges.Read since, long past) throws CompactedException {
         try {
             List<CachedObject> objects = read(ObjectTree.EMPTY, past).objects();
-            PastChanges.Read since = store.changes(past, now.revision(), memory);
             // A custom resource without objects is most likely new. As in kube-apiserver, its watches cannot start
             // earlier.
             boolean defined = store.kind().encoding() == StoredKind.Encoding.PROTOBUF || !objects.isEmpty();
-            if (since != null && (defined || !since.changes().isEmpty())) {
+            if (defined || !since.changes().isEmpty()) {
                 return new Loaded(objects, past, since.changes(), since.complete());
             }
         } catch (CompactedException e) {

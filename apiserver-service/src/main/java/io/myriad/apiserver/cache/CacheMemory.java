@@ -122,6 +122,11 @@ final class CacheMemory {
         return loading.addAndGet(bytes) <= loadingLimit;
     }
 
+    /** Like {@link #addLoading} for past events, which are optional and so leave half of the limit to new ones. */
+    boolean addPast(long bytes) {
+        return loading.addAndGet(bytes) <= loadingLimit / 2;
+    }
+
     /**
      * Reserves memory for an object that is about to be created, until {@link #release} is called.
      *

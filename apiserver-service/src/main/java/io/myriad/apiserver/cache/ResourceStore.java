@@ -19,6 +19,7 @@ import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.Indexer;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.KeyValueStore.CompactedException;
+import io.myriad.apiserver.storage.PastChanges;
 import io.myriad.apiserver.storage.SharedBases;
 import io.myriad.apiserver.storage.StoredKind;
 import io.myriad.apiserver.storage.WriteFailedException;
@@ -185,7 +186,7 @@ final class ResourceStore {
 
     /** Returns the changes to this resource between two revisions; see {@link PastChanges#read}. */
     PastChanges.@Nullable Read changes(long after, long to, CacheMemory memory) throws InterruptedException {
-        return PastChanges.read(store, kind.prefix(), StoredKind.end(kind.prefix()), after, to, memory);
+        return PastChanges.read(store, kind.prefix(), StoredKind.end(kind.prefix()), after, to, memory::addPast);
     }
 
     /** Converts a stored value to a cached object. Returns null if it cannot be decoded as this kind. */

@@ -396,7 +396,7 @@ public final class ApiServer implements AutoCloseable {
         overload.close();
         // Drain first, or clients would restart their ended watches on this server.
         started.drain();
-        watches.finish(any -> true);
+        watches.drain();
         started.awaitDrained(Duration.ofSeconds(DRAIN_SECONDS));
         started.close();
         deadlines.close();

@@ -1,5 +1,6 @@
 package io.myriad.apiserver.registry;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -51,11 +52,23 @@ public final class Patcher {
      */
     public Updater.Change parse(PatchType type, byte[] patch, ServedResource resource, boolean force,
             WriteRequest request) {
-        return switch (type) {
+        Updater.Change change = switch (type) {
             case JSON -> jsonPatch(patch, resource, request);
             case MERGE -> mergePatch(patch, resource, request);
             case STRATEGIC -> strategicMergePatch(patch, resource, request);
             case APPLY -> apply(patch, resource, force, request);
+        };
+        return new Updater.Change() {
+            @Override
+            public ObjectNode apply(@Nullable ObjectNode existing) {
+                return change.apply(existing);
+            }
+
+            /** A JSON patch can append to a list, and a resource version makes any patch conditional. */
+            @Override
+            public boolean isIdempotent() {
+                return type != PatchType.JSON && !new String(patch, StandardCharsets.UTF_8).contains("resourceVersion");
+            }
         };
     }
 

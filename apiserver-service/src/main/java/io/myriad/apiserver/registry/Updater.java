@@ -16,6 +16,7 @@ import io.myriad.api.value.JsonValues;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.kind.strategy.Strategy;
 import io.myriad.apiserver.storage.CachedObject;
+import io.myriad.apiserver.storage.ReadBack;
 import io.myriad.apiserver.storage.WriteFailedException;
 
 /** Updates objects: shared by PUT, PATCH and writable subresources. */
@@ -33,6 +34,9 @@ public final class Updater {
          * @return the new object, with defaults and managed fields
          */
         ObjectNode apply(@Nullable ObjectNode existing);
+
+        /** Whether the request would succeed without a change right after an identical one. */
+        default boolean isIdempotent() { return false; }
     }
 
     /**
@@ -136,8 +140,8 @@ public final class Updater {
                         : resource.storage().get(request.namespace(), request.name(), "");
                 return OptimisticUpdate.sameVersion(now, current) ? new Result.Stored(200, resource, current) : null;
             }
-            CachedObject written = resource.storage().replace(current, bytes,
-                    resource.strategy().timeToLiveSeconds(object));
+            CachedObject written = ReadBack.requiringAuthorship(change::isIdempotent,
+                    () -> resource.storage().replace(current, bytes, resource.strategy().timeToLiveSeconds(object)));
             stored = written != null;
             return written == null ? null : new Result.Stored(200, resource, written);
         } catch (WriteFailedException e) {

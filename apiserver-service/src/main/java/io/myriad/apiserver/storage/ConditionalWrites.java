@@ -2,10 +2,12 @@ package io.myriad.apiserver.storage;
 
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 import com.google.common.util.concurrent.ListenableFuture;
@@ -14,6 +16,8 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import io.myriad.store.api.Compare;
 import io.myriad.store.api.RequestOp;
@@ -23,22 +27,32 @@ import io.myriad.store.api.TxnResponse;
 /**
  * Writes a key on condition that a given revision modified it last.
  *
- * <p>If the connection to a member is lost during a write, its outcome is unknown. Updates and deletes are then
- * retried on another member: revisions are unique, so at most one of the two attempts can succeed, however late the
- * first one is applied. If the second one fails, the caller gets the failure of the first. Creates are not
- * retried, because the key could have been created and deleted by someone else in between.
+ * <p>A write whose member is lost is repeated, and stored at most once however late the first attempt arrives. For
+ * updates and deletions that follows from the revision, and for creations from the {@link CreationFence}. Once the first
+ * attempt can no longer be applied, {@link ReadBack} tells whether it was.
  */
 final class ConditionalWrites {
     private static final long RETRY_MILLIS = 20;
+    private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Logger log = LoggerFactory.getLogger(ConditionalWrites.class);
 
     private final StoreLeader leader;
     private final WriteGroups<TxnSender.Txn> groups;
     private final BooleanSupplier connected;
     private final long timeoutMillis;
     private final Map<SentCall, ListenableFuture<TxnResponse>> unanswered = new ConcurrentHashMap<>();
+    private final ReadBack readBack;
+    private final AtomicLong nextLogNanos = new AtomicLong(System.nanoTime());
+    /** The revision of a recent response. Writes that are sent later get higher ones. */
+    private volatile long seenRevision;
+    private volatile long fenceToken;
+    /** Whether etcd's roles deny access to the fence's key, in which case creations are not repeated. */
+    private volatile boolean fenceDenied;
 
     /** @param timeoutMillis the timeout for a write, including retries */
-    ConditionalWrites(TxnSender sender, StoreLeader leader, BooleanSupplier connected, long timeoutMillis) {
+    ConditionalWrites(TxnSender sender, StoreLeader leader, ReadBack readBack, BooleanSupplier connected,
+            long timeoutMillis) {
+        this.readBack = readBack;
         this.connected = connected;
         this.leader = leader;
         this.groups = WriteGroups.ofVirtualThreads(sender::send);
@@ -56,28 +70,96 @@ final class ConditionalWrites {
                 .addCompare(lastWrittenAt(ByteString.copyFromUtf8(key), expectedRevision)).addSuccess(operation)
                 .build();
         long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-        StatusRuntimeException loss = null;
-        while (true) {
+        return expectedRevision == 0
+                ? create(key, transaction, deadlineNanos)
+                : change(key, transaction, deadlineNanos);
+    }
+
+    private long change(String key, TxnRequest transaction, long deadlineNanos) {
+        long before = seenRevision;
+        try {
+            return revision(send(transaction, deadlineNanos));
+        } catch (StatusRuntimeException e) {
+            TxnResponse repeated = sendAfterLoss(key, e, transaction, deadlineNanos);
+            return repeated.getSucceeded()
+                    ? revision(repeated)
+                    : outcome(key, transaction, before, repeated).orElseThrow(() -> e);
+        }
+    }
+
+    private long create(String key, TxnRequest transaction, long deadlineNanos) {
+        while (!fenceDenied) {
+            long before = seenRevision;
+            long token = fenceToken;
             try {
-                TxnResponse response = send(transaction, deadlineNanos);
+                TxnResponse response = send(CreationFence.guard(transaction, token), deadlineNanos);
                 if (response.getSucceeded()) {
-                    return response.getHeader().getRevision();
+                    return revision(response);
                 }
-                if (loss == null) {
+                // A separate read, because a transaction in a batch cannot return values.
+                long current = readBack.currentRevision(CreationFence.NAME);
+                if (current == token) {
                     return 0;
                 }
+                fenceToken = current;
             } catch (StatusRuntimeException e) {
-                if (expectedRevision != 0 && isLoss(e)
-                        && deadlineNanos - System.nanoTime() > TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS)) {
-                    loss = e;
-                    pause();
-                    continue;
+                if (e.getStatus().getCode() == Code.PERMISSION_DENIED) {
+                    fenceDenied = true;
+                    break;
                 }
-                if (loss == null) {
-                    throw e;
+                TxnResponse fenced = sendAfterLoss(key, e, CreationFence.invalidate(token), deadlineNanos);
+                if (fenced.getSucceeded()) {
+                    fenceToken = revision(fenced);
+                }
+                long revision = outcome(key, transaction, before, fenced).orElseThrow(() -> e);
+                if (revision != 0) {
+                    return revision;
                 }
             }
-            throw loss;
+            if (System.nanoTime() - deadlineNanos >= 0) {
+                throw new StatusRuntimeException(EtcdErrors.NOT_STORED);
+            }
+        }
+        return revision(send(transaction, deadlineNanos));
+    }
+
+    private static long revision(TxnResponse response) {
+        return response.getSucceeded() ? response.getHeader().getRevision() : 0;
+    }
+
+    private OptionalLong outcome(String key, TxnRequest lost, long before, TxnResponse later) {
+        RequestOp operation = lost.getSuccess(0);
+        long expectedRevision = lost.getCompare(0).getModRevision();
+        return readBack.revisionOf(key, expectedRevision,
+                operation.hasRequestPut() ? operation.getRequestPut().getValue().toByteArray() : null,
+                Math.max(before, expectedRevision), later.getHeader().getRevision());
+    }
+
+    /** Sends a transaction until a member responds. Throws the write's failure if it is no loss, or if none responds. */
+    private TxnResponse sendAfterLoss(String key, StatusRuntimeException failure, TxnRequest transaction,
+            long deadlineNanos) {
+        if (isLoss(failure) || failure.getStatus().getCode() == Code.DEADLINE_EXCEEDED) {
+            logLoss(key, failure);
+        }
+        StatusRuntimeException last = failure;
+        while (isLoss(last) && deadlineNanos - System.nanoTime() > TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS)) {
+            pause();
+            try {
+                return send(transaction, deadlineNanos);
+            } catch (StatusRuntimeException e) {
+                last = e;
+            }
+        }
+        throw failure;
+    }
+
+    /** Logs the gRPC status, which clients do not see. Writes fail in bursts, so most are left out. */
+    private void logLoss(String key, StatusRuntimeException failure) {
+        long now = System.nanoTime();
+        long due = nextLogNanos.get();
+        if (now - due >= 0 && nextLogNanos.compareAndSet(due, now + LOG_INTERVAL_NANOS)) {
+            log.warn("The store did not confirm a write of {}: {}{}", key, failure.getMessage(),
+                    failure.getCause() == null ? "" : " (" + failure.getCause() + ")");
         }
     }
 
@@ -104,6 +186,7 @@ final class ConditionalWrites {
         unanswered.put(call, answer);
         try {
             TxnResponse response = Objects.requireNonNull(answer.get());
+            seenRevision = response.getHeader().getRevision();
             call.answeredBy(response.getHeader().getMemberId());
             leader.observeTerm(response.getHeader().getRaftTerm());
             return response;

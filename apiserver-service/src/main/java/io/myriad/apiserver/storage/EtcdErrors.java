@@ -13,6 +13,9 @@ import io.myriad.api.StatusReason;
 final class EtcdErrors {
     /** The status of a write that timed out while it waited for a connection. */
     static final io.grpc.Status NOT_SENT = io.grpc.Status.DEADLINE_EXCEEDED.withDescription("no member is connected");
+    /** The status of a write that timed out after its attempts were found not to be stored. */
+    static final io.grpc.Status NOT_STORED = io.grpc.Status.DEADLINE_EXCEEDED
+            .withDescription("the write was not stored in time");
     /** kube-apiserver's message for a connection that breaks during a write. */
     private static final String CONNECTION_LOST = "rpc error: code = Unavailable desc = error reading from server: EOF";
     private static final String ETCD_PREFIX = "etcdserver: ";
@@ -48,7 +51,7 @@ final class EtcdErrors {
             return translate(operation, failure, timeoutMillis);
         }
         String text = text(failure);
-        if (text.equals(NOT_SENT.getDescription())) {
+        if (text.equals(NOT_SENT.getDescription()) || text.equals(NOT_STORED.getDescription())) {
             return StorageStatus.unavailable(text);
         }
         if (text.startsWith(ETCD_PREFIX)) {

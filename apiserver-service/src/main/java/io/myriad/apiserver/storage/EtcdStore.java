@@ -36,7 +36,7 @@ import io.myriad.store.api.WatchGrpc;
 /**
  * A client of the etcd v3 API, for store-service or etcd.
  *
- * <p>Reads are retried on another member until they time out, and so are writes whose condition makes that safe, see
+ * <p>Reads are retried on another member until they time out, and so are writes, see
  * {@link ConditionalWrites}. Waiting for a connection does not count as an attempt, so writes also survive a short
  * outage of the store.
  */
@@ -81,7 +81,7 @@ public final class EtcdStore implements KeyValueStore {
         this.keyValues = KVGrpc.newBlockingStub(channel).withWaitForReady();
         this.maintenance = MaintenanceGrpc.newBlockingStub(channel).withWaitForReady();
         this.writes = new ConditionalWrites(new TxnSender(channel, System::nanoTime),
-                new StoreLeader(MaintenanceGrpc.newStub(channel).withWaitForReady()),
+                new StoreLeader(MaintenanceGrpc.newStub(channel).withWaitForReady()), new ReadBack(this),
                 () -> channel.getState(false) == ConnectivityState.READY, timeoutMillis);
         this.watches = WatchGrpc.newStub(channel).withWaitForReady();
         LeaseGrpc.LeaseBlockingStub leaseStub = LeaseGrpc.newBlockingStub(channel).withWaitForReady();

@@ -1,12 +1,16 @@
 package io.myriad.apiserver.storage;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.function.LongPredicate;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Attributes;
+import io.grpc.CallOptions;
 import io.grpc.ClientStreamTracer;
 import io.grpc.ConnectivityState;
 import io.grpc.LoadBalancer;
@@ -15,15 +19,22 @@ import io.grpc.LoadBalancerRegistry;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
+import io.grpc.stub.ClientCalls;
 import io.grpc.util.ForwardingLoadBalancer;
 import io.grpc.util.ForwardingLoadBalancerHelper;
 import org.jspecify.annotations.Nullable;
+
+import io.myriad.store.api.KVGrpc;
+import io.myriad.store.api.RangeRequest;
 
 /**
  * Sends writes to the store's leader and other calls to the members in turn, skipping members that have stopped
  * responding. Their connections can look healthy for long: after a power failure nothing closes them, and gRPC notices
  * after {@value EtcdConnection#KEEP_ALIVE_SECONDS} s at the earliest. If no member responds, as during an election, all
  * of them are used.
+ *
+ * <p>A member that keeps a call waiting is probed with a linearizable read. One that is merely busy answers it, whereas
+ * one that is down or cut off from the quorum does not.
  */
 final class MemberBalancer extends ForwardingLoadBalancer {
     static final String POLICY = "store_members";
@@ -33,8 +44,10 @@ final class MemberBalancer extends ForwardingLoadBalancer {
      * After this long without a response its outstanding calls are cancelled, if other members have responded since.
      */
     static final long LOSS_NANOS = 3_000_000_000L;
-    /** After this long an unresponsive member receives one call as a probe. */
-    static final long PROBE_NANOS = 10_000_000_000L;
+    /** The silence after which a member is probed, and the minimum interval between its probes. */
+    private static final long PROBE_NANOS = 500_000_000L;
+    private static final RangeRequest PROBE = RangeRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8(RevisionQuery.COMPACTION_KEY)).build();
     /** The maximum number of round-robin picks per call. With concurrent callers, a member may be picked twice. */
     private static final int PICKS = 8;
     private static final Attributes.Key<Member> MEMBER = Attributes.Key.create("store-member");
@@ -98,10 +111,13 @@ final class MemberBalancer extends ForwardingLoadBalancer {
 
         @Override
         public Subchannel createSubchannel(CreateSubchannelArgs args) {
-            Member member = new Member(nanoTime, this::hasAnsweredSince);
+            Member member = new Member(nanoTime, this::members);
             members.add(member);
             Attributes attributes = args.getAttributes().toBuilder().set(MEMBER, member).build();
-            return helper.createSubchannel(args.toBuilder().setAttributes(attributes).build());
+            Subchannel subchannel = helper.createSubchannel(args.toBuilder().setAttributes(attributes).build());
+            // Runs after the caller has started the subchannel, before which it cannot be probed.
+            helper.getSynchronizationContext().execute(() -> member.subchannel = subchannel);
+            return subchannel;
         }
 
         @Override
@@ -124,7 +140,11 @@ final class MemberBalancer extends ForwardingLoadBalancer {
                 if (member == null) {
                     return pick;
                 }
-                if (!member.isSilent()) {
+                long silentNanos = member.silentNanos();
+                if (silentNanos > PROBE_NANOS) {
+                    member.probe();
+                }
+                if (silentNanos <= SILENCE_NANOS) {
                     if (member.mayBe(leaderId)) {
                         return pick;
                     }
@@ -135,9 +155,9 @@ final class MemberBalancer extends ForwardingLoadBalancer {
             return best;
         }
 
-        private boolean hasAnsweredSince(long nanos) {
+        private List<Member> members() {
             synchronized (members) {
-                return members.stream().anyMatch(member -> member.hasAnsweredSince(nanos));
+                return List.copyOf(members);
             }
         }
 
@@ -154,25 +174,26 @@ final class MemberBalancer extends ForwardingLoadBalancer {
         }
     }
 
-    /** The health of a member: how long calls have been waiting for a response, and when it last received a call. */
+    /**
+     * The health of a member. It does not count calls, because gRPC never reports the end of one that is cancelled while
+     * its connection becomes ready.
+     */
     private static final class Member extends ClientStreamTracer.Factory implements SentCall.Recipient {
         private final LongSupplier nanoTime;
-        private final LongPredicate anyAnsweredSince;
+        private final Supplier<List<Member>> all;
+        private volatile @Nullable Subchannel subchannel;
         private volatile long id = StoreLeader.UNKNOWN;
-        private int waiting;
+        private volatile long answeredNanos;
+        /** Whether a call has been sent since the last response, and when the first one was. */
         private boolean unheard;
         private long unheardSinceNanos;
-        private long calledNanos;
-        private boolean hasAnswered;
-        private long answeredNanos;
+        private long probedNanos;
 
-        Member(LongSupplier nanoTime, LongPredicate anyAnsweredSince) {
+        Member(LongSupplier nanoTime, Supplier<List<Member>> all) {
             this.nanoTime = nanoTime;
-            this.anyAnsweredSince = anyAnsweredSince;
-        }
-
-        synchronized boolean hasAnsweredSince(long nanos) {
-            return hasAnswered && answeredNanos - nanos > 0;
+            this.all = all;
+            this.probedNanos = nanoTime.getAsLong();
+            this.answeredNanos = probedNanos - LOSS_NANOS;
         }
 
         @Override
@@ -185,80 +206,76 @@ final class MemberBalancer extends ForwardingLoadBalancer {
             return id == memberId || id == StoreLeader.UNKNOWN || memberId == StoreLeader.UNKNOWN;
         }
 
-        /** Does not hold this member's lock while it checks the other members. */
         @Override
-        public boolean isLost() {
-            long since;
-            synchronized (this) {
-                since = unheardSinceNanos;
-                if (!unheard || nanoTime.getAsLong() - since <= LOSS_NANOS) {
-                    return false;
-                }
-            }
-            return anyAnsweredSince.test(since);
-        }
-
-        synchronized boolean isSilent() {
+        public boolean isLost(long sentNanos) {
             long now = nanoTime.getAsLong();
-            return unheard && now - unheardSinceNanos > SILENCE_NANOS && now - calledNanos < PROBE_NANOS;
+            long waitedNanos = Math.min(now - sentNanos, now - answeredNanos);
+            if (waitedNanos <= PROBE_NANOS) {
+                return false;
+            }
+            List<Member> members = all.get();
+            // Only a recent response counts: after a pause of this process or of the whole store, all are overdue.
+            boolean lost = waitedNanos > LOSS_NANOS
+                    && members.stream().anyMatch(other -> now - other.answeredNanos <= SILENCE_NANOS);
+            members.forEach(Member::probe);
+            return lost;
         }
 
-        private synchronized void called() {
-            calledNanos = nanoTime.getAsLong();
-            waiting++;
+        synchronized long silentNanos() {
+            return unheard ? nanoTime.getAsLong() - unheardSinceNanos : 0;
+        }
+
+        /** Sends a read unless one was sent recently. Its tracer records the response. */
+        void probe() {
+            Subchannel connection = subchannel;
+            if (connection != null && claimProbe()) {
+                CallOptions options = CallOptions.DEFAULT.withStreamTracerFactory(this)
+                        .withDeadlineAfter(LOSS_NANOS, TimeUnit.NANOSECONDS);
+                var _ = ClientCalls.futureUnaryCall(connection.asChannel().newCall(KVGrpc.getRangeMethod(), options),
+                        PROBE);
+            }
+        }
+
+        private synchronized boolean claimProbe() {
+            long now = nanoTime.getAsLong();
+            if (now - probedNanos < PROBE_NANOS) {
+                return false;
+            }
+            probedNanos = now;
+            return true;
+        }
+
+        private synchronized void called(long now) {
             if (!unheard) {
                 unheard = true;
-                unheardSinceNanos = calledNanos;
+                unheardSinceNanos = now;
             }
         }
 
         private synchronized void responded() {
-            waiting--;
-            unheard = waiting > 0;
-            unheardSinceNanos = nanoTime.getAsLong();
-            hasAnswered = true;
-            answeredNanos = unheardSinceNanos;
-        }
-
-        private synchronized void givenUp() {
-            waiting--;
+            unheard = false;
+            answeredNanos = nanoTime.getAsLong();
         }
 
         @Override
         public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
-            called();
+            long now = nanoTime.getAsLong();
+            called(now);
             SentCall call = info.getCallOptions().getOption(SentCall.OPTION);
             if (call != null) {
-                call.sentTo(this);
+                call.sentTo(this, now);
             }
             return new ClientStreamTracer() {
-                private boolean answered;
-
                 @Override
                 public void inboundHeaders() {
-                    answer();
-                }
-
-                @Override
-                public void inboundTrailers(Metadata trailers) {
-                    answer();
-                }
-
-                private void answer() {
-                    if (!answered) {
-                        answered = true;
-                        responded();
-                    }
+                    responded();
                 }
 
                 @Override
                 public void streamClosed(Status status) {
-                    if (answered) {
-                        return;
-                    }
                     switch (status.getCode()) {
-                        case DEADLINE_EXCEEDED, CANCELLED -> givenUp();
-                        // The connection is closed: reset the health state for the next one.
+                        case OK, DEADLINE_EXCEEDED, CANCELLED, UNAVAILABLE, UNKNOWN -> {}
+                        // A rejection has no headers, but shows that the member works.
                         default -> responded();
                     }
                 }

@@ -11,8 +11,8 @@ final class SentCall {
 
     /** The member that a call was sent to. */
     interface Recipient {
-        /** Whether the member has been unresponsive for too long while other members respond. */
-        boolean isLost();
+        /** Whether the member has been unresponsive for too long since a call was sent, while others respond. */
+        boolean isLost(long sentNanos);
 
         /** Records the member ID from a response header. */
         void identified(long memberId);
@@ -22,6 +22,7 @@ final class SentCall {
     private final long leaderId;
     private final List<SentCall> carried;
     private volatile @Nullable Recipient recipient;
+    private volatile long sentNanos;
 
     /**
      * @param deadlineNanos the deadline, in terms of {@link System#nanoTime()}
@@ -46,10 +47,11 @@ final class SentCall {
         return leaderId;
     }
 
-    /** Records the member that the call was sent to. */
-    void sentTo(Recipient member) {
+    /** Records the member that the call was sent to, and when by the balancer's clock. */
+    void sentTo(Recipient member, long nanos) {
+        sentNanos = nanos;
         recipient = member;
-        carried.forEach(write -> write.sentTo(member));
+        carried.forEach(write -> write.sentTo(member, nanos));
     }
 
     /** Whether a member has been chosen for the call, which happens only once one is connected. */
@@ -68,7 +70,7 @@ final class SentCall {
     /** Whether the call's member has been unresponsive for too long while other members respond. */
     boolean isLost() {
         Recipient member = recipient;
-        return member != null && member.isLost();
+        return member != null && member.isLost(sentNanos);
     }
 
     /** Whether the deadline has passed. */

@@ -91,6 +91,7 @@ class CacheLoaderTest {
     void pagesWhoseRevisionIsCompactedAreReadAgainFromTheStart() {
         try (CacheFixture fixture = new CacheFixture(1, CacheFixture.SMALL)) {
             write(fixture, PODS);
+            fixture.store.compact(fixture.store.revisions().revision() - 1);
             AtomicInteger pages = new AtomicInteger();
             fixture.store.afterRange(() -> {
                 if (pages.incrementAndGet() == 1) {

@@ -3,6 +3,7 @@ package io.myriad.apiserver.cache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,13 +86,17 @@ class PastChangesTest {
     }
 
     @Test
-    void aPastThatTakesTooMuchMemoryIsLeftOut() {
+    void aPastThatTakesTooMuchMemoryIsShortenedWithoutASecondList() {
         CacheLimits little = new CacheLimits(64, 1 << 14, 75_000, 1 << 30, 64L << 20, 16, 2_000, 5_000, 10_000);
         try (CacheFixture fixture = new CacheFixture(1, little)) {
             for (int i = 0; i < WRITES; i++) {
                 fixture.writeElsewhere("a", "p", "v" + i);
             }
+            AtomicInteger lists = new AtomicInteger();
+            fixture.store.afterRange(lists::incrementAndGet);
             assertThat(fixture.cache.list(CacheFixture.query(ALL)).items()).hasSize(1);
+            assertThat(lists).hasValue(1);
+            assertThat(events(fixture, fixture.store.revisions().revision() - 1, 1).getFirst()).startsWith("MODIFIED");
             assertThat(events(fixture, 2, 1).getFirst()).startsWith("ERROR");
             assertThat(fixture.metrics.get("myriad_cache_memory_bytes").tag("part", "loading").gauge().value())
                     .isZero();

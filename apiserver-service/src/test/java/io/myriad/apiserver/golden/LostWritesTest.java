@@ -40,7 +40,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** The connection to the store breaks after a write has been stored. No client repeats the write. */
+/** The connection to the store breaks after a write has been stored. The write is applied once. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LostWritesTest {
 
@@ -75,6 +75,11 @@ class LostWritesTest {
      */
     record Write(String kind, String method, String path, String type, String body, String kubectl,
             Predicate<JsonNode> appliedOnce) {
+
+        /** Whether an identical request of another client could have stored the same bytes. */
+        boolean staysUnknown() {
+            return List.of("update", "JSON patch", "scale").contains(kind);
+        }
 
         String collection() {
             return path.startsWith(SETS) ? SETS : PODS;
@@ -163,12 +168,20 @@ class LostWritesTest {
                         "delete --raw " + SETS + "?labelSelector=test%3DNAME", JsonNode::isEmpty));
     }
 
+    private static Stream<Write> unknownWrites() {
+        return writes().filter(Write::staysUnknown);
+    }
+
+    private static Stream<Write> knownWrites() {
+        return writes().filter(write -> !write.staysUnknown());
+    }
+
     private static Stream<Write> batchedWrites() {
-        return writes().filter(write -> Batch.allows(write.method, write.path.replace("NAME", "a"), 0));
+        return unknownWrites().filter(write -> Batch.allows(write.method, write.path.replace("NAME", "a"), 0));
     }
 
     private interface Client {
-        void sendAndExpectFailure(String name, String path, byte[] body) throws Exception;
+        void sendAndCheck(String name, String path, byte[] body) throws Exception;
     }
 
     private String create(String collection, String name) throws Exception {
@@ -200,7 +213,7 @@ class LostWritesTest {
         items(selected);
         CompletableFuture<Void> lost = relay.loseResponseTo("/default/" + name);
 
-        client.sendAndExpectFailure(name, write.path.replace("NAME", name), body.getBytes(UTF_8));
+        client.sendAndCheck(name, write.path.replace("NAME", name), body.getBytes(UTF_8));
 
         assertThat(lost).isCompleted();
         JsonNode stored = items(selected);
@@ -208,7 +221,15 @@ class LostWritesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("writes")
+    @MethodSource("knownWrites")
+    void aWriteThatIsReadBackSucceeds(Write write) throws Exception {
+        lose(write, (_, path, body) -> assertThat(
+                server.client().send(write.method, path, Map.of("Content-Type", write.type), body).code())
+                .isBetween(200, 201));
+    }
+
+    @ParameterizedTest
+    @MethodSource("unknownWrites")
     void theResponseIsThatOfUpstream(Write write) throws Exception {
         lose(write, (_, path, body) -> {
             GoldenClient.Answer answer = server.client().send(write.method, path, Map.of("Content-Type", write.type),
@@ -220,7 +241,7 @@ class LostWritesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("writes")
+    @MethodSource("unknownWrites")
     void aComponentDoesNotRepeatTheWrite(Write write) throws Exception {
         lose(write, (_, path, body) -> {
             String[] parts = (path + "?").split("\\?", -1);
@@ -257,7 +278,7 @@ class LostWritesTest {
         items(services);
         CompletableFuture<Void> lost = relay.loseResponseTo("/default/lost-service");
 
-        assertThat(post(services, service.formatted("lost-service", "10.0.9.1", 30_001))).isEqualTo(STATUS);
+        assertThat(post(services, service.formatted("lost-service", "10.0.9.1", 30_001))).contains("\"uid\"");
 
         assertThat(lost).isCompleted();
         assertThat(items(services).toString()).contains("lost-service");
@@ -300,7 +321,7 @@ class LostWritesTest {
 
     @Tag("clients")
     @ParameterizedTest
-    @MethodSource("writes")
+    @MethodSource("unknownWrites")
     void kubectlDoesNotRepeatTheWrite(Write write) throws Exception {
         lose(write, (name, _, body) -> {
             Path file = Files.write(server.file("body.json"), body);

@@ -27,9 +27,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import io.myriad.store.api.KVGrpc;
+import io.myriad.store.api.RangeRequest;
+import io.myriad.store.api.RangeResponse;
 import io.myriad.store.api.ResponseHeader;
 import io.myriad.store.api.TxnRequest;
 import io.myriad.store.api.TxnResponse;
+import io.myriad.testing.Await;
 import io.myriad.testing.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -67,6 +70,14 @@ class MemberAddressesTest {
             answer.onNext(TxnResponse.newBuilder().setSucceeded(true)
                     .setHeader(ResponseHeader.newBuilder().setRevision(7)).build());
             answer.onCompleted();
+        }
+
+        @Override
+        public void range(RangeRequest request, StreamObserver<RangeResponse> answer) {
+            if (!silent) {
+                answer.onNext(RangeResponse.getDefaultInstance());
+                answer.onCompleted();
+            }
         }
 
         /** Ends as a pod does: clients are told first, so that none sends a write into a connection that is closed. */
@@ -162,7 +173,7 @@ class MemberAddressesTest {
     }
 
     @Test
-    void aMemberThatFellSilentGetsNoMoreWrites() throws Exception {
+    void aMemberThatFellSilentGetsNoWritesUntilItAnswersAProbe() throws Exception {
         start(0, "127.0.0.1");
         start(1, "127.0.0.1");
         try (EtcdStore store = store(); ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -180,12 +191,14 @@ class MemberAddressesTest {
             for (int i = 0; i < 20; i++) {
                 assertThat(store.create("/a", new byte[1], 0)).isEqualTo(7);
             }
-            nanos.addAndGet(MemberBalancer.PROBE_NANOS);
             members[0].silent = false;
-            for (StreamObserver<TxnResponse> late; (late = members[0].unanswered.poll()) != null;) {
-                late.onNext(TxnResponse.newBuilder().setSucceeded(true).build());
-                late.onCompleted();
-            }
+            members[0].reached = false;
+            Await.until("it gets writes again, although one of its calls never ended", () -> {
+                nanos.addAndGet(MemberBalancer.SILENCE_NANOS / 2);
+                store.create("/a", new byte[1], 0);
+                return members[0].reached;
+            });
+            callers.shutdownNow();
         }
     }
 }

@@ -11,6 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.ObjectStorage;
+import io.myriad.apiserver.storage.ReadBack;
 
 /**
  * Updates the usage in the status of ResourceQuotas with optimistic concurrency, and remembers its own updates until
@@ -90,7 +91,8 @@ final class QuotaAccessor {
             used.put(name, (before.isMissingNode() ? amount : Quantity.parse(before.asString()).plus(amount))
                     .toString());
         });
-        CachedObject now = storage.replace(quota.stored, encoder.apply(object), 0);
+        CachedObject now = ReadBack.requiringAuthorship(() -> false,
+                () -> storage.replace(quota.stored, encoder.apply(object), 0));
         if (now == null) {
             return false;
         }

@@ -159,7 +159,7 @@ public final class ResourceEndpoint {
                             done));
             started = true;
             slot.fill(response);
-            response.start(millis);
+            response.start(watches.isDraining() ? 0 : millis);
         } finally {
             if (!started) {
                 cursor.close();

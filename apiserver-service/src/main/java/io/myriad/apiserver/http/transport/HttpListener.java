@@ -37,8 +37,6 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.PrematureChannelClosureException;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
-import io.netty.handler.codec.http2.DefaultHttp2GoAwayFrame;
-import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
@@ -112,11 +110,6 @@ public final class HttpListener implements AutoCloseable {
     static final int RESET_WINDOW_SECONDS = 30;
     /** How long an event loop may take to close a connection. */
     private static final long CLOSE_MILLIS = 1_000;
-    /**
-     * The delay between the first GOAWAY and the second, which closes an idle connection. Requests sent before the
-     * client read the first one are still served, because not every client retries them.
-     */
-    private static final long GO_AWAY_MILLIS = 1_000;
     /** How long in-flight requests may take to finish on a connection that is shed under overload. */
     private static final long CLOSE_GRACE_SECONDS = 5;
 
@@ -413,19 +406,18 @@ public final class HttpListener implements AutoCloseable {
         return connection.hasAttr(LEAVING) && Boolean.TRUE.equals(connection.attr(LEAVING).get());
     }
 
+    /** With TLS 1.3, a client sends its first request before the server has completed the handshake. */
+    private static boolean maySendRequest(Channel connection) {
+        return connection.pipeline().get(ProtocolSelector.class) != null || isLeaving(connection);
+    }
+
     /** Sends GOAWAY, so that an HTTP/2 client opens another connection for new requests. */
     void goAway(Channel connection) {
         if (isLeaving(connection)) {
             return;
         }
         leaving(connection, true);
-        connection.writeAndFlush(
-                new DefaultHttp2GoAwayFrame(Http2Error.NO_ERROR).setExtraStreamIds(Integer.MAX_VALUE));
-        connection.eventLoop().schedule(() -> {
-            connection.write(new DefaultHttp2GoAwayFrame(Http2Error.NO_ERROR));
-            // The codec's close is graceful: the socket stays open until the last stream has ended.
-            connection.close();
-        }, GO_AWAY_MILLIS, TimeUnit.MILLISECONDS);
+        Http2GoAway.start(connection);
     }
 
     private static boolean stays(Channel connection) {
@@ -505,7 +497,7 @@ public final class HttpListener implements AutoCloseable {
         try {
             // Check in this order: a connection's last request is counted as in flight before its leaving flag is
             // cleared.
-            while ((connections.stream().anyMatch(HttpListener::isLeaving) || callsInFlight.get() > 0)
+            while ((connections.stream().anyMatch(HttpListener::maySendRequest) || callsInFlight.get() > 0)
                     && System.nanoTime() < deadline) {
                 TimeUnit.MILLISECONDS.sleep(10);
             }

@@ -12,6 +12,7 @@ import io.myriad.apiserver.http.call.ClientAccount;
 /** The watches being served, so that they can be counted and closed on shutdown. */
 public final class WatchRegistry {
     private final Set<WatchResponse> watches = ConcurrentHashMap.newKeySet();
+    private volatile boolean draining;
 
     /** Creates a watch that is registered, and counted in {@code running} and for its client, until it ends. */
     public WatchResponse add(AtomicInteger running, ClientAccount account, Function<Runnable, WatchResponse> make) {
@@ -29,6 +30,15 @@ public final class WatchRegistry {
         account.add(ClientAccount.Cost.WATCHES, 1);
         return response;
     }
+
+    /** Ends all watches, because the server is stopping. */
+    public void drain() {
+        draining = true;
+        finish(_ -> true);
+    }
+
+    /** Whether a watch that has just been added must end at once, since {@link #drain} may have missed it. */
+    public boolean isDraining() { return draining; }
 
     /**
      * Ends the selected watches, each with a final bookmark if it allows bookmarks, so that it can resume elsewhere.

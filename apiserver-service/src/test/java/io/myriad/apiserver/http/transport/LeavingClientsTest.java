@@ -7,6 +7,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -35,6 +36,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class LeavingClientsTest {
     private static final int HEADERS = 1;
     private static final int SETTINGS = 4;
+    private static final int PING = 6;
+    private static final int ACK = 1;
     private static final int GO_AWAY = 7;
     /** The flags of a request without a body. */
     private static final int WHOLE = 5;
@@ -120,8 +123,10 @@ class LeavingClientsTest {
             Await.until("the connection is open", () -> listener.sheddableCount() == 1);
             listener.sendGoAway(1);
             awaitFrame(idle, GO_AWAY);
+            String ping = awaitFrame(idle, PING);
             idle.send(frame(HEADERS, WHOLE, 1, GET_ROOT));
             awaitFrame(idle, HEADERS);
+            idle.send(frame(PING, ACK, 0, ping));
             awaitFrame(idle, GO_AWAY);
         }
     }
@@ -130,13 +135,16 @@ class LeavingClientsTest {
         return "\0\0" + (char) payload.length() + (char) type + (char) flags + "\0\0\0" + (char) stream + payload;
     }
 
-    private static void awaitFrame(RawConnection connection, int type) throws IOException {
+    private static String awaitFrame(RawConnection connection, int type) throws IOException {
         int found;
+        byte[] payload;
         do {
             int length = connection.in().readUnsignedByte() << 16 | connection.in().readUnsignedShort();
             found = connection.in().readUnsignedByte();
-            connection.in().readFully(new byte[1 + Integer.BYTES + length]);
+            connection.in().skipNBytes(1 + Integer.BYTES);
+            payload = connection.in().readNBytes(length);
         } while (found != type);
+        return new String(payload, StandardCharsets.ISO_8859_1);
     }
 
     /** A client of HTTP/1.1 learns only from an answer that it must connect elsewhere. */

@@ -1,4 +1,4 @@
-package io.myriad.apiserver.cache;
+package io.myriad.apiserver.storage;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,16 +10,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongPredicate;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.KeyValueStore.Change;
 
 /** Reads the changes to a key range between two revisions, with a temporary watch that starts at the older one. */
-final class PastChanges implements KeyValueStore.Listener {
+public final class PastChanges implements KeyValueStore.Listener {
     private static final long PROGRESS_MILLIS = 20;
-    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /**
      * The changes that were read.
@@ -27,15 +27,15 @@ final class PastChanges implements KeyValueStore.Listener {
      * @param changes the changes in revision order
      * @param complete the revision up to which {@code changes} is complete
      */
-    record Read(List<Change> changes, long complete) {}
+    public record Read(List<Change> changes, long complete) {}
 
     private final long to;
-    private final CacheMemory memory;
+    private final LongPredicate memory;
     private final List<Change> changes = new ArrayList<>();
     private final CompletableFuture<@Nullable Read> end = new CompletableFuture<>();
     private long bytes;
 
-    private PastChanges(long to, CacheMemory memory) {
+    private PastChanges(long to, LongPredicate memory) {
         this.to = to;
         this.memory = memory;
     }
@@ -43,10 +43,10 @@ final class PastChanges implements KeyValueStore.Listener {
     /**
      * Reads the changes after revision {@code after}, up to at least revision {@code to}.
      *
-     * @param memory the memory budget, shared with all other events buffered during initialization
+     * @param memory charges bytes to a budget, or releases them if negative, and returns whether they fit
      * @return null if the changes are compacted, exceed the budget, or do not arrive in time
      */
-    static @Nullable Read read(KeyValueStore store, String start, String end, long after, long to, CacheMemory memory)
+    public static @Nullable Read read(KeyValueStore store, String start, String end, long after, long to, LongPredicate memory)
             throws InterruptedException {
         PastChanges reader = new PastChanges(to, memory);
         ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofVirtual().name("past-changes").factory());
@@ -55,7 +55,7 @@ final class PastChanges implements KeyValueStore.Listener {
             return reader.await(watch);
         } finally {
             thread.shutdown();
-            memory.addLoading(-reader.taken());
+            var _ = memory.test(-reader.taken());
         }
     }
 
@@ -100,7 +100,7 @@ final class PastChanges implements KeyValueStore.Listener {
         }
         changes.addAll(more);
         bytes += size;
-        if (memory.addLoading(size)) {
+        if (memory.test(size)) {
             progress(complete);
         } else {
             end.complete(null);
