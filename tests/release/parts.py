@@ -33,6 +33,7 @@ STORE_LOADS = {
 """The loads of tests/benchmarks/store that are recorded, with their descriptions in the manual."""
 
 PRODUCTION = ("--shape", "production", "--skip-update")
+UPGRADED = ("--nodes", "10000", "--pods", "40000", "--shape", "production")
 KUBECTL = ("--kubectl", str(PEERS / "bin/kubectl"))
 ROLLOUT_LIMITS = ("--timeout", "--settle", "--compaction")
 """The time limits of a rollout. Like `--rounds`, each can be set with a variable, such as BENCH_SETTLE."""
@@ -219,6 +220,10 @@ def production_rollout(*flags: str, then: tuple[str, ...]) -> Callable[[Workspac
     return run
 
 
+def upgrade(*arguments: str) -> Callable[[Workspace], Measurement]:
+    return lambda work: run_bench(work, ("upgrade", *arguments), chosen("--timeout"))
+
+
 def techniques(work: Workspace) -> Measurement:
     # With fewer nodes, the services' JVMs are tuned for startup time rather than throughput.
     with work.cluster("--nodes", "201", "--separate", "--controllers", "0", "--schedulers", "0", "--wait", "5m") as cluster:
@@ -302,6 +307,12 @@ BENCHMARKS = {
     "bench-production-separate": Part("the same with separate services and standbys, and a handover", ("kubectl",),
                                       production_rollout("--controllers", "2", "--schedulers", "2", then=("handover",))),
     "bench-large": Part("500,000 bare pods on 50,000 nodes in one process", ("kubectl",), large_rollout),
+    "bench-upgrade": Part("a rolling upgrade of a replicated cluster with 40,000 production-sized pods on 10,000 nodes", (), upgrade(*UPGRADED)),
+    "bench-upgrade-bare": Part("the same with 200,000 bare pods", (), upgrade("--nodes", "10000", "--pods", "200000")),
+    "bench-upgrade-kill": Part("each process killed during a rollout of 40,000 production-sized pods, and one member's data deleted", (),
+                               upgrade(*UPGRADED, "--kill")),
+    "bench-upgrade-compare": Part("a rolling restart of three stores and two API servers, beside etcd and kube-apiserver", ("etcd", "kube-apiserver"),
+                                  upgrade("--compare", "--nodes", "1000", "--pods", "10000")),
     "bench-requests": Part("requests and lists with 50,000 pods, beside kube-apiserver", ("etcd", "kube-apiserver", "kubectl"),
                            compare("--pods", "50000", "--nodes", "5000")),
     "bench-custom": Part("100,000 custom resources, beside kube-apiserver", ("etcd", "kube-apiserver"), compare("custom", limits=("--timeout",))),

@@ -50,6 +50,16 @@ public record Figure(String name, double value, Unit unit, @Nullable ServiceLeve
         return new Figure(name, value, unit, null);
     }
 
+    /** Returns a quantity that could not be observed. */
+    public static Figure unknown(String name) {
+        return of(name, Double.NaN, Unit.COUNT);
+    }
+
+    /** Whether the quantity was observed. */
+    boolean known() {
+        return !Double.isNaN(value);
+    }
+
     /** Returns the result of a step that has failed, which lets a load report the figures of its other steps. */
     public static Figure failure(String step, Throwable cause) {
         return of(step + ", failed (" + reason(cause) + ")", 1, Unit.FAILURES);
@@ -77,6 +87,9 @@ public record Figure(String name, double value, Unit unit, @Nullable ServiceLeve
 
     /** Formats the value for display. */
     public String text() {
+        if (!known()) {
+            return "unknown";
+        }
         String fraction = Math.abs(value) < 1 || unit == Unit.FACTOR ? "%.2f" : "%.1f";
         String format = value >= 10 || value == Math.rint(value) ? "%,.0f" : fraction;
         String number = String.format(Locale.ROOT, format, value);

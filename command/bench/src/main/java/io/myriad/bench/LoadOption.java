@@ -27,6 +27,8 @@ public enum LoadOption {
     DURATION(1, Duration.ofHours(24).toMillis(), "duration of the measurement, such as 30s"),
     TIMEOUT(1, Duration.ofHours(24).toMillis(), "time limit for each phase, such as for all pods to become ready"),
     SETTLE(1, Duration.ofHours(24).toMillis(), "time limit for the number of Events to stop growing"),
+    LINGER(1, Duration.ofHours(24).toMillis(),
+            "how long the clients go on after the last process is ready, since nodes become NotReady late"),
     COMPACTION(1, Duration.ofHours(24).toMillis(),
             "with --shape production: time limit for compacting and defragmenting a local store");
 
@@ -73,7 +75,7 @@ public enum LoadOption {
                         : "a number from " + min + " to " + max)));
     }
 
-    private boolean isDuration() { return this == DURATION || this == TIMEOUT || this == SETTLE || this == COMPACTION; }
+    private boolean isDuration() { return this == DURATION || this == TIMEOUT || this == SETTLE || this == LINGER || this == COMPACTION; }
 
     private static Optional<Long> number(String text) {
         return text.matches("[0-9]{1,9}") ? Optional.of(Long.parseLong(text)) : Optional.empty();

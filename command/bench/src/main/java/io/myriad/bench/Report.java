@@ -90,7 +90,11 @@ public record Report(String server, List<Row> rows, Map<String, Object> details)
         Map<String, Object> report = new LinkedHashMap<>();
         report.put("server", server);
         report.put("serviceLevelsMet", isMet());
-        report.put("figures", rows.stream().map(Report::json).toList());
+        report.put("figures", rows.stream().filter(row -> row.figure.known()).map(Report::json).toList());
+        List<String> unknown = rows.stream().map(Row::figure).filter(figure -> !figure.known()).map(Figure::name).toList();
+        if (!unknown.isEmpty()) {
+            report.put("unknown", unknown);
+        }
         report.putAll(details);
         return Json.of(report);
     }
@@ -101,7 +105,7 @@ public record Report(String server, List<Row> rows, Map<String, Object> details)
         json.put("name", row.figure.name());
         json.put("value", row.figure.value());
         json.put("unit", row.figure.unit().symbol());
-        for (Figure peer : row.peer) {
+        for (Figure peer : row.peer.stream().filter(Figure::known).toList()) {
             json.put("upstream", peer.value());
             double ratio = row.figure.ratio(peer);
             if (Double.isFinite(ratio)) {

@@ -35,6 +35,20 @@ public final class Settings {
     public static final String CLUSTERS = "clusters";
     /** The file to which a rollout of a comparison writes its result, instead of printing a report. */
     public static final String RESULT = "result";
+    /** {@code true} to kill the processes instead of upgrading them. */
+    public static final String KILL = "kill";
+    /** The shell command that upgrades the cluster. */
+    public static final String COMMAND = "command";
+    /** The URLs of all API servers, one per line. */
+    public static final String SERVERS = "servers";
+    /** The {@code MYRIAD_HOME} of the cluster to upgrade. */
+    public static final String HOME = "home";
+    /** The directory of the build to upgrade to. */
+    public static final String BUILD = "build";
+    /** The path of etcd, if an upgrade is compared. */
+    public static final String ETCD = "etcd";
+    /** The path of kube-apiserver, if an upgrade is compared. */
+    public static final String KUBE_APISERVER = "kube-apiserver";
 
     private final Load load;
     private final Map<LoadOption, Long> sizes = new EnumMap<>(LoadOption.class);

@@ -43,6 +43,17 @@ public final class Target implements AutoCloseable {
         return new Target(kubeconfig, options.withRoute(options.route().withoutCompression()), random);
     }
 
+    /** Returns the same cluster for clients that know these addresses of its API servers. */
+    public Target at(List<URI> servers, Consent consent) throws IOException {
+        for (URI other : servers) {
+            if (!other.equals(server())) {
+                consent.require(other, options.route().proxy() != null);
+            }
+        }
+        return new Target(kubeconfig,
+                ClientOptions.of(servers, options.credentials(), USER_AGENT).withRoute(options.route()), random);
+    }
+
     public URI server() {
         return options.servers().getFirst();
     }

@@ -107,7 +107,12 @@ public final class Workspace implements AutoCloseable {
 
     /** Updates an object with a load's own client. The response is not decoded. */
     public CompletableFuture<ApiResponse> update(ApiClient loaded, GroupVersionResource resource, ObjectNode object) {
-        return loaded.sendAsync(request("PUT", named(resource, object), ApiRequest.JSON, JsonWriter.write(object)));
+        return loaded.sendAsync(replacement(resource, object));
+    }
+
+    /** Builds the request that updates an object. */
+    public ApiRequest replacement(GroupVersionResource resource, ObjectNode object) {
+        return request("PUT", named(resource, object), ApiRequest.JSON, JsonWriter.write(object));
     }
 
     /** Updates an object of a built-in kind, encoded as protobuf. */

@@ -109,6 +109,8 @@ final class Commands {
                     "myriad bench lease --rate 1000 --connections 100", "myriad bench clean", "myriad bench compare")),
             Map.entry("bench rollout", List.of("myriad bench rollout --deployments 5 --replicas 100",
                     "myriad bench rollout --deployments 200 --replicas 1000 --timeout 1h --skip-update --keep")),
+            Map.entry("bench upgrade", List.of("myriad bench upgrade --nodes 10000 --pods 40000 --shape production",
+                    "myriad bench upgrade --kill", "myriad bench upgrade --kubeconfig ~/.kube/config --pods 0")),
             Map.entry("bench idle", List.of("myriad bench idle --duration 30s")),
             Map.entry("bench compare", List.of("myriad bench compare list watch --pods 50000",
                     "myriad bench compare rollout --nodes 1000 --chart rollout.svg")),

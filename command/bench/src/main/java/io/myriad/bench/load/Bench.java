@@ -19,6 +19,7 @@ import io.myriad.bench.Workspace;
 import io.myriad.bench.rollout.ProductionNodes;
 import io.myriad.bench.rollout.RolloutLoad;
 import io.myriad.bench.rollout.RolloutResult;
+import io.myriad.bench.upgrade.UpgradeLoad;
 import io.myriad.control.client.TransportException;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.Terminal;
@@ -89,6 +90,7 @@ public final class Bench {
                     yield new Report(target.server().toString(), List.of());
                 }
                 case ROLLOUT -> rollout(target);
+                case UPGRADE -> new UpgradeLoad(settings, terminal, consent).run(target);
                 case COMPARE -> compare(target);
                 default -> Report.of(target.server().toString(), load,
                         progress.step(load.key() + ": " + target.server(),

@@ -29,7 +29,7 @@ final class LoadGenerators {
             case CHURN -> new ChurnLoad();
             case IDLE -> new IdleLoad();
             case SOAK -> new SoakLoad();
-            case ROLLOUT, COMPARE, CLEAN -> throw new IllegalArgumentException(load + " has no generator");
+            case ROLLOUT, UPGRADE, COMPARE, CLEAN -> throw new IllegalArgumentException(load + " has no generator");
         };
     }
 }

@@ -8,26 +8,26 @@ import java.util.OptionalLong;
  * The writes of the leaders of one service, as watches report them. Their resource versions tell whether the old or the
  * new leader has made them, because the watch on the Lease may be ahead or behind. Thread-safe.
  */
-final class HandoverJournal {
+public final class HandoverJournal {
     private record Write(long version, long nanos) {}
 
     private final String oldLeader;
     private final Map<String, Write> writes = new HashMap<>();
     private long newTermVersion = Long.MAX_VALUE;
 
-    HandoverJournal(String oldLeader) {
+    public HandoverJournal(String oldLeader) {
         this.oldLeader = oldLeader;
     }
 
     /** Records a version of the Lease, whose holder is empty after it has been released. */
-    synchronized void lease(long version, String holder) {
+    public synchronized void lease(long version, String holder) {
         if (!holder.isEmpty() && !holder.equals(oldLeader)) {
             newTermVersion = Math.min(newTermVersion, version);
         }
     }
 
     /** Records the write of a leader to a pod, unless one is known. */
-    synchronized void write(String pod, long version, long nanos) {
+    public synchronized void write(String pod, long version, long nanos) {
         writes.putIfAbsent(pod, new Write(version, nanos));
     }
 
@@ -36,7 +36,7 @@ final class HandoverJournal {
     }
 
     /** Returns the time from the old leader's last write to the new leader's first; empty until both are known. */
-    synchronized OptionalLong gapNanos() {
+    public synchronized OptionalLong gapNanos() {
         OptionalLong last = writes.values().stream().filter(write -> write.version < newTermVersion)
                 .mapToLong(Write::nanos).max();
         OptionalLong first = firstOfNewLeaderNanos();

@@ -75,7 +75,7 @@ public record LocalCluster(Cluster cluster) {
     }
 
     /** Returns the metrics of a service in the Prometheus text format. */
-    String metrics(Component component) throws IOException {
+    public String metrics(Component component) throws IOException {
         return new String(management(component).read("prometheus", "text/plain"), UTF_8);
     }
 

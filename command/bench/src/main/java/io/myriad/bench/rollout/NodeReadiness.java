@@ -1,20 +1,23 @@
 package io.myriad.bench.rollout;
 
+import java.util.HashSet;
+import java.util.Set;
+
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
 
 /** Counts nodes by readiness. A watch misses no short outage, and is cheap because heartbeats go to Leases. Thread-safe. */
-final class NodeReadiness implements InformerHandler<NodeReadiness.State> {
+public final class NodeReadiness implements InformerHandler<NodeReadiness.State> {
     /** The readiness of a node. */
-    enum State {
+    public enum State {
         NOT_READY,
         /** Ready, but still with the taint that keeps pods off a node that is not. */
         TAINTED,
         READY;
 
-        static State of(JsonNode node) {
+        public static State of(JsonNode node) {
             if (node.path("status").path("conditions").valueStream()
                     .noneMatch(condition -> condition.path("type").asString("").equals("Ready")
                             && condition.path("status").asString("").equals("True"))) {
@@ -26,6 +29,7 @@ final class NodeReadiness implements InformerHandler<NodeReadiness.State> {
         }
     }
 
+    private final Set<ObjectKey> failed = new HashSet<>();
     private int ready;
     private int notReady;
     private int mostNotReady;
@@ -37,6 +41,9 @@ final class NodeReadiness implements InformerHandler<NodeReadiness.State> {
 
     @Override
     public synchronized void updated(ObjectKey key, State before, State now) {
+        if (before != State.NOT_READY && now == State.NOT_READY) {
+            failed.add(key);
+        }
         count(before, -1);
         count(now, 1);
     }
@@ -57,8 +64,15 @@ final class NodeReadiness implements InformerHandler<NodeReadiness.State> {
         mostNotReady = notReady;
     }
 
-    synchronized int ready() {
+    public synchronized int ready() {
         return ready;
+    }
+
+    /** Returns the number of nodes that have become NotReady since the last call. */
+    public synchronized int takeFailed() {
+        int count = failed.size();
+        failed.clear();
+        return count;
     }
 
     synchronized int mostNotReady() {

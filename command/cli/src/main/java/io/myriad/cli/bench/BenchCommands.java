@@ -40,14 +40,18 @@ public final class BenchCommands {
         CommandSpec bench = group("bench",
                 "Put load on a cluster and measure it. The exit code is 2 if a Kubernetes service level objective is violated.");
         for (Load load : Load.values()) {
-            CommandSpec spec = command(load == Load.COMPARE ? new BenchCompareCommand(myriad) : new BenchCommand(load),
-                    load.description());
+            CommandSpec spec = command(switch (load) {
+                case COMPARE -> new BenchCompareCommand(myriad);
+                case UPGRADE -> new BenchUpgradeCommand(myriad);
+                default -> new BenchCommand(load);
+            }, load.description());
             addLoadOptions(spec, load, "");
             switch (load) {
                 case FILL, CUSTOM -> spec.addOption(flag(KEEP, "keep the objects in the cluster for later loads"));
                 case KUBECTL, DESCRIBE -> spec.addOption(program(KUBECTL));
                 case ROLLOUT -> addRolloutOptions(spec, "").addOption(program(KUBECTL))
                         .addOption(flag(KEEP, "keep the Deployments in the cluster"));
+                case UPGRADE -> addUpgradeOptions(spec);
                 case COMPARE -> addCompareOptions(spec);
                 default -> {
                     // The other loads have only the common options.
@@ -56,7 +60,7 @@ public final class BenchCommands {
             bench.addSubcommand(load.key(), spec
                     .addOption(OptionSpec.builder(Arguments.KUBECONFIG).type(Path.class).paramLabel("FILE")
                             .description("kubeconfig file whose current context is the cluster under test ("
-                                    + (load == Load.COMPARE
+                                    + (load == Load.COMPARE || load == Load.UPGRADE
                                             ? "a new cluster"
                                             : "the files of $KUBECONFIG, merged, or ~/.kube/config")
                                     + ")")
@@ -77,8 +81,26 @@ public final class BenchCommands {
 
     private static CommandSpec addRolloutOptions(CommandSpec spec, String prefix) {
         return spec.addOption(flag(SKIP_UPDATE, prefix + "do not make the rolling update"))
-                .addOption(text(Shape.FLAG, "bare|production", prefix + "pods with one small container, or whole "
-                        + "applications with large pods, on simulated nodes that get images and zones (bare)"));
+                .addOption(shape(prefix));
+    }
+
+    private static OptionSpec shape(String prefix) {
+        return text(Shape.FLAG, "bare|production", prefix + "pods with one small container, or whole "
+                + "applications with large pods, on simulated nodes that get images and zones (bare)");
+    }
+
+    private static void addUpgradeOptions(CommandSpec spec) {
+        spec.addOption(shape(""))
+                .addOption(flag(BenchUpgradeCommand.KILL,
+                        "kill each process during a rolling update of the pods, then delete one store member's data"))
+                .addOption(text(BenchUpgradeCommand.COMMAND, "COMMAND", "shell command that replaces the processes, "
+                        + "such as 'docker/rolling-update --force --no-build' (a rolling restart of a local cluster)"))
+                .addOption(text(BenchUpgradeCommand.SERVERS, "URL,URL",
+                        "addresses of the API servers (those of a local cluster, or the kubeconfig's)"))
+                .addOption(flag(KEEP, "keep the objects in the cluster of --kubeconfig"))
+                .addOption(flag(BenchUpgradeCommand.COMPARE,
+                        "use only stores and API servers, and compare with three members of etcd and two kube-apiservers"))
+                .addOption(program(ETCD)).addOption(program(KUBE_APISERVER));
     }
 
     private static void addCompareOptions(CommandSpec spec) {

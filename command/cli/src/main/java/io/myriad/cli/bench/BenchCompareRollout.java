@@ -39,7 +39,7 @@ final class BenchCompareRollout {
     static final List<String> OWN_FLAGS = Stream.concat(Load.ROLLOUT.defaults().keySet().stream().map(LoadOption::flag),
             Stream.of(Shape.FLAG, BenchCommands.SKIP_UPDATE, BenchCommands.SEPARATE, BenchCommands.CHART)).toList();
 
-    private static final int PODS_PER_NODE = 110;
+    static final int PODS_PER_NODE = 110;
     private static final Map<String, String> NODE_RESOURCES = Map.of("cpu", "32", "memory", "256Gi", "pods",
             Integer.toString(PODS_PER_NODE));
 

@@ -1,0 +1,230 @@
+package io.myriad.bench.upgrade;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+import io.myriad.api.StatusException;
+import io.myriad.bench.Figure;
+import io.myriad.bench.FillLoad;
+import io.myriad.bench.Load;
+import io.myriad.bench.LoadOption;
+import io.myriad.bench.Report;
+import io.myriad.bench.Settings;
+import io.myriad.bench.Target;
+import io.myriad.bench.Waiting;
+import io.myriad.bench.Workspace;
+import io.myriad.bench.clients.Bystanders;
+import io.myriad.bench.clients.LeaderTerms;
+import io.myriad.bench.rollout.Deployments;
+import io.myriad.bench.rollout.ProductionNodes;
+import io.myriad.bench.rollout.Shape;
+import io.myriad.control.client.TransportException;
+import io.myriad.local.cluster.ServiceKind;
+import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
+
+/** Fills one cluster and replaces its processes. A phase that fails still reports what the clients have seen. */
+final class UpgradeRun {
+    private static final List<ServiceKind> ELECTED = List.of(ServiceKind.CONTROLLER, ServiceKind.SCHEDULER);
+
+    private final Target target;
+    private final Settings settings;
+    private final Replacer replacer;
+    private final Progress progress;
+    private final Duration limit;
+    private final boolean kill;
+    /** A comparison has only stores and API servers, so its pods are merely stored. */
+    private final boolean runsPods;
+    private final List<Figure> report = new ArrayList<>();
+
+    UpgradeRun(Target target, Settings settings, Replacer replacer, Progress progress) {
+        this.target = target;
+        this.settings = settings;
+        this.replacer = replacer;
+        this.progress = progress;
+        this.limit = Duration.ofMillis(settings.get(LoadOption.TIMEOUT));
+        this.kill = settings.isSet(Settings.KILL);
+        this.runsPods = !settings.has(Settings.ETCD);
+    }
+
+    List<Figure> run() throws IOException, InterruptedException {
+        Shape shape = Shape.parse(settings.text(Settings.SHAPE, Shape.BARE.key()));
+        int pods = settings.count(LoadOption.PODS);
+        List<Workspace> workspaces = new ArrayList<>();
+        try {
+            workspaces.add(target.workspace());
+            workspaces.add(target.workspace());
+            try (Deployments deployments = new Deployments(target.client(), workspaces.getFirst(), shape, pods);
+                    Bystanders clients = new Bystanders(target, workspaces.getLast(), settings.count(LoadOption.RATE),
+                            runsPods, progress)) {
+                progress.step("Preparing the nodes and the clients", _ -> {
+                    deployments.prepareNodes();
+                    clients.start(limit);
+                    return true;
+                });
+                if (pods == 0 || new Phase(clients, deployments, false).run("fill")) {
+                    new Phase(clients, deployments, true).run(kill ? "kills" : "upgrade");
+                }
+            }
+        } finally {
+            if (!settings.isSet(Settings.KEEP)) {
+                remove(workspaces, shape == Shape.PRODUCTION && pods > 0);
+            }
+        }
+        return report;
+    }
+
+    private void remove(List<Workspace> workspaces, boolean restoreNodes) throws InterruptedException {
+        try {
+            for (Workspace workspace : workspaces) {
+                workspace.close();
+            }
+            if (restoreNodes) {
+                ProductionNodes.restore(target.client());
+            }
+        } catch (UserError | StatusException | TransportException e) {
+            report.add(Figure.failure("removing the objects", e));
+        }
+    }
+
+    /** The fill, or the replacement of the processes. */
+    private final class Phase implements Replacer.Observer {
+        private final Bystanders clients;
+        private final Deployments deployments;
+        private final boolean replaces;
+        private final List<Figure> figures = new ArrayList<>();
+        private final Map<ServiceKind, Long> planned = new EnumMap<>(ServiceKind.class);
+        /** The store's term before its leader was killed. Electing the next one may take several terms. */
+        private OptionalLong termBeforeKill = OptionalLong.empty();
+
+        Phase(Bystanders clients, Deployments deployments, boolean replaces) {
+            this.clients = clients;
+            this.deployments = deployments;
+            this.replaces = replaces;
+        }
+
+        /** Adds the phase's figures to the report, and returns whether it was completed. */
+        boolean run(String name) throws IOException, InterruptedException {
+            OptionalLong term = replacer.storeTerm();
+            OptionalLong crashes = replacer.crashes();
+            boolean completed = true;
+            try {
+                if (replaces) {
+                    replace();
+                } else {
+                    fill();
+                }
+            } catch (UserError | StatusException | TransportException | IOException e) {
+                if (Thread.interrupted()) {
+                    throw new InterruptedException();
+                }
+                completed = false;
+                progress.line(name + " failed: " + e.getMessage());
+                report.add(Figure.failure(name, e));
+            }
+            figures.addAll(clients.take(!(replaces && kill)));
+            addUnplanned(ServiceKind.STORE, growth(term, replacer.storeTerm()));
+            if (runsPods) {
+                ELECTED.forEach(this::addLeaders);
+                addCount("processes that exited by themselves", growth(crashes, replacer.crashes()));
+            }
+            figures.forEach(figure -> report.add(Figure.of(name + ", " + figure.name(), figure.value(), figure.unit())));
+            if (!replaces && completed) {
+                progress.line(Report.of("", Load.UPGRADE, report).table());
+            }
+            return completed;
+        }
+
+        private void fill() throws IOException, InterruptedException {
+            if (runsPods) {
+                figures.add(Figure.of("all pods ready", deployments.fill(limit, progress), Figure.Unit.SECONDS));
+            } else {
+                figures.addAll(progress.step("Storing the objects",
+                        step -> new FillLoad().run(target, settings.of(Load.FILL), step)));
+            }
+        }
+
+        private void replace() throws IOException, InterruptedException {
+            long startNanos = System.nanoTime();
+            replacer.replaceAll(this);
+            figures.add(Figure.of("all processes replaced", (System.nanoTime() - startNanos) / 1e9, Figure.Unit.SECONDS));
+            if (replacer instanceof CommandReplacer) {
+                figures.add(Figure.unknown("each process ready"));
+            }
+            progress.step("Watching for late effects", _ -> {
+                Thread.sleep(settings.get(LoadOption.LINGER));
+                return true;
+            });
+            if (kill && !progress.step("Waiting for the rolling update", _ -> Waiting.until(limit, deployments::isUpdated))) {
+                throw new UserError("the rolling update is not complete; --timeout raises the time limit");
+            }
+        }
+
+        @Override
+        public void replacing(ServiceKind kind, boolean leads) throws InterruptedException {
+            if (kind == ServiceKind.HOLLOW_NODES) {
+                clients.pods().suspend(); // no pod can start while all kubelets are down
+            }
+            if (kill) {
+                deployments.keepUpdating();
+            }
+            if (leads && kill && kind == ServiceKind.STORE) {
+                termBeforeKill = replacer.storeTerm();
+            } else if (leads) {
+                planned.merge(kind, 1L, Long::sum);
+                if (!kill && ELECTED.contains(kind)) {
+                    clients.pods().expectHandover(kind);
+                }
+            }
+        }
+
+        @Override
+        public void replaced(String outcome, Duration time) {
+            clients.pods().resume();
+            figures.add(Figure.of(outcome, time.toMillis() / 1e3, Figure.Unit.SECONDS));
+            if (termBeforeKill.isPresent()) {
+                planned.merge(ServiceKind.STORE, growth(termBeforeKill, replacer.storeTerm()).orElse(1), Long::sum);
+                termBeforeKill = OptionalLong.empty();
+            }
+        }
+
+        private void addLeaders(ServiceKind kind) {
+            LeaderTerms terms = clients.pods().terms(kind);
+            if (replaces && replacer instanceof CommandReplacer) {
+                terms.changes().ifPresent(changes -> figures
+                        .add(Figure.of("changes of leader, " + kind.key(), (double) changes, Figure.Unit.COUNT)));
+                addUnplanned(kind, OptionalLong.empty());
+            } else {
+                addUnplanned(kind, terms.changes());
+            }
+            if (replaces) {
+                String name = "pause at handover, " + kind.key();
+                figures.add(terms.pausesNanos().stream().max(Long::compare)
+                        .map(nanos -> Figure.of(name, nanos / 1e9, Figure.Unit.SECONDS)).orElse(Figure.unknown(name)));
+            }
+            terms.startPhase();
+        }
+
+        private void addUnplanned(ServiceKind kind, OptionalLong changes) {
+            addCount("unplanned changes of leader, " + kind.key(),
+                    growth(OptionalLong.of(planned.getOrDefault(kind, 0L)), changes));
+        }
+
+        private void addCount(String name, OptionalLong count) {
+            figures.add(count.isPresent()
+                    ? Figure.of(name, (double) count.getAsLong(), Figure.Unit.FAILURES)
+                    : Figure.unknown(name));
+        }
+    }
+
+    private static OptionalLong growth(OptionalLong before, OptionalLong after) {
+        return before.isPresent() && after.isPresent()
+                ? OptionalLong.of(Math.max(0, after.getAsLong() - before.getAsLong()))
+                : OptionalLong.empty();
+    }
+}
