@@ -1,15 +1,18 @@
 package io.myriad.system;
 
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLHandshakeException;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -73,14 +76,19 @@ final class AcknowledgedWrites implements AutoCloseable {
     }
 
     private void write(String name) {
-        KubernetesClient client = client();
+        long addresses = clients.stream().map(client -> client.getMasterUrl().toString()).distinct().count();
+        int turn = nextClient.getAndIncrement();
+        int refusals = 0;
         try {
             while (!stopped) {
+                Answer before = acknowledged.get(name);
                 try {
-                    count(client, name);
+                    count(clients.get(turn++ % clients.size()), name);
                 } catch (KubernetesClientException unknown) {
-                    failures.add(unknown.getMessage() + " " + unknown.getCause());
-                    client = client();
+                    refusals = Objects.equals(before, acknowledged.get(name)) ? refusals + 1 : 1;
+                    if (!isUnsent(unknown) || refusals >= addresses) {
+                        failures.add(unknown.getMessage() + " " + unknown.getCause());
+                    }
                 }
             }
         } catch (RuntimeException | AssertionError failure) {
@@ -88,8 +96,10 @@ final class AcknowledgedWrites implements AutoCloseable {
         }
     }
 
-    private KubernetesClient client() {
-        return clients.get(nextClient.getAndIncrement() % clients.size());
+    /** Whether no connection was established. That is no failure as long as another address accepts one. */
+    private static boolean isUnsent(Throwable failure) {
+        return failure instanceof ConnectException || failure instanceof SSLHandshakeException
+                || (failure.getCause() != null && isUnsent(failure.getCause()));
     }
 
     /** Counts until a request fails. */

@@ -3,12 +3,19 @@ package io.myriad.system;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,12 +52,15 @@ class PauseTest {
             for (Role role : Role.values()) {
                 aLeaderThatStoodStillWritesNothing(cluster, client, role);
             }
-            for (Service service : cluster.services()) {
-                pause(service.name(), Set.of(service.pid()));
-                recovers(service.name(), client, before);
+            try (SharedIndexInformer<Node> nodes = client.nodes().inform();
+                    SharedIndexInformer<Pod> pods = Web.selectPods(client).inform()) {
+                for (Service service : cluster.services()) {
+                    pause(service.name(), Set.of(service.pid()));
+                    recovers(service.name(), client, nodes, pods, before);
+                }
+                pause("all services", cluster.services().stream().map(Service::pid).toList());
+                recovers("all services", client, nodes, pods, before);
             }
-            pause("all services", cluster.services().stream().map(Service::pid).toList());
-            recovers("all services", client, before);
         }
     }
 
@@ -75,14 +85,29 @@ class PauseTest {
         TestCluster.pause(pids, PAUSE).join();
     }
 
-    private static void recovers(String what, KubernetesClient client, Set<String> before) {
+    /** Reads informers, because repeated lists would take the processors that the recovery needs. */
+    private static void recovers(String what, KubernetesClient client, SharedIndexInformer<Node> nodes,
+            SharedIndexInformer<Pod> pods, Set<String> before) {
         long begin = System.nanoTime();
         Await.until("all is ready after " + what + " stood still", RECOVERY,
-                () -> client.nodes().list().getItems().stream().filter(Readiness::isNodeReady).count() == NODES
-                        && Web.pods(client).stream().filter(Readiness::isPodReady).count() == REPLICAS);
+                () -> isCurrent(client, nodes, what) && isCurrent(client, pods, what)
+                        && nodes.getStore().list().stream().filter(Readiness::isNodeReady).count() == NODES
+                        && pods.getStore().list().stream().filter(Readiness::isPodReady).count() == REPLICAS);
         System.out.printf("all ready %d ms after %s went on%n",
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin), what);
         assertThat(uids(client)).as("pods after %s stood still", what).isEqualTo(before);
+    }
+
+    /** Whether an informer has seen a write from after the pause. If not, makes one; repeating it changes nothing. */
+    private static <T extends HasMetadata> boolean isCurrent(KubernetesClient client, SharedIndexInformer<T> informer,
+            String pause) {
+        T first = Collections.min(informer.getStore().list(), Comparator.comparing(one -> one.getMetadata().getName()));
+        if (pause.equals(first.getMetadata().getAnnotations().get("paused"))) {
+            return true;
+        }
+        client.resource(first).patch(PatchContext.of(PatchType.JSON_MERGE),
+                "{\"metadata\":{\"annotations\":{\"paused\":\"" + pause + "\"}}}");
+        return false;
     }
 
     private static Set<String> uids(KubernetesClient client) {

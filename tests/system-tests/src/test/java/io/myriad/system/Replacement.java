@@ -1,6 +1,9 @@
 package io.myriad.system;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -22,7 +25,7 @@ record Replacement(String command, boolean seamless, Action action) {
         void run() throws Exception;
     }
 
-    /** The clients' address stays, and whoever is replaced has time to finish. */
+    /** The clients keep an address that works, and whoever is replaced has time to finish. */
     static Replacement seamless(String command, Action action) {
         return new Replacement(command, true, action);
     }
@@ -39,7 +42,13 @@ record Replacement(String command, boolean seamless, Action action) {
      * @param clients each for one address that users have; closed with this
      */
     static void allUnderLoad(List<KubernetesClient> clients, List<Replacement> replacements) throws Exception {
-        try (AcknowledgedWrites writes = new AcknowledgedWrites(WRITERS, clients)) {
+        allUnderLoad(WRITERS, clients, replacements);
+    }
+
+    static void allUnderLoad(int writers, List<KubernetesClient> clients, List<Replacement> replacements)
+            throws Exception {
+        Map<String, LongSummaryStatistics> pauses = new LinkedHashMap<>();
+        try (AcknowledgedWrites writes = new AcknowledgedWrites(writers, clients)) {
             for (Replacement replacement : replacements) {
                 writes.awaitMore(WRITES);
                 writes.takeLongestGap();
@@ -48,12 +57,16 @@ record Replacement(String command, boolean seamless, Action action) {
                 writes.awaitMore(WRITES);
                 List<String> all = writes.failures();
                 List<String> failures = all.subList(failuresBefore, all.size());
+                long pauseMillis = writes.takeLongestGap().toMillis();
+                pauses.computeIfAbsent(replacement.command, _ -> new LongSummaryStatistics()).accept(pauseMillis);
                 System.out.printf("%s: %d ms without an acknowledged write, %d failed requests%n", replacement.command,
-                        writes.takeLongestGap().toMillis(), failures.size());
+                        pauseMillis, failures.size());
                 if (replacement.seamless) {
                     assertThat(failures).as("requests that failed during %s", replacement.command).isEmpty();
                 }
             }
+            pauses.forEach((command, millis) -> System.out.printf("%s, %d times: longest pause %d ms, mean %.0f ms%n",
+                    command, millis.getCount(), millis.getMax(), millis.getAverage()));
             for (KubernetesClient client : clients) {
                 writes.verify(client);
             }

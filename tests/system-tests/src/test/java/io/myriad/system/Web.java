@@ -6,9 +6,12 @@ import java.util.Map;
 import java.util.Objects;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.FilterWatchListDeletable;
+import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
 
 import io.myriad.testing.Await;
@@ -67,9 +70,13 @@ final class Web {
         });
     }
 
+    static FilterWatchListDeletable<Pod, PodList, PodResource> selectPods(KubernetesClient client) {
+        return client.pods().inNamespace("default").withLabel("app", NAME);
+    }
+
     /** Its pods that are not on their way out. */
     static List<Pod> pods(KubernetesClient client) {
-        return client.pods().inNamespace("default").withLabel("app", NAME).list().getItems().stream()
+        return selectPods(client).list().getItems().stream()
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null).toList();
     }
 }
