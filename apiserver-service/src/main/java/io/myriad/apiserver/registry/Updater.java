@@ -36,7 +36,9 @@ public final class Updater {
         ObjectNode apply(@Nullable ObjectNode existing);
 
         /** Whether the request would succeed without a change right after an identical one. */
-        default boolean isIdempotent() { return false; }
+        default boolean isIdempotent() {
+            return false;
+        }
     }
 
     /**

@@ -46,7 +46,8 @@ public final class PastChanges implements KeyValueStore.Listener {
      * @param memory charges bytes to a budget, or releases them if negative, and returns whether they fit
      * @return null if the changes are compacted, exceed the budget, or do not arrive in time
      */
-    public static @Nullable Read read(KeyValueStore store, String start, String end, long after, long to, LongPredicate memory)
+    public static @Nullable Read read(KeyValueStore store, String start, String end, long after, long to,
+            LongPredicate memory)
             throws InterruptedException {
         PastChanges reader = new PastChanges(to, memory);
         ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofVirtual().name("past-changes").factory());

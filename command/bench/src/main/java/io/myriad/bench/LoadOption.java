@@ -75,7 +75,9 @@ public enum LoadOption {
                         : "a number from " + min + " to " + max)));
     }
 
-    private boolean isDuration() { return this == DURATION || this == TIMEOUT || this == SETTLE || this == LINGER || this == COMPACTION; }
+    private boolean isDuration() {
+        return this == DURATION || this == TIMEOUT || this == SETTLE || this == LINGER || this == COMPACTION;
+    }
 
     private static Optional<Long> number(String text) {
         return text.matches("[0-9]{1,9}") ? Optional.of(Long.parseLong(text)) : Optional.empty();

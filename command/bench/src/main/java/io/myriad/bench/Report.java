@@ -91,7 +91,8 @@ public record Report(String server, List<Row> rows, Map<String, Object> details)
         report.put("server", server);
         report.put("serviceLevelsMet", isMet());
         report.put("figures", rows.stream().filter(row -> row.figure.known()).map(Report::json).toList());
-        List<String> unknown = rows.stream().map(Row::figure).filter(figure -> !figure.known()).map(Figure::name).toList();
+        List<String> unknown = rows.stream().map(Row::figure).filter(figure -> !figure.known()).map(Figure::name)
+                .toList();
         if (!unknown.isEmpty()) {
             report.put("unknown", unknown);
         }

@@ -34,11 +34,14 @@ class ReplacementTest {
             List<Replacement> replacements = new ArrayList<>(Collections.nCopies(LEADER_RESTARTS,
                     Replacement.seamless("restart the store's leader",
                             () -> cluster.run("restart", cluster.leader("store").name()))));
-            IntStream.range(0, FOLLOWER_RESTARTS).forEach(i -> replacements.add(Replacement.seamless("restart a follower",
-                    () -> cluster.run("restart", cluster.services("store").stream().filter(member -> !member.leader())
-                            .toList().get(i % 2).name()))));
+            IntStream.range(0, FOLLOWER_RESTARTS)
+                    .forEach(i -> replacements.add(Replacement.seamless("restart a follower",
+                            () -> cluster.run("restart",
+                                    cluster.services("store").stream().filter(member -> !member.leader())
+                                            .toList().get(i % 2).name()))));
             IntStream.range(0, APISERVER_RESTARTS).forEach(i -> replacements.add(
-                    Replacement.seamless("restart an API server", () -> cluster.run("restart", "apiserver-" + (i % 2 + 1)))));
+                    Replacement.seamless("restart an API server",
+                            () -> cluster.run("restart", "apiserver-" + (i % 2 + 1)))));
             List<Service> replicas = new ArrayList<>(cluster.services("store"));
             replicas.addAll(cluster.services("apiserver"));
             for (int i = 0; i < KILLS; i++) {

@@ -38,7 +38,9 @@ public final class WatchRegistry {
     }
 
     /** Whether a watch that has just been added must end at once, since {@link #drain} may have missed it. */
-    public boolean isDraining() { return draining; }
+    public boolean isDraining() {
+        return draining;
+    }
 
     /**
      * Ends the selected watches, each with a final bookmark if it allows bookmarks, so that it can resume elsewhere.

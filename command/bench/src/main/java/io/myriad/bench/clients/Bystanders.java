@@ -35,7 +35,7 @@ public final class Bystanders implements AutoCloseable {
     private final boolean runsPods;
     private double lists;
 
-    /** @param runsPods whether the cluster has controllers, a scheduler and nodes */
+    /** Creates the clients. {@code runsPods} says whether the cluster has controllers, a scheduler and nodes. */
     public Bystanders(Target target, Workspace workspace, int writesPerSecond, boolean runsPods, Progress progress) {
         this.client = target.client();
         this.runsPods = runsPods;
@@ -53,7 +53,8 @@ public final class Bystanders implements AutoCloseable {
     public void start(Duration limit) throws InterruptedException {
         informers.start();
         if (!Waiting.until(limit, informers.allSynced()::isDone)) {
-            throw new UserError("the informers have not synced; they need to watch nodes and the Leases of kube-system");
+            throw new UserError(
+                    "the informers have not synced; they need to watch nodes and the Leases of kube-system");
         }
         if (runsPods && nodes.ready() == 0) {
             throw new UserError("the cluster has no node that is ready: kubectl get nodes");

@@ -163,7 +163,8 @@ public final class PodProbes implements AutoCloseable {
         Set<String> due = Set.copyOf(pending.keySet());
         Waiting.until(READY_LIMIT, () -> due.stream().noneMatch(pending::containsKey));
         List<Figure> figures = List.of(latency("p50", 50), latency("slowest", 100),
-                Figure.of("new pods that did not become ready", (double) due.stream().filter(pending::containsKey).count(),
+                Figure.of("new pods that did not become ready",
+                        (double) due.stream().filter(pending::containsKey).count(),
                         Figure.Unit.FAILURES));
         due.forEach(pending::remove);
         latencies.reset();

@@ -187,7 +187,8 @@ public final class UpstreamServer implements AutoCloseable {
     private Map<?, ?> status(Component member) {
         try (ApiClient gateway = AdminClients.of(pki, List.of(urlOf(member)))) {
             return JsonMapper.shared().readValue(gateway.send(ApiRequest.of("POST", "/v3/maintenance/status")
-                    .withBody(ApiRequest.JSON, "{}".getBytes(StandardCharsets.UTF_8)).withAccept(ApiRequest.JSON)).body(),
+                    .withBody(ApiRequest.JSON, "{}".getBytes(StandardCharsets.UTF_8)).withAccept(ApiRequest.JSON))
+                    .body(),
                     Map.class);
         } catch (IOException | StatusException | TransportException e) {
             return Map.of();

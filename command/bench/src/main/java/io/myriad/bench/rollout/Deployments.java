@@ -34,7 +34,7 @@ public final class Deployments implements AutoCloseable {
     private final InformerFactory informers;
     private int updates;
 
-    /** @param pods rounded up, so that all Deployments have the same size */
+    /** Rounds the number of pods up, so that all Deployments have the same size. */
     public Deployments(ApiClient client, Workspace workspace, Shape shape, int pods) {
         this.client = client;
         this.workspace = workspace;
@@ -96,7 +96,9 @@ public final class Deployments implements AutoCloseable {
     }
 
     /** Whether the last rolling update is complete. */
-    public boolean isUpdated() { return rollout.updatedDeployments() == count; }
+    public boolean isUpdated() {
+        return rollout.updatedDeployments() == count;
+    }
 
     @Override
     public void close() {

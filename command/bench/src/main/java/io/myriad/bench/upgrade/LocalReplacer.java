@@ -48,8 +48,9 @@ final class LocalReplacer implements Replacer {
         this.kill = kill;
         this.limit = limit;
         if (members.size() < 3 || cluster.apiServerUrls().size() < 2) {
-            throw new UserError("this load needs a replicated cluster. Omit --kubeconfig, or use: myriad create cluster "
-                    + String.join(" ", UpgradeLoad.CLUSTER_FLAGS));
+            throw new UserError(
+                    "this load needs a replicated cluster. Omit --kubeconfig, or use: myriad create cluster "
+                            + String.join(" ", UpgradeLoad.CLUSTER_FLAGS));
         }
     }
 

@@ -133,7 +133,8 @@ final class UpgradeRun {
                 ELECTED.forEach(this::addLeaders);
                 addCount("processes that exited by themselves", growth(crashes, replacer.crashes()));
             }
-            figures.forEach(figure -> report.add(Figure.of(name + ", " + figure.name(), figure.value(), figure.unit())));
+            figures.forEach(
+                    figure -> report.add(Figure.of(name + ", " + figure.name(), figure.value(), figure.unit())));
             if (!replaces && completed) {
                 progress.line(Report.of("", Load.UPGRADE, report).table());
             }
@@ -152,7 +153,8 @@ final class UpgradeRun {
         private void replace() throws IOException, InterruptedException {
             long startNanos = System.nanoTime();
             replacer.replaceAll(this);
-            figures.add(Figure.of("all processes replaced", (System.nanoTime() - startNanos) / 1e9, Figure.Unit.SECONDS));
+            figures.add(
+                    Figure.of("all processes replaced", (System.nanoTime() - startNanos) / 1e9, Figure.Unit.SECONDS));
             if (replacer instanceof CommandReplacer) {
                 figures.add(Figure.unknown("each process ready"));
             }
@@ -160,7 +162,8 @@ final class UpgradeRun {
                 Thread.sleep(settings.get(LoadOption.LINGER));
                 return true;
             });
-            if (kill && !progress.step("Waiting for the rolling update", _ -> Waiting.until(limit, deployments::isUpdated))) {
+            if (kill && !progress.step("Waiting for the rolling update",
+                    _ -> Waiting.until(limit, deployments::isUpdated))) {
                 throw new UserError("the rolling update is not complete; --timeout raises the time limit");
             }
         }

@@ -74,7 +74,8 @@ final class BenchUpgradeCommand implements Action {
         require(arguments, COMPARE, BenchCommands.ETCD, BenchCommands.KUBE_APISERVER);
         Arguments.refuseBoth(Arguments.KUBECONFIG, LoadOption.NODES.flag(), arguments);
         Arguments.refuseBoth(KILL, COMMAND, arguments);
-        Stream.of(KILL, Shape.FLAG, Arguments.KUBECONFIG).forEach(flag -> Arguments.refuseBoth(COMPARE, flag, arguments));
+        Stream.of(KILL, Shape.FLAG, Arguments.KUBECONFIG)
+                .forEach(flag -> Arguments.refuseBoth(COMPARE, flag, arguments));
         if (Arguments.isSet(arguments, KILL) && value(arguments, LoadOption.PODS) == 0) {
             throw new UserError(KILL + " kills processes during a rollout, so --pods must be at least 1");
         }
@@ -89,7 +90,8 @@ final class BenchUpgradeCommand implements Action {
     }
 
     private static long value(ParseResult arguments, LoadOption option) {
-        return option.parse(arguments.matchedOptionValue(option.flag(), Load.UPGRADE.defaults().getOrDefault(option, "")));
+        return option
+                .parse(arguments.matchedOptionValue(option.flag(), Load.UPGRADE.defaults().getOrDefault(option, "")));
     }
 
     private static String servers(String list) {
