@@ -7,9 +7,11 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
+import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.common.util.concurrent.SettableFuture;
 import com.google.protobuf.ByteString;
@@ -77,14 +79,33 @@ final class ConditionalWrites {
 
     private long change(String key, TxnRequest transaction, long deadlineNanos) {
         long before = seenRevision;
+        SettableFuture<TxnResponse> first = SettableFuture.create();
         try {
-            return revision(send(transaction, deadlineNanos));
+            return revision(send(transaction, first, deadlineNanos));
         } catch (StatusRuntimeException e) {
             TxnResponse repeated = sendAfterLoss(key, e, transaction, deadlineNanos);
             return repeated.getSucceeded()
                     ? revision(repeated)
-                    : outcome(key, transaction, before, repeated).orElseThrow(() -> e);
+                    : outcome(key, transaction, before, repeated).orElseGet(() -> awaitLate(first, deadlineNanos, e));
+        } finally {
+            first.cancel(true);
         }
+    }
+
+    /** Waits for a member that seemed lost but may be merely slow, since only its response can tell the outcome. */
+    private static long awaitLate(ListenableFuture<TxnResponse> answer, long deadlineNanos,
+            StatusRuntimeException loss) {
+        try {
+            TxnResponse late = answer.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+            if (Objects.requireNonNull(late).getSucceeded()) {
+                return revision(late);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException | CancellationException e) {
+            // The member is lost indeed.
+        }
+        throw loss; // Even if the first attempt failed, a repetition without a response may have succeeded.
     }
 
     private long create(String key, TxnRequest transaction, long deadlineNanos) {
@@ -179,18 +200,31 @@ final class ConditionalWrites {
 
     /** Sends the transaction to one member. Fails with UNAVAILABLE if that member is lost before it responds. */
     private TxnResponse send(TxnRequest transaction, long deadlineNanos) {
-        SentCall call = new SentCall(deadlineNanos, leader.id());
         SettableFuture<TxnResponse> answer = SettableFuture.create();
+        try {
+            return send(transaction, answer, deadlineNanos);
+        } finally {
+            answer.cancel(true);
+        }
+    }
+
+    /** Leaves the call to a lost member open until the caller cancels its answer. */
+    private TxnResponse send(TxnRequest transaction, SettableFuture<TxnResponse> answer, long deadlineNanos) {
+        SentCall call = new SentCall(deadlineNanos, leader.id());
+        ListenableFuture<TxnResponse> awaited = Futures.nonCancellationPropagating(answer);
         groups.add(new TxnSender.Txn(transaction, call, answer),
                 WriteGroups.Kind.of(transaction.getCompare(0).getKey().toStringUtf8()));
-        unanswered.put(call, answer);
+        unanswered.put(call, awaited);
         try {
-            TxnResponse response = Objects.requireNonNull(answer.get());
+            TxnResponse response = Objects.requireNonNull(awaited.get());
             seenRevision = response.getHeader().getRevision();
             call.answeredBy(response.getHeader().getMemberId());
             leader.observeTerm(response.getHeader().getRaftTerm());
             return response;
         } catch (CancellationException e) {
+            if (call.isExpired()) {
+                answer.cancel(true);
+            }
             // A call to a store in this process has no recipient, even if it was sent.
             if (!call.hasRecipient() && !connected.getAsBoolean()) {
                 throw new StatusRuntimeException(EtcdErrors.NOT_SENT);
@@ -200,7 +234,6 @@ final class ConditionalWrites {
                     : Status.UNAVAILABLE.withDescription("a member of the store stopped responding"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            answer.cancel(true);
             throw new StatusRuntimeException(Status.CANCELLED.withDescription("interrupted"));
         } catch (ExecutionException e) {
             throw new StatusRuntimeException(Status.fromThrowable(e.getCause()));

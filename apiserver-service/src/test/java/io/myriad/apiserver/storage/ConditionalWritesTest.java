@@ -192,6 +192,26 @@ class ConditionalWritesTest {
     }
 
     @Test
+    void anUpdateThatOnlyItsMemberCanConfirmWaitsForIt() throws Exception {
+        long first = direct.create(key, new byte[1], 0);
+        AtomicLong reported = new AtomicLong();
+        CompletableFuture<TxnResponse> stored = new CompletableFuture<>();
+        Future<Long> write = callers.submit(() -> {
+            ReadBack.requiringAuthorship(() -> {
+                lost.join().answer.onNext(stored.join());
+                lost.join().answer.onCompleted();
+                return false;
+            }, () -> {
+                reported.set(store.replace(key, first, VALUE, 0));
+                return null;
+            });
+            return reported.get();
+        });
+        stored.complete(KVGrpc.newBlockingStub(channel).txn(lost.join().request));
+        assertThat(afterSilence(write)).isEqualTo(stored.join().getHeader().getRevision());
+    }
+
+    @Test
     void anUpdateThatLostToAnotherIsAConflict() throws Exception {
         Future<Long> write = replace();
         direct.replace(key, direct.get(key).revision(), new byte[2], 0);

@@ -43,7 +43,9 @@ final class StrictRequests implements AutoCloseable {
             try {
                 return Optional.of(client.send(request));
             } catch (StatusException e) {
-                failed(request.method() + ": " + e.status().code() + " " + e.getMessage());
+                // Without its resource versions and object numbers, one cause is one error.
+                String message = e.status().message().replaceAll("\\d{2,}", "N");
+                failed(request.method() + ": " + e.status().code() + " " + message);
                 return Optional.empty();
             } catch (TransportException e) {
                 if (e.mayHaveBeenSent() || attempt == REFUSALS_PER_SERVER * client.servers().size()) {

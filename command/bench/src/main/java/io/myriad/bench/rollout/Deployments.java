@@ -71,8 +71,8 @@ public final class Deployments implements AutoCloseable {
                             + applications.failures().stream().map(Figure::name).findFirst()
                                     .orElse("the nodes need room for them, and --timeout raises the time limit"));
                 }
-                progress.line(String.format(Locale.ROOT, "   %,d of %,d pods ready after %.0f s", rollout.readyPods(),
-                        pods, rollout.seconds()));
+                progress.line(String.format(Locale.ROOT, "   %,d of %,d pods ready after %.0f s", end, pods,
+                        rollout.seconds()));
             }
         }
         return rollout.seconds();
