@@ -62,11 +62,12 @@ final class CacheLoader {
     private Loaded loadBefore(PastChanges.Read since, long past) throws CompactedException {
         try {
             List<CachedObject> objects = read(ObjectTree.EMPTY, past).objects();
-            // A custom resource without objects is most likely new. As in kube-apiserver, its watches cannot start
-            // earlier.
-            boolean defined = store.kind().encoding() == StoredKind.Encoding.PROTOBUF || !objects.isEmpty();
-            if (defined || !since.changes().isEmpty()) {
-                return new Loaded(objects, past, since.changes(), since.complete());
+            // As in kube-apiserver, the watches of a new custom resource cannot start before its definition.
+            boolean maybeNew = store.kind().encoding() != StoredKind.Encoding.PROTOBUF && objects.isEmpty()
+                    && since.changes().isEmpty();
+            long start = maybeNew ? Math.max(past, store.definitionRevision()) : past;
+            if (start <= since.complete()) {
+                return new Loaded(objects, start, since.changes(), since.complete());
             }
         } catch (CompactedException e) {
             // Another client has compacted the store further: list at the current revision.

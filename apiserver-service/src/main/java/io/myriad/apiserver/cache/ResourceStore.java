@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,8 @@ import io.myriad.apiserver.storage.WriteFailedException;
  * that cannot be decoded are counted, logged and skipped.
  */
 final class ResourceStore {
+    private static final Pattern CUSTOM_PREFIX = Pattern.compile("(?<root>.*/)(?<group>[^/]+)/(?<plural>[^/]+)/");
+
     private static final Logger log = LoggerFactory.getLogger(ResourceStore.class);
     /** The maximum number of interned namespace strings; the table is cleared when it is full. */
     private static final int MAX_SHARED_NAMESPACES = 1 << 16;
@@ -230,5 +234,15 @@ final class ResourceStore {
 
     private String interned(String namespace) {
         return namespaces.get(namespace, first -> first);
+    }
+
+    /** Returns the revision of the last change of this custom resource's CRD, or the maximum if this store lacks it. */
+    long definitionRevision() {
+        Matcher prefix = CUSTOM_PREFIX.matcher(kind.prefix());
+        KeyValueStore.KeyValue definition = prefix.matches()
+                ? store.get(
+                        prefix.replaceFirst("${root}apiextensions.k8s.io/customresourcedefinitions/${plural}.${group}"))
+                : null;
+        return definition == null ? Long.MAX_VALUE : definition.revision();
     }
 }

@@ -301,7 +301,15 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
                 return store.get(namespace, name);
             }
         }
-        return forVersion(resourceVersion).state().tree().get(namespace, name);
+        try {
+            return forVersion(resourceVersion).state().tree().get(namespace, name);
+        } catch (StatusException e) {
+            // Upstream reads the current version from the store, so a cache that lags fails neither gets nor updates.
+            if (resourceVersion.isEmpty() && StorageStatus.isTooLarge(e)) {
+                return store.get(namespace, name);
+            }
+            throw e;
+        }
     }
 
     @Override

@@ -121,4 +121,11 @@ public final class StorageStatus {
     static Status.Details retryAfter(int seconds) {
         return new Status.Details("", "", "", "", List.of(), Math.max(1, seconds));
     }
+
+    /** Whether a failure is that of {@link #tooLarge}. */
+    public static boolean isTooLarge(StatusException failure) {
+        Status.Details details = failure.status().details();
+        return details != null
+                && details.causes().stream().anyMatch(cause -> cause.reason().equals("ResourceVersionTooLarge"));
+    }
 }

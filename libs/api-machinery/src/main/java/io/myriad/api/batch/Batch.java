@@ -19,8 +19,6 @@ public final class Batch {
     /** A client sets this header to ask whether the server accepts batches. If it does, its response has it too. */
     public static final String SUPPORT_HEADER = "myriad-batch";
     public static final String VERSION = "1";
-    /** Ends the User-Agent of a client whose batches have only node Leases. A saturated server starts those first. */
-    public static final String HEARTBEAT_AGENT_SUFFIX = "/heartbeat";
     public static final int MAX_WRITES = 64;
     /** The largest body of a batched write. The API server needs no memory budget for bodies of this size. */
     public static final int MAX_BODY_BYTES = 16 << 10;
