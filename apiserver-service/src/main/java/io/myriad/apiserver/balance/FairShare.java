@@ -14,6 +14,11 @@ final class FairShare {
     private static final int TOLERANCE_PERCENT = 3;
     /** A smaller surplus is not worth the TLS handshakes. */
     private static final int SURPLUS_MIN = 4;
+    /**
+     * Fewer connections in total are mostly the control plane's own. Each of its clients moves with all its connections
+     * and up to thousands of watches, which costs more than the imbalance.
+     */
+    private static final int CONNECTIONS_MIN = 64;
     private static final int BACKOFF_MAX_ROUNDS = 60;
     /** The unsuccessful rounds before backing off. Connections shed by other servers can mask success for a while. */
     private static final int FAILURES_MIN = 3;
@@ -34,7 +39,7 @@ final class FairShare {
         int all = own + others.stream().mapToInt(Integer::intValue).sum();
         int share = Math.ceilDiv(all, others.size() + 1);
         int surplus = own - share;
-        if (surplus < SURPLUS_MIN || surplus * 100L <= (long) share * TOLERANCE_PERCENT) {
+        if (all < CONNECTIONS_MIN || surplus < SURPLUS_MIN || surplus * 100L <= (long) share * TOLERANCE_PERCENT) {
             surplusBefore = Integer.MAX_VALUE;
             failures = 0;
             roundsLeft = 0;

@@ -58,7 +58,7 @@ class FairShareTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0 1000 1000", "2000 0 0", "0 0 0 0 10000", "40 0", "700 650 650", "0 300"})
+    @CsvSource({"0 1000 1000", "2000 0 0", "0 0 0 0 10000", "64 0", "700 650 650", "0 300"})
     void becomesLevelSoonAndStaysThere(String start) {
         for (long seed = 0; seed < 50; seed++) {
             int[] clients = Arrays.stream(start.split(" ")).mapToInt(Integer::parseInt).toArray();
@@ -103,5 +103,10 @@ class FairShareTest {
     @Test
     void aSingleServerKeepsAll() {
         assertThat(new FairShare().surplus(1_000, List.of())).isZero();
+    }
+
+    @Test
+    void theConnectionsOfTheControlPlaneAloneAreNotMoved() {
+        assertThat(new FairShare().surplus(35, List.of(4))).isZero();
     }
 }
