@@ -53,6 +53,7 @@ public final class Lifecycle {
     private final Progress progress;
     private final Cluster cluster;
     private final Supervisor supervisor;
+    private final List<List<Component>> stages;
     private final ServiceWait wait;
     private ClusterState state;
     private boolean contextMerged;
@@ -64,6 +65,7 @@ public final class Lifecycle {
         this.progress = session.progress();
         this.state = state;
         this.cluster = state.cluster();
+        this.stages = StartOrder.of(cluster);
         this.supervisor = cluster.directory().supervisor();
         this.wait = new ServiceWait(cluster, session);
     }
@@ -171,7 +173,6 @@ public final class Lifecycle {
     }
 
     private void awaitReady(int exits, Duration waitLimit) throws IOException, InterruptedException {
-        List<List<Component>> stages = StartOrder.of(cluster);
         List<Component> servers = cluster.components(ServiceKind.APISERVER).filter(stages.getFirst()::contains)
                 .toList();
         try {
@@ -239,7 +240,7 @@ public final class Lifecycle {
     /** Defines the processes that start first, and removes the definitions of the others from an earlier run. */
     private void defineFirstProcesses() throws IOException {
         JavaCommand java = session.java().get();
-        List<Component> first = StartOrder.of(cluster).getFirst();
+        List<Component> first = stages.getFirst();
         for (ProcessSpec process : cluster.processes()) {
             if (first.containsAll(process.components())) {
                 supervisor.define(process.name(), java.of(process, cluster));

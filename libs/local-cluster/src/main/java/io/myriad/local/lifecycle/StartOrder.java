@@ -1,5 +1,6 @@
 package io.myriad.local.lifecycle;
 
+import java.nio.file.Files;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -7,10 +8,11 @@ import java.util.stream.Collectors;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.Component;
 import io.myriad.local.cluster.JavaCommand;
+import io.myriad.local.cluster.ServiceKind;
 
 /**
  * The order in which services start. In a large cluster every process loads all objects, so standbys would take the CPU
- * from those that make the cluster usable. A small cluster is ready soonest if all start at once.
+ * from those that make the cluster usable. A small or new cluster is ready soonest if all start at once.
  */
 final class StartOrder {
     /** Nodes precede the controllers, which then find their Leases renewed. */
@@ -23,7 +25,10 @@ final class StartOrder {
     /** Returns the groups of services that start together. The first has the stores and at least one API server. */
     static List<List<Component>> of(Cluster cluster) {
         List<Component> all = cluster.components().toList();
-        return cluster.size().inOneProcess()
+        boolean isNew = cluster.components(ServiceKind.STORE)
+                .noneMatch(store -> Files.exists(cluster.directory().data().resolve(store.name())))
+                && !Files.exists(cluster.directory().initialSnapshot());
+        return isNew || cluster.size().inOneProcess()
                 ? List.of(all)
                 : of(all, cluster.size().nodes() + cluster.directory().importedNodes());
     }
