@@ -13,7 +13,6 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.config.MeterFilter;
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.api.batch.Batch;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
@@ -80,7 +79,7 @@ final class NodeClients implements AutoCloseable {
                         .withRequestsMax(ApiNodeWriter.CALLS_MAX + ApiPodWriter.CALLS_MAX + PoolSync.CALLS_MAX),
                 registry);
         this.leaseClient = ApiClient.create(
-                options.withUserAgent(USER_AGENT + Batch.HEARTBEAT_AGENT_SUFFIX).withConnections(1)
+                options.withUserAgent(USER_AGENT + "/heartbeat").withConnections(1)
                         .withRoute(options.route().ofHeartbeats()).withRequestsMax(ApiNodeWriter.LEASE_CALLS_MAX),
                 registry);
         // Disable metrics for the watch client: series for thousands of watches would swamp all others.

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.apiserver.authorization.Authorizer.Attributes;
 import io.myriad.apiserver.flowcontrol.PriorityLevelConfiguration.Queuing;
+import io.myriad.process.BriefLock;
 
 /**
  * The seats of a priority level and the queues of requests waiting for them (upstream's queue set).
@@ -112,7 +113,7 @@ final class PriorityLevel {
         }
 
         boolean isSeated() {
-            synchronized (PriorityLevel.this) {
+            try (var _ = lock.hold()) {
                 return seated;
             }
         }
@@ -136,6 +137,7 @@ final class PriorityLevel {
     }
 
     private final LongSupplier nanoTime;
+    private final BriefLock lock = new BriefLock();
     private final SeatDemand demand = new SeatDemand();
     private final Set<String> expedited = new HashSet<>();
     private boolean exempt;
@@ -163,39 +165,43 @@ final class PriorityLevel {
     }
 
     /** Applies a configuration. Waiting requests keep their order within a flow if the number of queues changes. */
-    synchronized void configure(PriorityLevelConfiguration configuration) {
-        advance();
-        exempt = configuration.exempt();
-        Queuing wanted = configuration.queuing();
-        queuing = wanted != null;
-        if (wanted == null) {
-            return; // keep the queues, so that waiting requests are still dispatched
-        }
-        lengthLimit = wanted.lengthLimit();
-        if (wanted.queues() == queues.length && wanted.handSize() == hand.length) {
-            return;
-        }
-        FlowQueue[] old = queues;
-        hand = new int[wanted.handSize()];
-        queues = new FlowQueue[wanted.queues()];
-        lastServed = 0;
-        for (int i = 0; i < queues.length; i++) {
-            queues[i] = new FlowQueue();
-        }
-        for (FlowQueue queue : old) {
-            if (!queue.waiting.isEmpty()) {
-                queue.waiting.forEach(ticket -> enqueue(ticket, choose(ticket.flow)));
-                queue.waiting.clear();
-                busyQueues -= queue.isIdle() ? 1 : 0;
+    void configure(PriorityLevelConfiguration configuration) {
+        try (var _ = lock.hold()) {
+            advance();
+            exempt = configuration.exempt();
+            Queuing wanted = configuration.queuing();
+            queuing = wanted != null;
+            if (wanted == null) {
+                return; // keep the queues, so that waiting requests are still dispatched
+            }
+            lengthLimit = wanted.lengthLimit();
+            if (wanted.queues() == queues.length && wanted.handSize() == hand.length) {
+                return;
+            }
+            FlowQueue[] old = queues;
+            hand = new int[wanted.handSize()];
+            queues = new FlowQueue[wanted.queues()];
+            lastServed = 0;
+            for (int i = 0; i < queues.length; i++) {
+                queues[i] = new FlowQueue();
+            }
+            for (FlowQueue queue : old) {
+                if (!queue.waiting.isEmpty()) {
+                    queue.waiting.forEach(ticket -> enqueue(ticket, choose(ticket.flow)));
+                    queue.waiting.clear();
+                    busyQueues -= queue.isIdle() ? 1 : 0;
+                }
             }
         }
     }
 
     /** Sets the current concurrency limit. */
-    synchronized void limit(int seats) {
-        advance();
-        limit = seats;
-        dispatch();
+    void limit(int seats) {
+        try (var _ = lock.hold()) {
+            advance();
+            limit = seats;
+            dispatch();
+        }
     }
 
     /**
@@ -205,34 +211,37 @@ final class PriorityLevel {
      * @param schema the flow schema that matched
      * @return null if the request is rejected
      */
-    synchronized @Nullable Ticket startRequest(long flow, int seats, FlowSchema schema, Attributes request) {
-        advance();
-        if (exempt || !queuing) {
-            if (!exempt && !hasRoom(seats)) {
+    @Nullable
+    Ticket startRequest(long flow, int seats, FlowSchema schema, Attributes request) {
+        try (var _ = lock.hold()) {
+            advance();
+            if (exempt || !queuing) {
+                if (!exempt && !hasRoom(seats)) {
+                    outcomes[Outcome.REJECTED.ordinal()]++;
+                    return null;
+                }
+                Ticket ticket = new Ticket(flow, seats, schema, request, false);
+                seat(ticket);
+                return ticket;
+            }
+            FlowQueue queue = choose(flow);
+            if (waiting == 0 && seatsInUse < limit && hasRoom(seats)) {
+                Ticket ticket = new Ticket(flow, seats, schema, request, false);
+                join(ticket, queue);
+                seat(ticket);
+                return ticket;
+            }
+            if (queue.waiting.size() >= lengthLimit) {
                 outcomes[Outcome.REJECTED.ordinal()]++;
                 return null;
             }
-            Ticket ticket = new Ticket(flow, seats, schema, request, false);
-            seat(ticket);
+            Ticket ticket = new Ticket(flow, seats, schema, request, true);
+            enqueue(ticket, queue);
+            waiting++;
+            waitingSeats += seats;
+            dispatch();
             return ticket;
         }
-        FlowQueue queue = choose(flow);
-        if (waiting == 0 && seatsInUse < limit && hasRoom(seats)) {
-            Ticket ticket = new Ticket(flow, seats, schema, request, false);
-            join(ticket, queue);
-            seat(ticket);
-            return ticket;
-        }
-        if (queue.waiting.size() >= lengthLimit) {
-            outcomes[Outcome.REJECTED.ordinal()]++;
-            return null;
-        }
-        Ticket ticket = new Ticket(flow, seats, schema, request, true);
-        enqueue(ticket, queue);
-        waiting++;
-        waitingSeats += seats;
-        dispatch();
-        return ticket;
     }
 
     /**
@@ -241,15 +250,18 @@ final class PriorityLevel {
      * @param key identifies requests of which only one at a time is dispatched in this way
      * @return null if such a request with this key is executing, or {@link #MAX_EXPEDITED} with any keys
      */
-    synchronized @Nullable Ticket expedite(String key, FlowSchema schema, Attributes request) {
-        if (expedited.size() == MAX_EXPEDITED || !expedited.add(key)) {
-            return null;
+    @Nullable
+    Ticket expedite(String key, FlowSchema schema, Attributes request) {
+        try (var _ = lock.hold()) {
+            if (expedited.size() == MAX_EXPEDITED || !expedited.add(key)) {
+                return null;
+            }
+            advance();
+            Ticket ticket = new Ticket(0, 0, schema, request, false);
+            ticket.expeditedAs = key;
+            seat(ticket);
+            return ticket;
         }
-        advance();
-        Ticket ticket = new Ticket(0, 0, schema, request, false);
-        ticket.expeditedAs = key;
-        seat(ticket);
-        return ticket;
     }
 
     /**
@@ -257,41 +269,45 @@ final class PriorityLevel {
      *
      * @return its execution time in nanoseconds, or -1 if it holds no seats
      */
-    synchronized long finishRequest(Ticket ticket) {
-        if (!ticket.seated) {
-            return -1;
+    long finishRequest(Ticket ticket) {
+        try (var _ = lock.hold()) {
+            if (!ticket.seated) {
+                return -1;
+            }
+            ticket.seated = false;
+            expedited.remove(ticket.expeditedAs);
+            unlink(ticket);
+            advance();
+            executing--;
+            seatsInUse -= ticket.seats;
+            FlowQueue queue = ticket.queue;
+            if (queue != null) {
+                queue.executing--;
+                queue.executingSeats -= ticket.seats;
+                queue.starts -= ticket.seats * ticket.startNanos;
+                queue.due += ticket.seats * (nowNanos - ticket.startNanos - EXPECTED_NANOS);
+                settle(queue);
+            }
+            dispatch();
+            return nowNanos - ticket.startNanos;
         }
-        ticket.seated = false;
-        expedited.remove(ticket.expeditedAs);
-        unlink(ticket);
-        advance();
-        executing--;
-        seatsInUse -= ticket.seats;
-        FlowQueue queue = ticket.queue;
-        if (queue != null) {
-            queue.executing--;
-            queue.executingSeats -= ticket.seats;
-            queue.starts -= ticket.seats * ticket.startNanos;
-            queue.due += ticket.seats * (nowNanos - ticket.startNanos - EXPECTED_NANOS);
-            settle(queue);
-        }
-        dispatch();
-        return nowNanos - ticket.startNanos;
     }
 
     /** Removes a request from its queue. Returns false if it has already been dispatched. */
-    private synchronized boolean cancel(Ticket ticket, Outcome reason) {
-        FlowQueue queue = ticket.queue;
-        if (ticket.seated || queue == null) {
-            return false;
+    private boolean cancel(Ticket ticket, Outcome reason) {
+        try (var _ = lock.hold()) {
+            FlowQueue queue = ticket.queue;
+            if (ticket.seated || queue == null) {
+                return false;
+            }
+            advance();
+            outcomes[reason.ordinal()]++;
+            queue.waiting.remove(ticket);
+            dequeue(ticket, queue);
+            settle(queue);
+            dispatch();
+            return true;
         }
-        advance();
-        outcomes[reason.ordinal()]++;
-        queue.waiting.remove(ticket);
-        dequeue(ticket, queue);
-        settle(queue);
-        dispatch();
-        return true;
     }
 
     private void unlink(Ticket ticket) {
@@ -436,32 +452,37 @@ final class PriorityLevel {
     }
 
     /** Returns the seat demand since the last call. */
-    synchronized SeatDemand.Period demand() {
-        advance();
-        return demand.next();
+    SeatDemand.Period demand() {
+        try (var _ = lock.hold()) {
+            advance();
+            return demand.next();
+        }
     }
 
     /** Returns a snapshot for the debug endpoints. */
-    synchronized Snapshot snapshot() {
-        advance();
-        List<QueueState> states = new ArrayList<>();
-        List<RequestState> requests = new ArrayList<>();
-        Map<FlowQueue, Integer> indexes = new IdentityHashMap<>();
-        for (FlowQueue queue : queuing ? queues : NONE) {
-            int index = states.size();
-            indexes.put(queue, index);
-            states.add(new QueueState(queue.waiting.size(), queue.waitingSeats, queue.executing, queue.executingSeats,
-                    due(queue), queue.waitingSeats * EXPECTED_NANOS));
-            int place = 0;
-            for (Ticket ticket : queue.waiting) {
-                requests.add(state(ticket, index, place++));
+    Snapshot snapshot() {
+        try (var _ = lock.hold()) {
+            advance();
+            List<QueueState> states = new ArrayList<>();
+            List<RequestState> requests = new ArrayList<>();
+            Map<FlowQueue, Integer> indexes = new IdentityHashMap<>();
+            for (FlowQueue queue : queuing ? queues : NONE) {
+                int index = states.size();
+                indexes.put(queue, index);
+                states.add(
+                        new QueueState(queue.waiting.size(), queue.waitingSeats, queue.executing, queue.executingSeats,
+                                due(queue), queue.waitingSeats * EXPECTED_NANOS));
+                int place = 0;
+                for (Ticket ticket : queue.waiting) {
+                    requests.add(state(ticket, index, place++));
+                }
             }
+            for (Ticket ticket = served; ticket != null; ticket = ticket.after) {
+                FlowQueue queue = ticket.queue;
+                requests.add(state(ticket, queue == null ? -1 : indexes.getOrDefault(queue, -1), -1));
+            }
+            return new Snapshot(states, requests, Arrays.stream(outcomes).boxed().toList());
         }
-        for (Ticket ticket = served; ticket != null; ticket = ticket.after) {
-            FlowQueue queue = ticket.queue;
-            requests.add(state(ticket, queue == null ? -1 : indexes.getOrDefault(queue, -1), -1));
-        }
-        return new Snapshot(states, requests, Arrays.stream(outcomes).boxed().toList());
     }
 
     private RequestState state(Ticket ticket, int queue, int place) {
@@ -469,23 +490,33 @@ final class PriorityLevel {
                 nowNanos - ticket.arrivalNanos, place >= 0 ? 0 : nowNanos - ticket.startNanos);
     }
 
-    synchronized boolean queuing() {
-        return queuing;
+    boolean queuing() {
+        try (var _ = lock.hold()) {
+            return queuing;
+        }
     }
 
-    synchronized int waiting() {
-        return waiting;
+    int waiting() {
+        try (var _ = lock.hold()) {
+            return waiting;
+        }
     }
 
-    synchronized int executing() {
-        return executing;
+    int executing() {
+        try (var _ = lock.hold()) {
+            return executing;
+        }
     }
 
-    synchronized int seatsInUse() {
-        return seatsInUse;
+    int seatsInUse() {
+        try (var _ = lock.hold()) {
+            return seatsInUse;
+        }
     }
 
-    synchronized int busyQueues() {
-        return busyQueues;
+    int busyQueues() {
+        try (var _ = lock.hold()) {
+            return busyQueues;
+        }
     }
 }

@@ -11,6 +11,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.process.BriefLock;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.RangeRequest;
 import io.myriad.store.api.RangeResponse;
@@ -30,6 +31,7 @@ final class RevisionQuery {
 
     private final KVGrpc.KVStub stub;
     private final long timeoutMillis;
+    private final BriefLock lock = new BriefLock();
     private @Nullable CompletableFuture<KeyValueStore.Revisions> inFlight;
     private @Nullable CompletableFuture<KeyValueStore.Revisions> next;
 
@@ -46,7 +48,7 @@ final class RevisionQuery {
     KeyValueStore.Revisions fetch() {
         CompletableFuture<KeyValueStore.Revisions> mine;
         boolean send = false;
-        synchronized (this) {
+        try (var _ = lock.hold()) {
             if (inFlight == null) {
                 mine = new CompletableFuture<>();
                 inFlight = mine;
@@ -94,7 +96,7 @@ final class RevisionQuery {
     /** Sends the queued request, if there is one. */
     private void answered() {
         CompletableFuture<KeyValueStore.Revisions> following;
-        synchronized (this) {
+        try (var _ = lock.hold()) {
             following = next;
             inFlight = following;
             next = null;

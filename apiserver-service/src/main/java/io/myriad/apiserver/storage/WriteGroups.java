@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
+import io.myriad.process.BriefLock;
 import io.myriad.process.Carriers;
 
 /**
@@ -43,6 +44,7 @@ final class WriteGroups<T> {
     }
 
     private final LongSupplier backlog;
+    private final BriefLock lock = new BriefLock();
     private final Executor later;
     private final Consumer<List<T>> sender;
     private List<T> open = new ArrayList<>();
@@ -72,7 +74,7 @@ final class WriteGroups<T> {
         List<T> group;
         int size;
         boolean full;
-        synchronized (this) {
+        try (var _ = lock.hold()) {
             group = open;
             group.add(write);
             size = group.size();
@@ -97,13 +99,15 @@ final class WriteGroups<T> {
 
     /** Whether a group has not been sent, and has heartbeats. */
     @SuppressWarnings("ReferenceEquality") // a group is identified by its list
-    private synchronized boolean isOpenBurst(List<T> group) {
-        return open == group && ordinary < group.size();
+    private boolean isOpenBurst(List<T> group) {
+        try (var _ = lock.hold()) {
+            return open == group && ordinary < group.size();
+        }
     }
 
     @SuppressWarnings("ReferenceEquality") // a group is identified by its list
     private void send(List<T> group) {
-        synchronized (this) {
+        try (var _ = lock.hold()) {
             if (open != group) {
                 return;
             }

@@ -15,6 +15,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.process.BriefLock;
 
 /**
  * Starts writes in the order of their {@link WritePriority}. It only delays them: a write that has waited too long, or
@@ -33,6 +34,7 @@ public final class WriteGate {
     private static final WritePriority[] PRIORITIES = WritePriority.values();
 
     private final WriteOrder order;
+    private final BriefLock lock = new BriefLock();
     private final int cores;
     private final LongSupplier backlog;
     private final long maxWaitNanos;
@@ -81,22 +83,24 @@ public final class WriteGate {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the request has timed out, which its next blocking call reports
         }
-        synchronized (this) {
+        try (var _ = lock.hold()) {
             if (queue(priority).remove(turn)) {
                 inFlight += priority.weight();
             }
         }
     }
 
-    private synchronized @Nullable CountDownLatch enqueue(WritePriority priority) {
-        ArrayDeque<CountDownLatch> queue = queue(priority);
-        if (inFlight < priority.inFlightLimit(cores) || queue.size() == MAX_QUEUE_LENGTH) {
-            inFlight += priority.weight();
-            return null;
+    private @Nullable CountDownLatch enqueue(WritePriority priority) {
+        try (var _ = lock.hold()) {
+            ArrayDeque<CountDownLatch> queue = queue(priority);
+            if (inFlight < priority.inFlightLimit(cores) || queue.size() == MAX_QUEUE_LENGTH) {
+                inFlight += priority.weight();
+                return null;
+            }
+            CountDownLatch turn = new CountDownLatch(1);
+            queue.add(turn);
+            return turn;
         }
-        CountDownLatch turn = new CountDownLatch(1);
-        queue.add(turn);
-        return turn;
     }
 
     /** Ends a counted request, and starts the next one if its priority allows. */
@@ -107,20 +111,24 @@ public final class WriteGate {
         }
     }
 
-    private synchronized @Nullable CountDownLatch next(WritePriority ended) {
-        inFlight -= ended.weight();
-        for (WritePriority priority : PRIORITIES) {
-            ArrayDeque<CountDownLatch> queue = queue(priority);
-            if (inFlight < priority.inFlightLimit(cores) && !queue.isEmpty()) {
-                inFlight += priority.weight();
-                return queue.remove();
+    private @Nullable CountDownLatch next(WritePriority ended) {
+        try (var _ = lock.hold()) {
+            inFlight -= ended.weight();
+            for (WritePriority priority : PRIORITIES) {
+                ArrayDeque<CountDownLatch> queue = queue(priority);
+                if (inFlight < priority.inFlightLimit(cores) && !queue.isEmpty()) {
+                    inFlight += priority.weight();
+                    return queue.remove();
+                }
             }
+            return null;
         }
-        return null;
     }
 
-    synchronized int waiting(WritePriority priority) {
-        return queue(priority).size();
+    int waiting(WritePriority priority) {
+        try (var _ = lock.hold()) {
+            return queue(priority).size();
+        }
     }
 
     private ArrayDeque<CountDownLatch> queue(WritePriority priority) {

@@ -14,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.process.BriefLock;
+
 /**
  * The memory for responses that clients have not read yet. A user has room while it holds no more than remains free:
  * one user half, two users a third each. The last response that finds room may exceed that share. Thread-safe.
@@ -76,7 +78,7 @@ public final class ResponseBudget {
 
         private void change(long now) {
             List<Runnable> woken;
-            synchronized (ResponseBudget.this) {
+            try (var _ = lock.hold()) {
                 if (bytes < 0) {
                     return;
                 }
@@ -89,6 +91,7 @@ public final class ResponseBudget {
     }
 
     private final long max;
+    private final BriefLock lock = new BriefLock();
     private final Map<String, Account> accounts = new HashMap<>();
     private final Set<Account> waiting = new LinkedHashSet<>();
     /** The sum over all users, each counted with at most half of the budget, so that its excess affects no other. */
@@ -99,14 +102,18 @@ public final class ResponseBudget {
     }
 
     /** Returns the memory that is charged to all users. */
-    public synchronized long held() {
-        return accounts.values().stream().mapToLong(account -> account.held).sum();
+    public long held() {
+        try (var _ = lock.hold()) {
+            return accounts.values().stream().mapToLong(account -> account.held).sum();
+        }
     }
 
     /** Charges memory without waiting. */
-    synchronized Hold take(String user, long bytes) {
-        add(account(user), charge(bytes));
-        return new Hold(user, charge(bytes));
+    Hold take(String user, long bytes) {
+        try (var _ = lock.hold()) {
+            add(account(user), charge(bytes));
+            return new Hold(user, charge(bytes));
+        }
     }
 
     /**
@@ -119,7 +126,7 @@ public final class ResponseBudget {
     Hold await(String user, long bytes, Duration timeout, Runnable beforeWaiting) {
         Account account;
         Waiter waiter;
-        synchronized (this) {
+        try (var _ = lock.hold()) {
             account = account(user);
             if (account.responses.isEmpty() && hasRoom(account)) {
                 return take(user, bytes);
@@ -131,27 +138,31 @@ public final class ResponseBudget {
     }
 
     /** Whether the user has room. If not, {@code onRoom} runs once it has; it must not block. */
-    synchronized boolean hasRoom(String user, Runnable onRoom) {
-        Account account = accounts.get(user);
-        if (account == null || hasRoom(account)) {
-            return true;
+    boolean hasRoom(String user, Runnable onRoom) {
+        try (var _ = lock.hold()) {
+            Account account = accounts.get(user);
+            if (account == null || hasRoom(account)) {
+                return true;
+            }
+            account.watches.add(onRoom);
+            waiting.add(account);
+            return false;
         }
-        account.watches.add(onRoom);
-        waiting.add(account);
-        return false;
     }
 
     /** Whether the user may start a request, whose response would add to those that it has not read. */
-    synchronized boolean admits(String user) {
-        Account account = accounts.get(user);
-        return account == null || admits(account);
+    boolean admits(String user) {
+        try (var _ = lock.hold()) {
+            Account account = accounts.get(user);
+            return account == null || admits(account);
+        }
     }
 
     /** Waits until the user may start a request. Returns false after the timeout, or if too many requests wait. */
     boolean awaitAdmission(String user, Duration timeout) {
         Account account;
         Waiter waiter;
-        synchronized (this) {
+        try (var _ = lock.hold()) {
             account = accounts.get(user);
             if (account == null || admits(account)) {
                 return true;
@@ -212,7 +223,7 @@ public final class ResponseBudget {
         }
         boolean left;
         List<Runnable> woken;
-        synchronized (this) {
+        try (var _ = lock.hold()) {
             left = queue.remove(waiter);
             woken = wake();
         }

@@ -347,7 +347,7 @@ public final class HttpListener implements AutoCloseable {
 
     /** Returns a probe for how long requests wait for a thread. */
     public QueueDelayProbe queueDelay() {
-        return new QueueDelayProbe(userThreads.ordinary(), System::nanoTime);
+        return new QueueDelayProbe(callThreads, System::nanoTime);
     }
 
     /** Returns an event loop for an in-process response. */

@@ -2,19 +2,15 @@ package io.myriad.apiserver.http.transport;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-import io.myriad.api.batch.Batch;
-
 /**
  * Lets leader election and a few requests of users skip the backlog of a saturated server. Virtual threads have no priorities, so a request
  * on one would wait behind the writes of a rollout at its start, and again after each call to the store. The operating
- * system runs a platform thread at once. The heartbeats of nodes are too many for that, and only skip the
- * {@link RequestWaves}. All requests still pass authentication and flow control. Thread-safe.
+ * system runs a platform thread at once. Such requests still pass authentication and flow control. Thread-safe.
  */
 final class UserThreads implements AutoCloseable {
     /** The number of virtual threads that wait for a carrier, from which the server counts as saturated. */
@@ -28,9 +24,6 @@ final class UserThreads implements AutoCloseable {
 
     private final Executor virtualThreads;
     private final LongSupplier backlog;
-    private final ExecutorService dispatcher = Executors
-            .newSingleThreadExecutor(Thread.ofPlatform().daemon().name("apiserver-waves").factory());
-    private final RequestWaves waves;
     private final ExecutorService platformThreads;
     private final ExecutorService electionThreads;
 
@@ -38,8 +31,7 @@ final class UserThreads implements AutoCloseable {
     UserThreads(Executor virtualThreads, LongSupplier backlog) {
         this.virtualThreads = virtualThreads;
         this.backlog = backlog;
-        this.waves = new RequestWaves(virtualThreads, dispatcher, backlog, RequestWaves.MAX_PAUSE);
-        this.platformThreads = pool("apiserver-user-", MAX_THREADS, waves);
+        this.platformThreads = pool("apiserver-user-", MAX_THREADS, virtualThreads);
         this.electionThreads = pool("apiserver-election-", MAX_ELECTION_THREADS, virtualThreads);
     }
 
@@ -51,25 +43,16 @@ final class UserThreads implements AutoCloseable {
 
     /** Returns the executor for a request. Its User-Agent is only a hint: a wrong one affects nothing but its wait. */
     Executor executorFor(String userAgent, String path) {
-        if (path.startsWith(NODE_LEASES) || userAgent.endsWith(Batch.HEARTBEAT_AGENT_SUFFIX)) {
-            return virtualThreads;
-        }
         // Whatever the backlog: one may build up while the request waits for the store.
-        if (path.startsWith(LEASES)) {
+        if (path.startsWith(LEASES) && !path.startsWith(NODE_LEASES)) {
             return electionThreads;
         }
         boolean component = userAgent.startsWith("kube-") || userAgent.startsWith("kubelet/");
-        return component || (backlog.getAsLong() < MIN_BACKLOG && !waves.isActive()) ? waves : platformThreads;
-    }
-
-    /** Returns the executor for requests without priority. */
-    Executor ordinary() {
-        return waves;
+        return component || backlog.getAsLong() < MIN_BACKLOG ? virtualThreads : platformThreads;
     }
 
     @Override
     public void close() {
-        dispatcher.shutdownNow();
         platformThreads.shutdownNow();
         electionThreads.shutdownNow();
     }
