@@ -1,25 +1,6 @@
 package io.myriad.store;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-
 import io.micrometer.core.instrument.MeterRegistry;
-import io.netty.handler.ssl.SslContext;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.myriad.certificates.Reloaded;
 import io.myriad.metrics.MetricsText;
 import io.myriad.starter.Service;
@@ -39,6 +20,24 @@ import io.myriad.store.value.ExternalValues;
 import io.myriad.store.value.RedisValues;
 import io.myriad.store.value.ValueMetrics;
 import io.myriad.store.value.ValueNamespace;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The running store as a Spring bean. It opens everything in order on start and closes it in reverse order. */
 public final class StoreService implements Service {
@@ -243,12 +242,17 @@ public final class StoreService implements Service {
     private void catchUp(StoreMember opening, GrpcEndpoint endpoint) {
         long leaderSeenNanos = System.nanoTime();
         boolean published = false;
+        AtomicBoolean applied = new AtomicBoolean();
         while (!caughtUp && !opening.isClosed() && pause()) {
             if (opening.log().leadership().known()) {
                 leaderSeenNanos = System.nanoTime();
                 if (!published) {
                     published = true;
-                    opening.publish(() -> ready(endpoint));
+                    opening.publish(() -> applied.set(true));
+                }
+                // A new voter catches up as a learner, and adds no redundancy until it is promoted.
+                if (applied.get() && (opening.isVoter() || opening.cluster().isLearner())) {
+                    ready(endpoint);
                 }
             } else if (System.nanoTime() - leaderSeenNanos > MAX_WITHOUT_LEADER_NANOS) {
                 endpoint.acceptClients();

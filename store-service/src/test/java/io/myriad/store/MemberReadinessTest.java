@@ -1,20 +1,21 @@
 package io.myriad.store;
 
+import io.myriad.store.raft.JRaftLog;
+import io.myriad.testing.Await;
+import io.myriad.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import io.myriad.testing.Await;
-import io.myriad.testing.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -95,6 +96,27 @@ final class MemberReadinessTest {
     void restartedMemberServesClientsOnlyWhenItHasCaughtUp() throws Exception {
         restartAfterMissedWrites(2, 50);
         assertThat(countHere(stores.get(2))).isEqualTo(50);
+    }
+
+    @Test
+    void aMemberThatLostItsDataReceivesASnapshotAndVotes() throws Exception {
+        for (int i = 0; i < 2; i++) {
+            stores.getFirst().kv().put(Requests.put("k" + i, "v"));
+            for (TestStore store : stores) {
+                store.kv().range(Requests.get("k"));
+                JRaftLog log = store.member().log();
+                long applied = log.appliedIndex();
+                Await.until("the log is released", () -> {
+                    CompletableFuture<Boolean> released = new CompletableFuture<>();
+                    log.requestSnapshot(() -> released.complete(log.snapshotIndex() >= applied));
+                    return released.orTimeout(20, TimeUnit.SECONDS).join();
+                });
+            }
+        }
+        restart(2, "second");
+        assertThat(countHere(stores.get(2))).isEqualTo(2);
+        assertThat(stores.get(2).member().isVoter()).isTrue();
+        assertThat(stores.get(2).metrics().get("etcd_network_snapshot_receive_success").counter().count()).isOne();
     }
 
     /** Until nobody is left who was there in the beginning. */

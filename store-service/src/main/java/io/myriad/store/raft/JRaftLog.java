@@ -1,18 +1,5 @@
 package io.myriad.store.raft;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.util.Collection;
-import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
-import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
-
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.NodeManager;
@@ -23,7 +10,6 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
 import com.alipay.sofa.jraft.entity.PeerId;
-import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.option.NodeOptions;
@@ -37,10 +23,6 @@ import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.myriad.store.disk.OwnerOnly;
 import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.mvcc.CompactedException;
@@ -49,6 +31,20 @@ import io.myriad.store.raft.snapshot.LazySnapshotStorage;
 import io.myriad.store.raft.snapshot.SnapshotPolicy;
 import io.myriad.store.raft.snapshot.SnapshotProgress;
 import io.myriad.store.raft.snapshot.SnapshotRequests;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The Raft log, based on SOFAJRaft. Entries, term and vote are synced to disk before they are acknowledged; JRaft does
@@ -72,16 +68,9 @@ public final class JRaftLog implements ReplicatedLog {
     static final String META_DIRECTORY = "meta";
     static final String SNAPSHOT_DIRECTORY = "snapshot";
 
-    /** Forwards an entry for any term; version 0.5.0 has no other request. */
-    private static final byte APPEND = 1;
-    /** Forwards a term and an entry for it. Version 0.5.0 gives an empty response. */
-    private static final byte APPEND_IN_TERM = 10;
-    private static final long REQUEST_TIMEOUT_MILLIS = 5000;
-    /** JRaft's error text for a proposal that was rejected before it was appended. */
-    private static final String NOT_LEADER = "Is not leader.";
+    static final long REQUEST_TIMEOUT_MILLIS = 5000;
     /** Tells JRaft not to truncate the log for a snapshot that was written. */
     private static final RaftError LOG_KEPT = RaftError.EAGAIN;
-    private static final Outcome[] OUTCOMES = Outcome.values();
     /** Time in one batch of entries after which applying counts as behind. */
     private static final long LONG_BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final Logger log = LoggerFactory.getLogger(JRaftLog.class);
@@ -93,14 +82,13 @@ public final class JRaftLog implements ReplicatedLog {
     private final @Nullable PeerTransport transport;
     private final NodeImpl node;
     private final RaftGroup group;
+    private final EntryAppender appender;
     /** Notifies followers of commits; null in a single-member cluster. */
     private final @Nullable CommitNotice notice;
     private volatile @Nullable PeerRequestHandler requestHandler;
     private volatile Leadership leadership = Leadership.NONE;
     private volatile long leaderChanges;
     private volatile long term;
-    /** The latest term whose leader does not know {@link #APPEND_IN_TERM}. */
-    private final AtomicLong uncheckedTerm = new AtomicLong();
     private volatile boolean failed;
     /** Why the log or a snapshot could not be read or applied; null if there was no error. */
     private volatile @Nullable String problem;
@@ -143,6 +131,7 @@ public final class JRaftLog implements ReplicatedLog {
         }
         node = new NodeImpl(group, peer);
         this.group = new RaftGroup(node, self);
+        appender = new EntryAppender(node, this.group, transport);
         notice = transport == null ? null : new CommitNotice(node, this.group, transport);
         if (transport != null) {
             transport.onEnd(new LeaderFailureDetector(node, this.group, self)::refused);
@@ -239,40 +228,12 @@ public final class JRaftLog implements ReplicatedLog {
 
     @Override
     public void append(byte[] entry, long expectedTerm, Consumer<Outcome> callback) {
-        Leadership current = leadership;
-        if (failed || !current.known() || current.term() != expectedTerm) {
-            callback.accept(Outcome.REJECTED);
-        } else if (current.local()) {
-            appendHere(ByteBuffer.wrap(entry), expectedTerm, callback);
-        } else {
-            forward(entry, current, callback);
-        }
-    }
-
-    private void forward(byte[] entry, Leadership leader, Consumer<Outcome> callback) {
-        PeerConnection connection = transport == null
-                ? null
-                : transport.connection(RaftGroup.peerOf(leader.leaderId()).getEndpoint(), true);
-        if (connection == null) {
-            callback.accept(Outcome.REJECTED);
-        } else if (checksTerm(leader.term())) {
-            byte[] body = ByteBuffer.allocate(Long.BYTES + entry.length).putLong(leader.term()).put(entry).array();
-            ask(connection, APPEND_IN_TERM, body, answer -> {
-                if (answer != null && answer.length == 0) {
-                    uncheckedTerm.accumulateAndGet(leader.term(), Math::max);
-                    callback.accept(Outcome.REJECTED);
-                } else {
-                    callback.accept(outcomeOf(answer));
-                }
-            });
-        } else {
-            ask(connection, APPEND, entry, answer -> callback.accept(outcomeOf(answer)));
-        }
+        appender.append(entry, expectedTerm, failed ? Leadership.NONE : leadership, callback);
     }
 
     @Override
     public boolean checksTerm(long leaderTerm) {
-        return leaderTerm > uncheckedTerm.get();
+        return appender.checksTerm(leaderTerm);
     }
 
     /**
@@ -281,38 +242,6 @@ public final class JRaftLog implements ReplicatedLog {
      */
     private boolean cannotLead(long memberId) {
         return state.isRemoved(memberId) && group.isWithout(memberId) && leadership.leaderId() != memberId;
-    }
-
-    private static Outcome outcomeOf(byte @Nullable [] answer) {
-        return answer == null || answer.length != 1 || answer[0] < 0 || answer[0] >= OUTCOMES.length
-                ? Outcome.UNKNOWN
-                : OUTCOMES[answer[0]];
-    }
-
-    private void appendHere(ByteBuffer entry, long expectedTerm, Consumer<Outcome> callback) {
-        if (group.isSoleVoter()) {
-            // The failpoint is hit although nothing is sent, as in etcd.
-            Failpoint.RAFT_BEFORE_LEADER_SEND.hit();
-        }
-        Task task = new Task(entry, status -> callback.accept(outcomeOf(status)), expectedTerm);
-        try {
-            node.apply(task);
-        } catch (IllegalStateException e) {
-            // JRaft has already passed the error to the closure.
-        }
-    }
-
-    private static Outcome outcomeOf(Status status) {
-        return switch (status.getRaftError()) {
-            case SUCCESS -> Outcome.ACCEPTED;
-            // Rejected before the entry was appended: the queue is full, leadership is being transferred, or the node
-            // is stopping.
-            case EBUSY, ENODESHUTDOWN -> Outcome.REJECTED;
-            // JRaft uses the same code when the leader steps down after appending the entry; the next leader may have
-            // it.
-            case EPERM -> NOT_LEADER.equals(status.getErrorMsg()) ? Outcome.REJECTED : Outcome.UNKNOWN;
-            default -> Outcome.UNKNOWN;
-        };
     }
 
     @Override
@@ -373,17 +302,8 @@ public final class JRaftLog implements ReplicatedLog {
     }
 
     private void answer(byte kind, byte[] body, Consumer<byte[]> answer) {
-        if (kind == APPEND || kind == APPEND_IN_TERM) {
-            Leadership current = leadership;
-            ByteBuffer entry = ByteBuffer.wrap(body);
-            if (current.local() && (kind == APPEND || entry.getLong() == current.term())) {
-                // The response only says whether the entry was accepted; the other member learns of the commit from its
-                // own log.
-                appendHere(entry.slice(), current.term(),
-                        outcome -> answer.accept(new byte[]{(byte) outcome.ordinal()}));
-            } else {
-                answer.accept(new byte[]{(byte) Outcome.REJECTED.ordinal()});
-            }
+        if (EntryAppender.handles(kind)) {
+            appender.receive(kind, body, leadership, answer);
             return;
         }
         if (kind == CommitNotice.KIND) {
