@@ -15,6 +15,8 @@ final class RecoveryLoad implements Load.Run {
     /** Makes both stores drop their logs, so that the member needs a snapshot. */
     static final List<String> SHORT_LOG = List.of("--snapshot-count=100", "--snapshot-catchup-entries=10");
     private static final int VALUE_BYTES = 15_000;
+    /** Few enough that no request times out on a slow machine. */
+    private static final int KEYS_AT_A_TIME = 400;
 
     private final long keys;
 
@@ -27,7 +29,9 @@ final class RecoveryLoad implements Load.Run {
         cluster.stopLast();
         ManagedChannel channel = cluster.channel();
         try {
-            Filler.fill(channel, "recovery/", keys, VALUE_BYTES);
+            for (long step = 0; step * KEYS_AT_A_TIME < keys; step++) {
+                Filler.fill(channel, "recovery/" + step + "/", KEYS_AT_A_TIME, VALUE_BYTES);
+            }
         } finally {
             channel.shutdownNow();
         }
