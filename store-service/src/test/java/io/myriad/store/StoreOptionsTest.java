@@ -301,7 +301,7 @@ final class StoreOptionsTest {
 
     @Test
     void statesAreSentAtMostSoFast() {
-        assertThat(parse().member().raft().snapshotBytesPerSecond()).isEqualTo(128 << 20);
+        assertThat(parse().member().raft().snapshotBytesPerSecond()).isZero();
         assertThat(parse("--snapshot-transfer-rate=0").member().raft().snapshotBytesPerSecond()).isZero();
         assertThatThrownBy(() -> parse("--snapshot-transfer-rate=1000"))
                 .hasMessageContaining("--snapshot-transfer-rate: 0 or at least 1048576");
