@@ -64,7 +64,7 @@ x-store: &store
   <<: *service
   mem_limit: ${STORE_MEMORY:-1g}
   # When the CPU is short, stores and API servers get more than the default of 1024, since all others wait for them.
-  cpu_shares: 2048
+  cpu_shares: 4096
   image: ${IMAGE_REGISTRY:-myriad}/store:${IMAGE_TAG:-0.5.0}
   command:
     - --data-dir=/var/lib/myriad
