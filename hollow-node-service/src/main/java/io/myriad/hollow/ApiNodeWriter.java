@@ -50,10 +50,10 @@ final class ApiNodeWriter implements NodeApi {
     /** Maximum number of in-flight lease writes: 10,000 nodes renew on time while a write takes up to a second. */
     static final int LEASE_CALLS_MAX = 1_024;
     /**
-     * Maximum number of in-flight node events. It is low because startup produces one per node, and other requests
-     * matter more.
+     * Maximum number of in-flight node events. Startup produces one per node: other requests matter more, but with
+     * fewer in flight each would need a log entry of its own.
      */
-    private static final int NODE_EVENT_CALLS_MAX = 2;
+    private static final int NODE_EVENT_CALLS_MAX = 32;
     /** The memory for queued node events: about 250,000. Further ones are dropped. */
     private static final int NODE_EVENT_QUEUE_BYTES = 32 << 20;
     /** The total limit on in-flight requests, except for Leases. */
