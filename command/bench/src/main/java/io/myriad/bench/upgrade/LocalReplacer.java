@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 import tools.jackson.databind.json.JsonMapper;
 
@@ -31,8 +30,6 @@ import io.myriad.terminal.UserError;
 
 /** Replaces the processes of a cluster of this machine: by a rolling restart, or by killing each in turn. */
 final class LocalReplacer implements Replacer {
-    private static final String REJOIN = "--rejoin-when-empty";
-
     private final Session session;
     private final Cluster cluster;
     private final Supervisor supervisor;
@@ -94,12 +91,9 @@ final class LocalReplacer implements Replacer {
         disrupt("Deleting the data of ", member, observer, " redundant after losing its data", () -> {
             supervisor.remove(member.name(), Duration.ZERO);
             ClusterDirectory.delete(cluster.directory().data().resolve(member.name()));
-            supervisor.define(member.name(), command.stream().anyMatch(word -> word.startsWith(REJOIN))
-                    ? command
-                    : Stream.concat(command.stream(), Stream.of(REJOIN)).toList());
+            supervisor.define(member.name(), command);
             supervisor.start();
         });
-        supervisor.define(member.name(), command);
     }
 
     private interface Fault {

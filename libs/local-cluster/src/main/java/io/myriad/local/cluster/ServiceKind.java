@@ -43,6 +43,9 @@ public enum ServiceKind {
                     // A small cache suffices: API servers cache all objects and read them only at startup.
                     "--value-cache-bytes=" + (4 << 20),
                     management(cluster, component)));
+            if (component.count() > 1) {
+                flags.add("--rejoin-when-empty=true");
+            }
             if (Files.exists(cluster.directory().initialSnapshot())) {
                 flags.add("--initial-snapshot=" + cluster.directory().initialSnapshot());
             }
