@@ -9,11 +9,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.myriad.api.GroupVersionKind;
+import io.myriad.api.GroupVersionResource;
 import io.myriad.apiserver.storage.ObjectStorage.ListQuery;
 import io.myriad.apiserver.storage.ObjectStorage.VersionMatch;
 import io.myriad.apiserver.storage.ObjectStorage.WatchQuery;
 import io.myriad.apiserver.storage.Selection;
 import io.myriad.apiserver.storage.WatchCursor;
+import io.myriad.apiserver.storage.testing.TestPods;
 import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -100,6 +103,37 @@ class PastChangesTest {
             assertThat(events(fixture, 2, 1).getFirst()).startsWith("ERROR");
             assertThat(fixture.metrics.get("myriad_cache_memory_bytes").tag("part", "loading").gauge().value())
                     .isZero();
+        }
+    }
+
+    @Test
+    void watchesOfACustomResourceWithoutObjectsResumeFromItsDefinition() {
+        try (CacheFixture fixture = new CacheFixture(1, CacheFixture.SMALL)) {
+            fixture.writeElsewhere("a", "before", "1");
+            long defined = fixture.store.create(
+                    "/registry/apiextensions.k8s.io/customresourcedefinitions/shops.example.com",
+                    new byte[1], 0);
+            fixture.writeElsewhere("a", "after", "1");
+            var shops = fixture.storages.custom(new GroupVersionResource("example.com", "v1", "shops"), true,
+                    new GroupVersionKind("example.com", "v1", "Shop"), TestPods.indexer());
+
+            try (WatchCursor resumed = shops.watch(new WatchQuery(ALL, Long.toString(defined), null, true), () -> {});
+                    WatchCursor early = shops.watch(new WatchQuery(ALL, Long.toString(defined - 1), null, true),
+                            () -> {})) {
+                assertThat(resumed.poll()).isNull();
+                assertThat(early.poll().status().code()).isEqualTo(410);
+            }
+        }
+    }
+
+    @Test
+    void aGetReadsFromTheStoreWhileTheCacheLags() {
+        try (CacheFixture fixture = new CacheFixture(1, CacheFixture.SMALL)) {
+            fixture.cache.list(CacheFixture.query(ALL));
+            fixture.store.hold(true);
+            fixture.writeElsewhere("a", "new", "1");
+
+            assertThat(fixture.cache.get("a", "new", "")).isNotNull();
         }
     }
 }
