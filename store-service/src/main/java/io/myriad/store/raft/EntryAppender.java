@@ -1,15 +1,17 @@
 package io.myriad.store.raft;
 
-import com.alipay.sofa.jraft.Status;
-import com.alipay.sofa.jraft.core.NodeImpl;
-import com.alipay.sofa.jraft.entity.Task;
-import io.myriad.store.failpoint.Failpoint;
-import io.myriad.store.raft.ReplicatedLog.Leadership;
-import io.myriad.store.raft.ReplicatedLog.Outcome;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.entity.Task;
 import org.jspecify.annotations.Nullable;
+
+import io.myriad.store.failpoint.Failpoint;
+import io.myriad.store.raft.ReplicatedLog.Leadership;
+import io.myriad.store.raft.ReplicatedLog.Outcome;
 
 /** Appends entries to the leader's log: directly on the leader, and by a request to it on other members. */
 final class EntryAppender {
