@@ -3,6 +3,7 @@ package io.myriad.store.raft;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -189,7 +190,8 @@ final class PeerTransportTest {
             awaitUninterruptibly(mayEnd);
             throw new UnknownHostException(host);
         })) {
-            client.init(new PeerRpcClient.Options(transport));
+            client.init(new JRaftOptions(Path.of("unused"),
+                    new ReplicationOptions(RaftTiming.STANDARD, 1, 0, 0, false), transport));
             transport.locate(GONE, InetSocketAddress.createUnresolved("gone.test", 1));
             assertThat(client.checkConnection(gone)).isTrue();
             CountDownLatch failed = new CountDownLatch(1);
