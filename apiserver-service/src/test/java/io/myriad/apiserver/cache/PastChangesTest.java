@@ -125,15 +125,4 @@ class PastChangesTest {
             }
         }
     }
-
-    @Test
-    void aGetReadsFromTheStoreWhileTheCacheLags() {
-        try (CacheFixture fixture = new CacheFixture(1, CacheFixture.SMALL)) {
-            fixture.cache.list(CacheFixture.query(ALL));
-            fixture.store.hold(true);
-            fixture.writeElsewhere("a", "new", "1");
-
-            assertThat(fixture.cache.get("a", "new", "")).isNotNull();
-        }
-    }
 }

@@ -99,15 +99,17 @@ class ResynchronizationTest {
     }
 
     @Test
-    void aReadThatTheStoreIsLateForTimesOut() {
+    void aListThatTheStoreIsLateForTimesOut() {
         create("x");
         assertThat(listed()).isEqualTo(1);
         fixture.store.hold(true);
         CachedObject y = create("y");
-        assertThatThrownBy(() -> cache.get("a", "y", "")).isInstanceOfSatisfying(StatusException.class, failure -> {
-            assertThat(failure.status().code()).isEqualTo(504);
-            assertThat(failure.status().details().retryAfterSeconds()).isPositive();
-        });
+        assertThat(cache.get("a", "y", "").resourceVersion()).as("from the store").isEqualTo(y.resourceVersion());
+        assertThatThrownBy(() -> cache.list(CacheFixture.query(ALL))).isInstanceOfSatisfying(StatusException.class,
+                failure -> {
+                    assertThat(failure.status().code()).isEqualTo(504);
+                    assertThat(failure.status().details().retryAfterSeconds()).isPositive();
+                });
         assertThat(cache.list(new ListQuery(ALL, "0", VersionMatch.UNSET, 0, "")).items()).hasSize(1);
         fixture.store.hold(false);
         assertThat(cache.get("a", "y", "").resourceVersion()).isEqualTo(y.resourceVersion());

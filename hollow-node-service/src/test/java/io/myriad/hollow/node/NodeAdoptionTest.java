@@ -100,6 +100,7 @@ final class NodeAdoptionTest {
         cluster.createPod("web", "node-0");
         cluster.passSeconds(2);
         cluster.patchNode("node-0", "{'metadata':{'labels':{'myriad.io/simulated':null}}}");
+        cluster.passSeconds(0.05); // one step, in which a renewal may precede the watch event
         cluster.writes.clear();
         cluster.passSeconds(20);
 

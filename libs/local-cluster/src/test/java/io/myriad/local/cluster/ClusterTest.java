@@ -92,7 +92,7 @@ final class ClusterTest {
                 "--peer-cert-file=" + pki + "/etcd/peer.crt", "--peer-key-file=" + pki + "/etcd/peer.key",
                 "--peer-trusted-ca-file=" + pki + "/etcd/ca.crt", "--peer-client-cert-auth=true",
                 "--value-cache-bytes=4194304",
-                "--management-port=" + cluster.port(second, Port.MANAGEMENT));
+                "--management-port=" + cluster.port(second, Port.MANAGEMENT), "--rejoin-when-empty=true");
     }
 
     @Test
