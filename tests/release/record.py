@@ -6,9 +6,11 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
 RECORD = "tests/release/record.json"
+# Exists while one part saves its result, which may be when another checks the working tree.
+NEW_RECORD = "tests/release/record.new"
 EXCEPTIONS = "tests/release/exceptions.tsv"
 # Git's pathspecs for the code of a release: everything but the results and the manual.
-CODE = (".", f":!{RECORD}", f":!{EXCEPTIONS}", ":!docs", ":!*.md")
+CODE = (".", f":!{RECORD}", f":!{NEW_RECORD}", f":!{EXCEPTIONS}", ":!docs", ":!*.md")
 
 Figure = dict[str, float | str]
 Exceptions = dict[str, dict[str, str]]
@@ -104,7 +106,7 @@ def add(root: Path, part: str, attempt: Attempt) -> None:
     """Adds an attempt, and drops the part's attempts of other versions. Replaces the file atomically."""
     parts = read(root)
     parts[part] = [*(earlier for earlier in parts.get(part, []) if earlier.version == attempt.version), attempt]
-    temporary = (root / RECORD).with_suffix(".new")
+    temporary = root / NEW_RECORD
     temporary.write_text(as_text(parts))
     temporary.replace(root / RECORD)
 

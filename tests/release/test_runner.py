@@ -35,6 +35,12 @@ class RunnerTest(RepositoryTest):
         self.assertEqual((result.version, result.outcome), ("1.2.3", Outcome(3)))
         self.assertTrue(record.git(self.root, "rev-parse", "HEAD").startswith(result.commit))
 
+    def test_a_result_that_is_being_saved_is_no_change_of_code(self):
+        changes = []
+        with mock.patch("pathlib.Path.replace", lambda *_: changes.append(record.changes_since(self.root, "HEAD"))):
+            self.assertTrue(self.run_parts({"a": PASSING}))
+        self.assertEqual(changes, [[]])
+
     def test_a_part_keeps_the_attempts_of_the_latest_version_that_ran_it(self):
         def recorded(name):
             return [(attempt.version, attempt.outcome) for attempt in record.read(self.root)[name]]
