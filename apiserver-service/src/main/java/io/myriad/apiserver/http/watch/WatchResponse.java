@@ -144,7 +144,7 @@ public final class WatchResponse implements WatchLoops.Task {
                     if (blockingEvents) {
                         bookmarkDue = true;
                         encodeAsync();
-                    } else {
+                    } else if (unsentBytes.get() == 0 || stream.writable()) {
                         writeBookmark();
                         loops.flushSoon(stream);
                     }
@@ -300,8 +300,12 @@ public final class WatchResponse implements WatchLoops.Task {
         stream.write(stream.copy(piece), release == null ? sent : stream.closeIfUnread(sent));
     }
 
+    /**
+     * Writes a bookmark unless events are pending. It does not wait for room, since other watches may have filled the
+     * connection, and a client without a recent bookmark has to relist.
+     */
     private void writeBookmark() {
-        Event bookmark = stream.writable() ? cursor.bookmark() : null;
+        Event bookmark = cursor.bookmark();
         if (bookmark != null) {
             ByteArraySink frame = SCRATCH.get();
             frame.size(0);

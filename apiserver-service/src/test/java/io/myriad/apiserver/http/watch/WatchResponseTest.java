@@ -91,6 +91,23 @@ class WatchResponseTest {
         assertThat(lengths).containsExactly(3);
     }
 
+    @Test
+    void endsWithABookmarkAlthoughOtherWatchesHaveFilledTheConnection() throws Exception {
+        Stream full = new Stream() {
+            @Override
+            public boolean writable() {
+                return false;
+            }
+        };
+        List<Long> bookmarks = new CopyOnWriteArrayList<>();
+        WatchResponse watch = new WatchResponse(new Events(0), (event, out) -> bookmarks.add(event.resourceVersion()),
+                full, ResponseMemory.UNLIMITED, new WatchLoops(), true, false, new Random(1), null, () -> {});
+        watch.start(MINUTE_MILLIS);
+        loop.submit(watch::finish).get(10, TimeUnit.SECONDS);
+        assertThat(bookmarks).containsExactly(9L);
+        assertThat(sent).containsExactly("data");
+    }
+
     /** Waits until so many pieces are written, and nothing else happens on the loop. */
     private void awaitIdle(int pieces) throws Exception {
         Await.until(pieces + " pieces", () -> sent.size() == pieces);
@@ -132,7 +149,7 @@ class WatchResponseTest {
 
         @Override
         public @Nullable Event bookmark() {
-            return null;
+            return new Event(EventType.BOOKMARK, null, 9, false, null);
         }
 
         @Override
