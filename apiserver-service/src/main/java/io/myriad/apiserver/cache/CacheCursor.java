@@ -178,6 +178,7 @@ final class CacheCursor implements WatchCursor {
     }
 
     private Event tooOld() {
+        core.store().metrics().expiredWatches.increment();
         CacheEvent last = core.history().at(position);
         return new Event(EventType.ERROR, null, 0, false, StorageStatus.tooOldToWatch(
                 last == null ? startRevision : last.revision(), core.history().oldestRevision()));

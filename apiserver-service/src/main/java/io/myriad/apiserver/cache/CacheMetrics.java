@@ -34,6 +34,7 @@ final class CacheMetrics {
     final Counter eventsReceived;
     final Counter eventsDispatched;
     final Counter terminatedWatchers;
+    final Counter expiredWatches;
     final Counter initEvents;
     final Counter initializations;
     final Counter initializationErrors;
@@ -51,6 +52,7 @@ final class CacheMetrics {
                 .register(registry);
         this.eventsDispatched = registry.counter("apiserver_watch_cache_events_dispatched", tags);
         this.terminatedWatchers = registry.counter("apiserver_terminated_watchers", tags);
+        this.expiredWatches = registry.counter("myriad_cache_expired_watches", tags);
         this.initEvents = registry.counter("apiserver_init_events", tags);
         this.initializations = registry.counter("apiserver_watch_cache_initializations", tags);
         this.initializationErrors = registry.counter("apiserver_watch_cache_initialization_errors", tags);

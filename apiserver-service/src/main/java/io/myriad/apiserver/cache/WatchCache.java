@@ -418,6 +418,7 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
         CacheState state = any().state();
         long first = core.history().firstAfter(revision, state.sequence());
         if (first == 0 || core.state().epoch() != state.epoch()) {
+            metrics.expiredWatches.increment();
             cursor.fail(StorageStatus.tooOldToWatch(revision, core.history().oldestRevision()));
         } else {
             cursor.start(first - 1, revision, state.epoch());

@@ -36,6 +36,7 @@ final class LocalReplacer implements Replacer {
     private final List<Component> members;
     private final boolean kill;
     private final Duration limit;
+    private final ExpiredWatches expiredWatches;
 
     LocalReplacer(Session session, Cluster cluster, boolean kill, Duration limit) {
         this.session = session;
@@ -44,6 +45,7 @@ final class LocalReplacer implements Replacer {
         this.members = cluster.components(ServiceKind.STORE).toList();
         this.kill = kill;
         this.limit = limit;
+        this.expiredWatches = new ExpiredWatches(cluster);
         if (members.size() < 3 || cluster.apiServerUrls().size() < 2) {
             throw new UserError(
                     "this load needs a replicated cluster. Omit --kubeconfig, or use: myriad create cluster "
@@ -67,7 +69,9 @@ final class LocalReplacer implements Replacer {
             @Override
             public void replacing(String process, boolean leads) {
                 try {
-                    observer.replacing(cluster.requireComponent(process).kind(), leads);
+                    Component component = cluster.requireComponent(process);
+                    expiredWatches.stopping(component);
+                    observer.replacing(component.kind(), leads);
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                     throw new UserError("interrupted", e);
@@ -108,6 +112,7 @@ final class LocalReplacer implements Replacer {
         Optional<String> gauge = component.leaderGauge();
         boolean leads = gauge.isPresent()
                 && ServerUsage.sum(new LocalCluster(cluster).metrics(component), gauge.get()) > 0;
+        expiredWatches.stopping(component);
         observer.replacing(component.kind(), leads);
         observer.replaced(component.name() + outcome,
                 session.progress().step(verb + component.name() + (leads ? " (leader)" : ""), _ -> {
@@ -150,6 +155,11 @@ final class LocalReplacer implements Replacer {
     @Override
     public OptionalLong crashes() throws IOException {
         return OptionalLong.of(supervisor.exits().stream().filter(ProcessExit::isFailure).count());
+    }
+
+    @Override
+    public OptionalLong expiredWatches() {
+        return expiredWatches.total();
     }
 
     private OptionalLong highest(String field) {

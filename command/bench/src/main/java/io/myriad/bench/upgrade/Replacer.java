@@ -28,4 +28,9 @@ interface Replacer {
     default OptionalLong crashes() throws IOException {
         return OptionalLong.empty();
     }
+
+    /** Returns how many watches of all clients the API servers have ended with 410 Gone, if that is known. */
+    default OptionalLong expiredWatches() {
+        return OptionalLong.empty();
+    }
 }

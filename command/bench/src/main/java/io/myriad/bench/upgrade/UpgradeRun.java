@@ -112,6 +112,7 @@ final class UpgradeRun {
         boolean run(String name) throws IOException, InterruptedException {
             OptionalLong term = replacer.storeTerm();
             OptionalLong crashes = replacer.crashes();
+            OptionalLong expired = replacer.expiredWatches();
             boolean completed = true;
             try {
                 if (replaces) {
@@ -130,6 +131,8 @@ final class UpgradeRun {
             figures.addAll(clients.take(!(replaces && kill)));
             addUnplanned(ServiceKind.STORE, growth(term, replacer.storeTerm()));
             if (runsPods) {
+                addCount("expired watches of all clients", growth(expired, replacer.expiredWatches()),
+                        replaces && kill ? Figure.Unit.COUNT : Figure.Unit.FAILURES);
                 ELECTED.forEach(this::addLeaders);
                 addCount("processes that exited by themselves", growth(crashes, replacer.crashes()));
             }
@@ -219,8 +222,12 @@ final class UpgradeRun {
         }
 
         private void addCount(String name, OptionalLong count) {
+            addCount(name, count, Figure.Unit.FAILURES);
+        }
+
+        private void addCount(String name, OptionalLong count, Figure.Unit unit) {
             figures.add(count.isPresent()
-                    ? Figure.of(name, (double) count.getAsLong(), Figure.Unit.FAILURES)
+                    ? Figure.of(name, (double) count.getAsLong(), unit)
                     : Figure.unknown(name));
         }
     }

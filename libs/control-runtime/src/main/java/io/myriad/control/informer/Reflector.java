@@ -328,7 +328,7 @@ final class Reflector implements AutoCloseable {
             boolean stillAbsent = absent && code == 404;
             absent = code == 404;
             if (code == 410) {
-                log.info(LogMarkers.MAY_FLOOD, "Watch of {} expired, relisting", path);
+                log.info(LogMarkers.MAY_FLOOD, "Watch of {} expired, relisting: {}", path, String.valueOf(why));
                 resourceVersion = "";
                 pause();
             } else if (listing && (code == 400 || code == 422)) {
