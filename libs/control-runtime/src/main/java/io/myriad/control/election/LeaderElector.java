@@ -3,11 +3,11 @@ package io.myriad.control.election;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -101,7 +101,7 @@ public final class LeaderElector {
     /** The free lease record for which acquisition was last attempted. */
     private @Nullable LeaseRecord tried;
     /** When each renewal since the last confirmed one was sent, by its renew time. The renew deadline limits their number. */
-    private final Map<Instant, Long> unconfirmed = new HashMap<>();
+    private final Map<Instant, Long> unconfirmed = new ConcurrentHashMap<>();
     private CompletableFuture<Void> workersGone = CompletableFuture.completedFuture(null);
 
     public LeaderElector(ElectionOptions options, LeaseStore store, LeaderCallbacks leadership, LongSupplier nanoTime,
@@ -145,6 +145,7 @@ public final class LeaderElector {
 
     /** Records a watch event of the Lease. Thread-safe; call {@link #step} afterwards. */
     public void observe(LeaseRecord record) {
+        extendDeadline(record);
         watched = record;
     }
 
@@ -301,8 +302,11 @@ public final class LeaderElector {
         long deadlineNanos = renewedNanos + nanos(options.renewDeadlineMillis());
         LeaseRecord hint = watched;
         watched = null;
-        if (hint != null && hint.newerThan(observed) && nowNanos - deadlineNanos < 0 && confirm(hint)) {
-            deadlineNanos = renewedNanos + nanos(options.renewDeadlineMillis());
+        Long sentNanos = hint != null && hint.newerThan(observed) ? sentNanos(hint) : null;
+        if (hint != null && sentNanos != null) {
+            saw(hint);
+            unconfirmed.clear();
+            nextTryNanos = sentNanos + nanos(options.retryPeriodMillis());
         }
         boolean doubtful = hint != null && !hint.holder().equals(options.identity());
         if (nowNanos - deadlineNanos < 0 && (doubtful || nowNanos - nextTryNanos >= 0)) {
@@ -364,18 +368,22 @@ public final class LeaderElector {
 
     /**
      * Counts a renewal that was stored after its request had timed out, so that a slow server does not cost the lease.
-     * Returns whether the record is such a renewal.
+     * This cannot wait for {@link #step}, whose next request may last until the deadline.
      */
-    private boolean confirm(LeaseRecord stored) {
-        Long sentNanos = stored.holder().equals(options.identity()) ? unconfirmed.get(stored.renewTime()) : null;
-        if (sentNanos != null) {
-            saw(stored);
-            renewed(sentNanos);
+    private synchronized void extendDeadline(LeaseRecord stored) {
+        Long sentNanos = sentNanos(stored);
+        if (sentNanos != null && sentNanos - renewedNanos > 0 && mayWrite()) {
+            renewedNanos = sentNanos;
         }
-        return sentNanos != null;
     }
 
-    private void renewed(long sentNanos) {
+    /** Returns when a record was sent, or null if it is not an unconfirmed renewal of this elector. */
+    private @Nullable Long sentNanos(LeaseRecord stored) {
+        Instant renewTime = stored.renewTime();
+        return renewTime != null && stored.holder().equals(options.identity()) ? unconfirmed.get(renewTime) : null;
+    }
+
+    private synchronized void renewed(long sentNanos) {
         renewedNanos = sentNanos;
         unconfirmed.clear();
     }

@@ -466,4 +466,29 @@ class LeaderElectorTest {
         run(1, candidate);
         assertThat(candidate.elector.mayWrite()).isFalse();
     }
+
+    @Test
+    void aConfirmationCountsWhileTheElectorWaitsForALaterRequest() {
+        Candidate candidate = leader();
+        candidate.store.fault = FakeLease.Fault.LOST_ANSWER;
+        run(2, candidate);
+        clock.advanceMillis(7_000);
+        candidate.elector.observe(lease.record);
+        clock.advanceMillis(2_000);
+        assertThat(candidate.elector.mayWrite()).isTrue();
+
+        candidate.store.fault = FakeLease.Fault.NONE;
+        run(20, candidate);
+        assertThat(candidate.told).containsExactly("leader a", "start 0");
+    }
+
+    @Test
+    void aConfirmationAfterTheDeadlineDoesNotAllowWritesAgain() {
+        Candidate candidate = leader();
+        candidate.store.fault = FakeLease.Fault.LOST_ANSWER;
+        run(2, candidate);
+        clock.advanceMillis(9_000);
+        candidate.elector.observe(lease.record);
+        assertThat(candidate.elector.mayWrite()).isFalse();
+    }
 }
