@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class LeaseClock {
 
     static final long TICK_NANOS = 250_000_000L;
+    /** The rate at which keys expire whose leases got the same remaining TTL from a new leader. */
+    static final int EXPIRING_KEYS_PER_SECOND = 2_000;
     private static final int SLOTS = 512;
     private static final long SECOND_NANOS = 1_000_000_000L;
     private static final long NO_CHECKPOINT = 0;
@@ -81,14 +83,22 @@ public final class LeaseClock {
     /**
      * Starts expiring leases because this member became the leader. Each lease gets its checkpointed remaining TTL, or
      * else its full TTL, because the old leader may have renewed it.
+     *
+     * <p>Leases that would then expire together are extended by different times. Otherwise all Events of a cluster would
+     * be deleted at once, an hour after a change of leader, and all other writes would wait for that.
      */
     public synchronized void promote(Iterable<LeaseTable.Lease> leases, long leadingTerm, long nowNanos) {
         clear();
         leading = true;
         term = leadingTerm;
         nextTick = nowNanos / TICK_NANOS;
+        Map<Long, Long> keysByTtl = new HashMap<>();
         for (LeaseTable.Lease lease : leases) {
-            add(lease.id(), lease.ttlSeconds(), lease.remainingSeconds(), nowNanos);
+            long ttl = lease.remainingSeconds() > 0 ? lease.remainingSeconds() : lease.ttlSeconds();
+            long keysAhead = keysByTtl.getOrDefault(ttl, 0L);
+            keysByTtl.put(ttl, keysAhead + lease.keyCount());
+            add(lease.id(), lease.ttlSeconds(), lease.remainingSeconds(), keysAhead / EXPIRING_KEYS_PER_SECOND,
+                    nowNanos);
         }
     }
 
@@ -107,7 +117,7 @@ public final class LeaseClock {
     /** Starts the timer of a newly granted lease. */
     public synchronized void granted(long id, long ttlSeconds, long nowNanos) {
         if (leading) {
-            add(id, ttlSeconds, 0, nowNanos);
+            add(id, ttlSeconds, 0, 0, nowNanos);
         }
     }
 
@@ -224,9 +234,9 @@ public final class LeaseClock {
         return expired;
     }
 
-    private void add(long id, long ttlSeconds, long remainingSeconds, long nowNanos) {
+    private void add(long id, long ttlSeconds, long remainingSeconds, long extraSeconds, long nowNanos) {
         long ttlNanos = nanos(ttlSeconds);
-        long remainingNanos = remainingSeconds > 0 ? nanos(remainingSeconds) : ttlNanos;
+        long remainingNanos = nanos((remainingSeconds > 0 ? remainingSeconds : ttlSeconds) + extraSeconds);
         Timer timer = new Timer(id, ttlNanos, nowNanos + remainingNanos);
         if (remainingSeconds > 0) {
             timer.checkpoint = ++lastCheckpoint;

@@ -41,6 +41,10 @@ public final class LeaseTable {
             return remainingSeconds;
         }
 
+        int keyCount() {
+            return keys.size();
+        }
+
         /** Attached keys in key order. */
         public byte[][] sortedKeys() {
             byte[][] sorted = keys.stream().map(Key::bytes).toArray(byte[][]::new);

@@ -1,5 +1,6 @@
 package io.myriad.store.lease;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,6 +57,28 @@ final class LeaseClockTest {
             Map.Entry<Long, Long> next = Collections.min(deadlines.entrySet(), Map.Entry.comparingByValue());
             assertThat(next.getValue() + 2 * LeaseClock.TICK_NANOS).as("lease %d is overdue", next.getKey())
                     .isGreaterThan(now);
+        }
+    }
+
+    @Test
+    void aNewLeaderSpreadsTheExpiryOfManyKeys() {
+        LeaseTable table = new LeaseTable();
+        for (long id = 1; id <= 20; id++) {
+            table.grant(id, 60);
+            for (int key = 0; key < LeaseClock.EXPIRING_KEYS_PER_SECOND / 2; key++) {
+                table.move((id + "/" + key).getBytes(StandardCharsets.UTF_8), 0, id);
+            }
+        }
+        long lock = table.grant(21, 5).id();
+        LeaseClock clock = new LeaseClock();
+        clock.promote(table.all(), 2, 0);
+        assertThat(clock.expired(6 * SECOND, 500, SECOND)).containsExactly(lock);
+        clock.revoked(lock);
+        assertThat(clock.expired(59 * SECOND, 500, SECOND)).isEmpty();
+        for (int second = 60; second < 70; second++) {
+            List<Long> expired = clock.expired(second * SECOND + SECOND / 2, 500, SECOND);
+            assertThat(expired).hasSize(2);
+            expired.forEach(clock::revoked);
         }
     }
 
