@@ -246,6 +246,11 @@ public final class PageFile implements AutoCloseable {
         new TreeChecker(pages, space.map()).check(newest.meta(), mapPages);
     }
 
+    /** Speeds up a scan of all entries, for as long as the result is open. */
+    public ReadAhead readAhead() throws IOException {
+        return new ReadAhead(disk);
+    }
+
     /** Closes the file. An open transaction is discarded. */
     @Override
     public void close() throws IOException {

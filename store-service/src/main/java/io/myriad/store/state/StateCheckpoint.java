@@ -19,6 +19,7 @@ import io.myriad.store.mvcc.ValueBudget;
 import io.myriad.store.page.PageFile;
 import io.myriad.store.page.PageReader;
 import io.myriad.store.page.PageTransaction;
+import io.myriad.store.page.ReadAhead;
 import io.myriad.store.value.ExternalValues;
 
 /**
@@ -383,7 +384,7 @@ public final class StateCheckpoint implements AutoCloseable {
     public long restore() throws IOException {
         StateEntries.Collector collector = new StateEntries.Collector(machine, usedBytes(),
                 values.allowsReferences());
-        try (PageReader reader = file.read()) {
+        try (PageReader reader = file.read(); ReadAhead _ = file.readAhead()) {
             reader.visit(new byte[0], null, (key, value) -> {
                 collector.add(key, value);
                 return true;
@@ -487,7 +488,7 @@ public final class StateCheckpoint implements AutoCloseable {
 
     /** Writes a consistent copy of the file's state for another member. */
     public void export(OutputStream target) throws IOException {
-        try (PageReader reader = file.read()) {
+        try (PageReader reader = file.read(); ReadAhead _ = file.readAhead()) {
             StateExport.write(reader, values, target);
         }
     }

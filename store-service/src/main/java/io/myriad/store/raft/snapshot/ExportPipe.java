@@ -13,9 +13,12 @@ import org.slf4j.LoggerFactory;
 /** Exports the state on its own thread, a few chunks ahead of the member that downloads it. Thread-safe. */
 final class ExportPipe implements AutoCloseable {
 
-    /** Size of all chunks but the last, which is shorter. From half a MiB on, G1 would give each its own region. */
-    static final int CHUNK_BYTES = 500 << 10;
-    private static final int MAX_CHUNKS_AHEAD = 4;
+    /**
+     * Size of all chunks but the last, which is shorter. Each needs a round trip, which takes tens of milliseconds on a
+     * busy machine. With its headers, a chunk just fits into 2 MiB of G1's regions.
+     */
+    static final int CHUNK_BYTES = 2_040 << 10;
+    private static final int MAX_CHUNKS_AHEAD = 3;
     private static final Logger log = LoggerFactory.getLogger(ExportPipe.class);
 
     private final FullState state;
