@@ -94,11 +94,11 @@ public final class LeaseClock {
         nextTick = nowNanos / TICK_NANOS;
         Map<Long, Long> keysByTtl = new HashMap<>();
         for (LeaseTable.Lease lease : leases) {
-            long ttl = lease.remainingSeconds() > 0 ? lease.remainingSeconds() : lease.ttlSeconds();
+            boolean checkpointed = lease.remainingSeconds() > 0;
+            long ttl = checkpointed ? lease.remainingSeconds() : lease.ttlSeconds();
             long keysAhead = keysByTtl.getOrDefault(ttl, 0L);
             keysByTtl.put(ttl, keysAhead + lease.keyCount());
-            add(lease.id(), lease.ttlSeconds(), lease.remainingSeconds(), keysAhead / EXPIRING_KEYS_PER_SECOND,
-                    nowNanos);
+            add(lease.id(), lease.ttlSeconds(), ttl + keysAhead / EXPIRING_KEYS_PER_SECOND, checkpointed, nowNanos);
         }
     }
 
@@ -117,7 +117,7 @@ public final class LeaseClock {
     /** Starts the timer of a newly granted lease. */
     public synchronized void granted(long id, long ttlSeconds, long nowNanos) {
         if (leading) {
-            add(id, ttlSeconds, 0, 0, nowNanos);
+            add(id, ttlSeconds, ttlSeconds, false, nowNanos);
         }
     }
 
@@ -234,11 +234,11 @@ public final class LeaseClock {
         return expired;
     }
 
-    private void add(long id, long ttlSeconds, long remainingSeconds, long extraSeconds, long nowNanos) {
+    private void add(long id, long ttlSeconds, long remainingSeconds, boolean checkpointed, long nowNanos) {
         long ttlNanos = nanos(ttlSeconds);
-        long remainingNanos = nanos((remainingSeconds > 0 ? remainingSeconds : ttlSeconds) + extraSeconds);
+        long remainingNanos = nanos(remainingSeconds);
         Timer timer = new Timer(id, ttlNanos, nowNanos + remainingNanos);
-        if (remainingSeconds > 0) {
+        if (checkpointed) {
             timer.checkpoint = ++lastCheckpoint;
         }
         timers.put(id, timer);
