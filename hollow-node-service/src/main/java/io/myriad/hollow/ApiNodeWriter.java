@@ -1,6 +1,5 @@
 package io.myriad.hollow;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -41,7 +40,6 @@ import static io.myriad.hollow.NodeClients.NO_NODE;
 final class ApiNodeWriter implements NodeApi {
     private static final Logger log = LoggerFactory.getLogger(ApiNodeWriter.class);
 
-    private static final byte[] VERSION_KEY = "\"resourceVersion\":\"".getBytes(StandardCharsets.US_ASCII);
     /**
      * Maximum number of in-flight registrations and node status updates. After an outage, all nodes must report at
      * once.
@@ -153,15 +151,15 @@ final class ApiNodeWriter implements NodeApi {
 
     @Override
     public void patchNode(int node, String name, ObjectNode patch) {
-        sender.send(node, nodeCalls, ApiSender.patch(node(name), patch),
-                answer -> new NodeInput.NodePatched(node, answer.code(), version(resourceVersion(answer))));
+        sender.send(node, nodeCalls, ApiSender.patch(node(name), patch).withAccept(ApiRequest.PROTOBUF),
+                answer -> new NodeInput.NodePatched(node, answer.code(), version(answer)));
     }
 
     @Override
     public void patchStatus(int node, String name, ObjectNode patch) {
-        sender.send(node, nodeCalls, ApiSender.patch(node(name).sub("status"), patch),
+        sender.send(node, nodeCalls, ApiSender.patch(node(name).sub("status"), patch).withAccept(ApiRequest.PROTOBUF),
                 answer -> new NodeInput.StatusWritten(node, logged(answer, "update the status of", name),
-                        version(resourceVersion(answer))));
+                        version(answer)));
     }
 
     /** Returns the status code of an answer, and logs it if a retry is unlikely to succeed. */
@@ -237,33 +235,11 @@ final class ApiNodeWriter implements NodeApi {
                         lease.messageOffset() + lease.messageLength());
     }
 
-    private static String resourceVersion(Answer answer) {
-        return answer.response() == null ? "" : resourceVersion(answer.response().body());
-    }
-
-    private static long version(String resourceVersion) {
-        return resourceVersion.isEmpty() ? 0 : Long.parseLong(resourceVersion);
-    }
-
-    /**
-     * Scans JSON for the first resource version, which is the object's own. This avoids decoding the responses for
-     * 10,000 nodes.
-     */
-    static String resourceVersion(byte[] json) {
-        for (int i = 0; i + VERSION_KEY.length < json.length; i++) {
-            int matched = 0;
-            while (matched < VERSION_KEY.length && json[i + matched] == VERSION_KEY[matched]) {
-                matched++;
-            }
-            if (matched == VERSION_KEY.length) {
-                int end = i + matched;
-                while (end < json.length && json[end] != '"') {
-                    end++;
-                }
-                return new String(json, i + matched, end - i - matched, StandardCharsets.US_ASCII);
-            }
-        }
-        return "";
+    /** Returns the resource version of a written object; 0 if the write failed. */
+    private static long version(Answer answer) {
+        ApiResponse response = answer.response();
+        String version = response == null ? "" : ObjectBytes.of(response.body()).resourceVersion();
+        return version.isEmpty() ? 0 : Long.parseLong(version);
     }
 
     // ---- events

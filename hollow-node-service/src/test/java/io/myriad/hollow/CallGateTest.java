@@ -1,6 +1,5 @@
 package io.myriad.hollow;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -68,14 +67,6 @@ class CallGateTest {
 
         response.complete(null);
         assertThat(List.of(all.calls(), all.waiting())).containsExactly(0, 0);
-    }
-
-    @Test
-    void findsAnObjectsVersionWithoutDecodingIt() {
-        byte[] lease = "{\"kind\":\"Lease\",\"metadata\":{\"name\":\"n\",\"resourceVersion\":\"1234\"},\"spec\":{}}"
-                .getBytes(StandardCharsets.UTF_8);
-        assertThat(ApiNodeWriter.resourceVersion(lease)).isEqualTo("1234");
-        assertThat(ApiNodeWriter.resourceVersion(new byte[0])).isEmpty();
     }
 
     @Test

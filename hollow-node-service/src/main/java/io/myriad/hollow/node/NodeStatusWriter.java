@@ -57,11 +57,9 @@ final class NodeStatusWriter {
         this.context = context;
     }
 
-    /** @param isNew whether the Node was just created; otherwise a random delay spreads the heartbeats of many nodes */
+    /** @param isNew whether the Node was just created; otherwise the age of its last report is unknown */
     void start(boolean isNew) {
-        heartbeatAfter(isNew
-                ? interval()
-                : (long) (context.profile().statusIntervalMillis() * context.pods().random().nextDouble()));
+        heartbeatAfter(isNew ? intervalAfterChange() : randomPartOfInterval());
     }
 
     void close() {
@@ -194,7 +192,7 @@ final class NodeStatusWriter {
         writtenHealth = update.health;
         wasEverComplete = true;
         presumedNotReady &= !update.restores;
-        heartbeatAfter(interval());
+        heartbeatAfter(update.corrects ? intervalAfterChange() : interval());
         recordEvents(update);
         flush();
         if (update.corrects && isReported()) {
@@ -221,6 +219,18 @@ final class NodeStatusWriter {
 
     private long interval() {
         return context.pods().jittered(context.profile().statusIntervalMillis(), INTERVAL_JITTER);
+    }
+
+    /**
+     * Returns between half and one and a half intervals, as the kubelet does. Nodes that registered or recovered together
+     * would otherwise report together from then on.
+     */
+    private long intervalAfterChange() {
+        return context.profile().statusIntervalMillis() / 2 + randomPartOfInterval();
+    }
+
+    private long randomPartOfInterval() {
+        return (long) (context.profile().statusIntervalMillis() * context.pods().random().nextDouble());
     }
 
     private void heartbeatAfter(long delayMillis) {

@@ -80,9 +80,9 @@ class NodeLoopTest extends NodeLoopFixture {
     @Test
     void reportsItsStatusAtLongIntervals() {
         registered();
-        pass(250_000);
-        api.take();
-        pass(81_000);
+        pass(149_000);
+        assertThat(api.take()).doesNotContain("status node-0");
+        pass(302_000);
         assertThat(api.take()).containsOnlyOnce("status node-0");
         assertThat(condition(api.bodies.getLast().path("status"), "Ready")).isEqualTo("TrueKubeletReady");
         tell(new NodeInput.StatusWritten(0, 404, 0));
@@ -90,6 +90,18 @@ class NodeLoopTest extends NodeLoopFixture {
         api.take();
         pass(1_000_000);
         assertThat(api.take()).isEmpty(); // somebody has deleted the node
+    }
+
+    @Test
+    void nodesThatRegisteredTogetherSpreadTheirReportsOverAnInterval() {
+        loop = loop(400, 0);
+        exist(IntStream.range(0, 400).mapToObj(NodeLoopFixture::manifest).toArray(ObjectNode[]::new));
+        pass(150_000);
+        api.take();
+        for (int minute = 0; minute < 5; minute++) {
+            pass(60_000);
+            assertThat(api.take()).filteredOn(call -> call.startsWith("status ")).hasSizeBetween(55, 105);
+        }
     }
 
     @Test
@@ -175,9 +187,9 @@ class NodeLoopTest extends NodeLoopFixture {
         tell(new NodeInput.StatusWritten(0, 200, 13));
         markedUnknown(12);
         assertThat(api.take()).as("the watch is late").isEmpty();
-        pass(250_000);
+        pass(149_000);
         assertThat(api.take()).doesNotContain("status node-0");
-        pass(81_000);
+        pass(302_000);
         assertThat(api.take()).containsOnlyOnce("status node-0");
     }
 
