@@ -224,7 +224,9 @@ public final class WatchResponse implements WatchLoops.Task {
             encoder = Encoder.BUSY_AND_RESCHEDULED;
             return;
         }
-        if (!hasRoom()) {
+        boolean room = hasRoom();
+        // A bookmark does not wait for room, since a client without a recent one has to relist.
+        if (!room && !(bookmarkDue && (state == State.FINISHING || unsentBytes.get() == 0))) {
             releaseSeats();
             if (state == State.FINISHING) {
                 end();
@@ -239,7 +241,7 @@ public final class WatchResponse implements WatchLoops.Task {
             boolean made = false;
             boolean last = true;
             try {
-                Event event = cursor.poll();
+                Event event = room ? cursor.poll() : null;
                 if (event == null && orBookmark) {
                     event = cursor.bookmark();
                 }

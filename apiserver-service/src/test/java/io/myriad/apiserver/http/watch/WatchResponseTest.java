@@ -15,6 +15,8 @@ import io.netty.channel.EventLoop;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.myriad.apiserver.http.stream.ReadyStream;
 import io.myriad.apiserver.http.stream.ResponseMemory;
@@ -91,8 +93,9 @@ class WatchResponseTest {
         assertThat(lengths).containsExactly(3);
     }
 
-    @Test
-    void endsWithABookmarkAlthoughOtherWatchesHaveFilledTheConnection() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void endsWithABookmarkAlthoughOtherWatchesHaveFilledTheConnection(boolean blockingEvents) throws Exception {
         Stream full = new Stream() {
             @Override
             public boolean writable() {
@@ -100,10 +103,15 @@ class WatchResponseTest {
             }
         };
         List<Long> bookmarks = new CopyOnWriteArrayList<>();
-        WatchResponse watch = new WatchResponse(new Events(0), (event, out) -> bookmarks.add(event.resourceVersion()),
-                full, ResponseMemory.UNLIMITED, new WatchLoops(), true, false, new Random(1), null, () -> {});
+        CountDownLatch ended = new CountDownLatch(1);
+        WatchResponse watch = new WatchResponse(new Events(0), (event, out) -> {
+            bookmarks.add(event.resourceVersion());
+            out.write('x');
+        }, full, ResponseMemory.UNLIMITED, new WatchLoops(), true, blockingEvents, new Random(1), null,
+                ended::countDown);
         watch.start(MINUTE_MILLIS);
-        loop.submit(watch::finish).get(10, TimeUnit.SECONDS);
+        loop.execute(watch::finish);
+        assertThat(ended.await(10, TimeUnit.SECONDS)).isTrue();
         assertThat(bookmarks).containsExactly(9L);
         assertThat(sent).containsExactly("data");
     }
