@@ -3,8 +3,9 @@
 ./myriad build
 read -r build < target/myriad/build
 classpath=$build/services.jar
-read -r _ jdk < "$build/jdk"
-jdk=${jdk%" ${MYRIAD_TRAINING_PODS-}"} # The number stands behind it if the caches were recorded with that many pods.
+# shellcheck source=.mvn/find-jdk
+. .mvn/find-jdk
+find_jdk
 
 # launch CLASS [JVM FLAG ...] -- [ARGUMENT ...]: runs a benchmark from its sources, with the libraries of the build.
 launch() {

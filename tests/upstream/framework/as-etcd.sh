@@ -13,7 +13,9 @@ cd "$repository"
 ./myriad export assets "$work/assets"
 read -r build < target/myriad/build
 classpath=$build/services.jar
-read -r _ jdk < "$build/jdk"
+# shellcheck source=.mvn/find-jdk
+. .mvn/find-jdk
+find_jdk
 
 cd "$work"
 export GOTOOLCHAIN=local GOFLAGS="-buildvcs=false -mod=mod" CGO_ENABLED=0
