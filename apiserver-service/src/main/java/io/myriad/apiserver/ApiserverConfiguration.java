@@ -46,12 +46,16 @@ public final class ApiserverConfiguration {
 
     /** As in kube-apiserver, the server is not ready while the store is unavailable. */
     @Bean
-    Readiness apiserverHealthIndicator(ServerHealth health, StoreProbe probe) {
+    Readiness apiserverHealthIndicator(ServerHealth health, StoreProbe probe, Storages storages) {
         return new Readiness(() -> {
             boolean started = health.isReady();
-            boolean store = started && probe.answers();
-            return (store ? Health.up() : Health.outOfService()).withDetail("started", started)
-                    .withDetail("store", store ? "reachable" : "connection not established yet").build();
+            boolean ready = started && probe.answers();
+            long loaded = started ? 0 : storages.loadedObjects();
+            String problem = loaded == 0
+                    ? "connection not established yet"
+                    : "initializing watch caches, " + loaded + " objects read";
+            return (ready ? Health.up() : Health.outOfService()).withDetail("started", started)
+                    .withDetail("store", ready ? "reachable" : problem).build();
         });
     }
 

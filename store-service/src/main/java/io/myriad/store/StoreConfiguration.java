@@ -65,7 +65,8 @@ public final class StoreConfiguration {
     private static Health health(StoreService service) {
         StoreMember member = service.member();
         if (member == null) {
-            return Health.outOfService().withDetail("leader", "none").withDetail("data", "loading").build();
+            return Health.outOfService().withDetail("leader", "none")
+                    .withDetail("data", "loading, " + (service.loadedBytes() >> 20) + " MiB read").build();
         }
         if (!member.log().leadership().known()) {
             return Health.outOfService().withDetail("leader", "none").build();

@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.handler.ssl.SslContext;
@@ -55,6 +56,7 @@ public final class StoreService implements Service {
     private final List<AutoCloseable> opened = new ArrayList<>();
     private final CompletableFuture<String> failed = new CompletableFuture<>();
     private final CompletableFuture<@Nullable Void> restored = new CompletableFuture<>();
+    private final LongAdder loadedBytes = new LongAdder();
     private volatile @Nullable StoreMember member;
     private volatile List<Integer> clientPorts = List.of();
     private volatile boolean caughtUp;
@@ -68,6 +70,11 @@ public final class StoreService implements Service {
     @Nullable
     StoreMember member() {
         return member;
+    }
+
+    /** Returns how much data has been loaded from the page file so far. */
+    long loadedBytes() {
+        return loadedBytes.sum();
     }
 
     /** Whether this member has applied everything that was acknowledged before it started. */
@@ -194,7 +201,7 @@ public final class StoreService implements Service {
             @Nullable PeerTransport transport) throws IOException {
         StoreMember opening = new StoreMember(bootstrap(identity, self, raft, known, transport != null),
                 options.member(), transport,
-                openValues(identity, raft), metrics.forceNanos());
+                openValues(identity, raft), metrics.forceNanos(), loadedBytes::add);
         metrics.register(opening);
         if (transport != null) {
             metrics.register(transport);

@@ -254,7 +254,11 @@ public final class Storages implements AutoCloseable {
         }, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /** Ends all watches and stops; the stores stay open. */
+    /** Returns the number of objects that the watch caches have read from the stores to initialize themselves. */
+    public long loadedObjects() {
+        return byPrefix.values().stream().mapToLong(WatchCache::progress).sum();
+    }
+
     /** Returns the state of all watch caches, those with the most objects first. */
     public List<CacheStatus> status() {
         return byPrefix.values().stream().map(WatchCache::status)
@@ -262,6 +266,7 @@ public final class Storages implements AutoCloseable {
                 .toList();
     }
 
+    /** Ends all watches and stops; the stores stay open. */
     @Override
     public void close() {
         timer.shutdownNow();

@@ -65,6 +65,15 @@ class WarmingTest {
     }
 
     @Test
+    void reportsEachPageAsProgress() {
+        long first = fixture.storages.loadedObjects();
+        readNextPage();
+
+        assertThat(first).isPositive();
+        assertThat(fixture.storages.loadedObjects()).isGreaterThan(first).isLessThan(PODS);
+    }
+
+    @Test
     void givesUpWhenNoPageArrives() {
         fixture.storages.warm(PATIENCE, () -> questions.incrementAndGet() > 0);
 

@@ -68,6 +68,7 @@ public final class StateCheckpoint implements AutoCloseable {
      */
     private volatile int generation;
     private volatile LongConsumer commitNanos = nanos -> {};
+    private volatile LongConsumer loadedBytes = bytes -> {};
     private RemovedVersions removed = new RemovedVersions();
 
     /** Opens a page file, creating an empty one if it does not exist. */
@@ -386,6 +387,7 @@ public final class StateCheckpoint implements AutoCloseable {
                 values.allowsReferences());
         try (PageReader reader = file.read(); ReadAhead _ = file.readAhead()) {
             reader.visit(new byte[0], null, (key, value) -> {
+                loadedBytes.accept(value.remaining());
                 collector.add(key, value);
                 return true;
             });
@@ -496,6 +498,11 @@ public final class StateCheckpoint implements AutoCloseable {
     /** Sets a listener for the duration of each checkpoint's commit, without its pauses in favour of the Raft log. */
     public void onCommit(LongConsumer nanos) {
         commitNanos = nanos;
+    }
+
+    /** Sets a listener for the size of each value that is loaded from the file into the state machine. */
+    public void onLoad(LongConsumer bytes) {
+        loadedBytes = bytes;
     }
 
     /** See {@link PageFile#restedNanos}. May be called from any thread. */

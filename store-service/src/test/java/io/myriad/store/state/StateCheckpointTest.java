@@ -234,7 +234,11 @@ final class StateCheckpointTest {
         }
         checkpoint.close();
         open("state.pages");
+        List<Long> loaded = new ArrayList<>();
+        checkpoint.onLoad(loaded::add);
         assertThat(checkpoint.restore()).isEqualTo(5);
+        assertThat(loaded).as("revisions, lease, members and version").hasSizeGreaterThanOrEqualTo(4)
+                .allMatch(bytes -> bytes > 0);
         assertThat(machine.leases().get(7).sortedKeys()).hasDimensions(1, 6);
         assertThat(machine.leases().get(7).remainingSeconds()).isEqualTo(40);
         assertThat(machine.membership().list()).containsExactly(member);

@@ -278,7 +278,11 @@ public final class ReplicatedComponent implements AutoCloseable {
      * Returns why this replica is not ready; empty if its caches have synced and it leads or observes a live leader.
      */
     public Optional<String> problem() {
-        return Optional.ofNullable(failure).or(() -> synced ? electionProblem() : Optional.of("caches are not synced"));
+        return Optional.ofNullable(failure).or(() -> synced ? electionProblem() : Optional.of(syncProblem()));
+    }
+
+    private String syncProblem() {
+        return "caches are not synced" + informers.syncProgress().map(progress -> ": " + progress).orElse("");
     }
 
     private Optional<String> electionProblem() {

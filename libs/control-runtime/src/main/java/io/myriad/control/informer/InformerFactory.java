@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
@@ -29,6 +31,7 @@ public final class InformerFactory implements AutoCloseable {
     /** The first and the longest backoff of client-go's reflectors. */
     private static final int REFLECTOR_BACKOFF_MILLIS = 800;
     private static final int REFLECTOR_BACKOFF_MAX_MILLIS = 30_000;
+    private static final int NAMED_RESOURCES_MAX = 3;
 
     private record Source(GroupVersionResource resource, String namespace, Selection selection) {}
 
@@ -144,6 +147,22 @@ public final class InformerFactory implements AutoCloseable {
     public synchronized CompletableFuture<Void> allSynced() {
         return CompletableFuture.allOf(members.values().stream().map(member -> member.informer.synced())
                 .toArray(CompletableFuture[]::new));
+    }
+
+    /** Describes the informers that have not synced, such as {@code listed 1200 objects of nodes, pods}; empty if all have. */
+    public synchronized Optional<String> syncProgress() {
+        Map<String, Integer> listed = new TreeMap<>();
+        members.forEach((spec, member) -> {
+            if (!member.informer.synced().isDone()) {
+                listed.merge(spec.resource().groupResource(), member.informer.size(), Math::max);
+            }
+        });
+        if (listed.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("listed " + listed.values().stream().mapToLong(count -> count).sum() + " objects of "
+                + String.join(", ", listed.keySet().stream().limit(NAMED_RESOURCES_MAX).toList())
+                + (listed.size() > NAMED_RESOURCES_MAX ? " and others" : ""));
     }
 
     /**

@@ -106,6 +106,20 @@ class InformerBehaviourTest {
         return first;
     }
 
+    @Test
+    void reportsProgressUntilItHasSynced() throws Exception {
+        factory.start();
+        Call list = server.next();
+        assertThat(factory.syncProgress()).contains("listed 0 objects of configmaps");
+        list.event("ADDED", object("a", 3));
+        list.event("ADDED", object("b", 5));
+        hears("initial a 3", "initial b 5");
+        assertThat(factory.syncProgress()).contains("listed 2 objects of configmaps");
+        list.event("BOOKMARK", bookmark(10, true));
+        informer.synced().get(30, TimeUnit.SECONDS);
+        assertThat(factory.syncProgress()).isEmpty();
+    }
+
     /** Answers what is asked before a watch is resumed; gives the watch. */
     private static Call resumed(ScriptedServer server, long version) throws Exception {
         tellVersion(server.next(), version);

@@ -5,12 +5,13 @@ import java.util.regex.Pattern;
 
 /**
  * A deadline that starts again when a service reports progress: the same problem as before with other numbers, such as
- * the received part of a snapshot.
+ * the received part of a snapshot, or the objects in its caches.
  */
 final class ProgressDeadline {
     /** Progress counts for this long, since the numbers also change for a member that keeps falling behind. */
     static final Duration PROGRESS_LIMIT = Duration.ofHours(1);
-    private static final Pattern NUMBER = Pattern.compile("[0-9][0-9.,]*");
+    /** A number that stands alone, unlike the port of a server that refuses connections. */
+    private static final Pattern NUMBER = Pattern.compile("(?<= )[0-9][0-9.,]*(?= )");
 
     private final Duration limit;
     private final long startNanos;

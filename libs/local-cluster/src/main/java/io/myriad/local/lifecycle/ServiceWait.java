@@ -79,7 +79,7 @@ final class ServiceWait {
     }
 
     /**
-     * Waits until a check finds no problem. The limit starts again whenever a member of the store makes progress.
+     * Waits until a check finds no problem. The limit starts again whenever a service makes progress.
      *
      * @param exits the number of process exits so far; a further one ends the wait
      */
@@ -94,9 +94,7 @@ final class ServiceWait {
                 return;
             }
             failOnExit(exits);
-            if (problem.component().kind() == ServiceKind.STORE) {
-                deadline.observe(problem.reason(), System.nanoTime());
-            }
+            deadline.observe(problem.reason(), System.nanoTime());
             if (deadline.hasPassed(System.nanoTime())) {
                 throw new UserError(problem.component().name() + " is not ready after " + deadline.length().toSeconds()
                         + " s (" + problem.reason() + ")" + logTail(problem.component()));

@@ -22,6 +22,14 @@ final class ProgressDeadlineTest {
     }
 
     @Test
+    void aFailureAtAnotherAddressIsNoProgress() {
+        deadline.observe("the lease cannot be acquired: 127.0.0.1:6443: Connection refused", 0);
+        deadline.observe("the lease cannot be acquired: 127.0.0.1:6444: Connection refused", SECONDS.toNanos(9));
+
+        assertThat(deadline.hasPassed(SECONDS.toNanos(11))).isTrue();
+    }
+
+    @Test
     void endsForAMemberThatNeverCatchesUp() {
         long end = ProgressDeadline.PROGRESS_LIMIT.toSeconds() + 10;
         for (long second = 0; second <= end; second++) {

@@ -126,9 +126,10 @@ public final class StoreMember implements AutoCloseable {
      * @param transport transport to the other members; null if there will never be any
      * @param values external value store; null: values are in the page file. Not closed by this member
      * @param forceNanos receives the duration of each fsync of the log
+     * @param loadedBytes receives the size of each value that is loaded from the page file
      */
     public StoreMember(Bootstrap bootstrap, MemberOptions options, @Nullable PeerTransport transport,
-            @Nullable ExternalValues values, LongConsumer forceNanos)
+            @Nullable ExternalValues values, LongConsumer forceNanos, LongConsumer loadedBytes)
             throws IOException {
         this.bootstrap = bootstrap;
         this.options = options;
@@ -140,6 +141,7 @@ public final class StoreMember implements AutoCloseable {
         this.watches = new WatchAgent(machine::view, options.progressInterval().toNanos(), nanoTime, new Random());
         this.checkpoint = new StateCheckpoint(bootstrap.raftDirectory().resolve(PAGE_FILE), machine,
                 new ValueBudget(options.space().valueCacheBytes(), HeapShare.STORE_STATE.bytes()), values);
+        checkpoint.onLoad(loadedBytes);
         MemberSnapshots snapshots = new MemberSnapshots(checkpoint, disk);
         this.defragmentation = new Defragmentation(checkpoint, options.space().defragmentationBytesPerSecond());
         this.machine.keepHistoryAfter(() -> Math.min(watches.dispatchedRevision(), checkpoint.keptRevision()));

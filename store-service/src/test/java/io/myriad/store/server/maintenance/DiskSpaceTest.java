@@ -54,7 +54,7 @@ class DiskSpaceTest {
         Bootstrap bootstrap = new Bootstrap(1, "disk-" + directory.getFileName(), members.getFirst(), members,
                 Membership.UNKNOWN, List.of(), directory, usable::get);
         MemberOptions options = TestOptions.member("--quota-backend-bytes=-1");
-        return new StoreMember(bootstrap, options, null, null, nanos -> {});
+        return new StoreMember(bootstrap, options, null, null, nanos -> {}, bytes -> {});
     }
 
     private static Reply put(StoreMember member, String key) throws Exception {
