@@ -3,7 +3,9 @@ package io.myriad.store.raft.snapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,24 +13,30 @@ import java.util.concurrent.atomic.AtomicLong;
 import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileResponse;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a file of another member's snapshot. The next chunk is requested while the current one is consumed. */
+/** Reads a file of another member's snapshot. The next chunks are requested while the current one is consumed. */
 final class RemoteFile extends InputStream {
 
     /** Requests chunks of the file. */
     @FunctionalInterface
     interface Source {
-        /** Completes with the chunk at an offset, or with null if that must be requested again. */
-        CompletableFuture<@Nullable GetFileResponse> request(long offset);
+        /** Completes with a chunk of at most the given size, or with null if that must be requested again. */
+        CompletableFuture<@Nullable GetFileResponse> request(long offset, int bytes);
     }
 
     private final Source source;
-    private @Nullable CompletableFuture<@Nullable GetFileResponse> next;
+    private final int chunkBytes;
+    private final int maxInFlight;
+    /** The requests for the consecutive chunks that follow the received ones. */
+    private final Queue<CompletableFuture<@Nullable GetFileResponse>> inFlight = new ArrayDeque<>();
     private ByteBuffer chunk = ByteBuffer.allocate(0);
     private final AtomicLong received = new AtomicLong();
     private volatile boolean complete;
 
-    RemoteFile(Source source) {
+    /** @param maxInFlight how many chunks may be requested at a time */
+    RemoteFile(Source source, int chunkBytes, int maxInFlight) {
         this.source = source;
+        this.chunkBytes = chunkBytes;
+        this.maxInFlight = maxInFlight;
     }
 
     /** Returns the bytes received so far. Thread-safe. */
@@ -56,9 +64,11 @@ final class RemoteFile extends InputStream {
 
     private boolean fill() throws IOException {
         while (!chunk.hasRemaining() && !complete) {
+            // A single request at first, since each occupies a thread of the source until the file is ready.
+            request(1);
             GetFileResponse response;
             try {
-                response = (next == null ? source.request(0) : next).join();
+                response = inFlight.remove().join();
             } catch (CompletionException e) {
                 throw new IOException(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
             }
@@ -67,8 +77,20 @@ final class RemoteFile extends InputStream {
                 received.addAndGet(chunk.remaining());
                 complete = response.getEof();
             }
-            next = complete ? null : source.request(received.get());
+            if (chunk.remaining() != chunkBytes) {
+                inFlight.clear(); // their offsets would leave a gap
+            }
+            if (response != null && !complete) {
+                request(maxInFlight);
+            }
         }
         return chunk.hasRemaining();
+    }
+
+    /** Requests further chunks until the given number is in flight. */
+    private void request(int chunks) {
+        while (inFlight.size() < chunks) {
+            inFlight.add(source.request(received.get() + (long) inFlight.size() * chunkBytes, chunkBytes));
+        }
     }
 }

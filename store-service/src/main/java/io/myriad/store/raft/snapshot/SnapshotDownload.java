@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
@@ -38,6 +39,8 @@ final class SnapshotDownload extends SnapshotCopier {
     private static final int REQUEST_TIMEOUT_MILLIS = 30_000;
     /** Chunk size for a leader of version 0.5.0, whose time to read a chunk is quadratic in its size. */
     private static final int SMALL_CHUNK_BYTES = 32 << 10;
+    /** With one small chunk at a time, the round trips to a busy leader would limit the transfer rate. */
+    private static final int SMALL_CHUNKS_IN_FLIGHT = 16;
     /** Delay before a failure is reported, because the leader starts over at once. */
     private static final long FAILURE_DELAY_SECONDS = 1;
     private static final Logger log = LoggerFactory.getLogger(SnapshotDownload.class);
@@ -49,8 +52,9 @@ final class SnapshotDownload extends SnapshotCopier {
     private final long readerId;
     private final CountDownLatch canceled = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final RemoteFile export;
-    private volatile CompletableFuture<@Nullable GetFileResponse> pending = new CompletableFuture<>();
+    /** Fails when the download is canceled, and with it all in-flight requests. */
+    private final CompletableFuture<@Nullable GetFileResponse> aborted = new CompletableFuture<>();
+    private volatile RemoteFile export;
     private volatile long expectedBytes;
     private volatile @Nullable SnapshotReader reader;
 
@@ -113,6 +117,10 @@ final class SnapshotDownload extends SnapshotCopier {
         }
         LocalFileMeta meta = files.getFileMeta(FullState.FILE);
         expectedBytes = meta.hasUserMeta() ? Long.parseLong(meta.getUserMeta().toStringUtf8()) : 0;
+        if (meta.hasUserMeta()) {
+            // The leader streams its state, so it can only send one chunk after the other.
+            export = open(FullState.FILE, ExportPipe.CHUNK_BYTES, 1);
+        }
         try (SnapshotWriter writer = storage.create()) {
             if (writer == null) {
                 throw new IOException("failed to create the snapshot's directory");
@@ -142,18 +150,20 @@ final class SnapshotDownload extends SnapshotCopier {
     }
 
     private RemoteFile open(String name) {
-        return new RemoteFile(offset -> request(name, offset));
+        return open(name, SMALL_CHUNK_BYTES, SMALL_CHUNKS_IN_FLIGHT);
     }
 
-    private CompletableFuture<@Nullable GetFileResponse> request(String name, long offset) {
-        CompletableFuture<@Nullable GetFileResponse> response = new CompletableFuture<>();
-        pending = response;
-        if (canceled.getCount() == 0) {
-            cancel();
-            return response;
+    private RemoteFile open(String name, int chunkBytes, int maxInFlight) {
+        return new RemoteFile((offset, bytes) -> request(name, offset, bytes), chunkBytes, maxInFlight);
+    }
+
+    private CompletableFuture<@Nullable GetFileResponse> request(String name, long offset, int bytes) {
+        if (aborted.isDone()) {
+            return aborted;
         }
+        CompletableFuture<@Nullable GetFileResponse> response = new CompletableFuture<>();
         GetFileRequest request = GetFileRequest.newBuilder().setReaderId(readerId).setFilename(name).setOffset(offset)
-                .setCount(expectedBytes == 0 ? SMALL_CHUNK_BYTES : ExportPipe.CHUNK_BYTES).setReadPartly(true).build();
+                .setCount(bytes).setReadPartly(true).build();
         var _ = options.getRaftClientService().getFile(leader, request, REQUEST_TIMEOUT_MILLIS,
                 new RpcResponseClosureAdapter<>() {
                     @Override
@@ -165,13 +175,13 @@ final class SnapshotDownload extends SnapshotCopier {
                         }
                     }
                 });
-        return response;
+        return response.applyToEither(aborted, Function.identity());
     }
 
     @Override
     public void cancel() {
         canceled.countDown();
-        pending.completeExceptionally(new IOException("the leader has changed, or this member is stopping"));
+        aborted.completeExceptionally(new IOException("the leader has changed, or this member is stopping"));
     }
 
     @Override
