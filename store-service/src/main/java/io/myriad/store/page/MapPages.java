@@ -41,13 +41,16 @@ final class MapPages {
         }
         ByteBuffer content = pages.read(index);
         RunKind.MAP_INDEX.expect(content, index.page(), pages);
-        if (content.getInt(4) != map.chunks()) {
-            throw pages.corrupt(index.page(),
-                    "invalid page map: " + content.getInt(4) + " chunks for " + meta.pages() + " pages");
+        int saved = content.getInt(4);
+        // Version 0.5.0 could save chunks for pages beyond the end of the file. The next save drops them.
+        if (saved < map.chunks() || saved > map.chunks() + SPARE_CHUNKS) {
+            throw pages.corrupt(index.page(), "invalid page map: " + saved + " chunks for " + meta.pages() + " pages");
+        }
+        for (int chunk = 0; chunk < saved; chunk++) {
+            chunks.add(Extent.decode(content, RunKind.HEADER_BYTES + chunk * Extent.ENCODED_BYTES));
         }
         for (int chunk = 0; chunk < map.chunks(); chunk++) {
-            Extent extent = Extent.decode(content, RunKind.HEADER_BYTES + chunk * Extent.ENCODED_BYTES);
-            chunks.add(extent);
+            Extent extent = chunks.get(chunk);
             ByteBuffer bits = pages.read(extent);
             RunKind.MAP_CHUNK.expect(bits, extent.page(), pages);
             map.load(chunk, bits.position(RunKind.HEADER_BYTES));

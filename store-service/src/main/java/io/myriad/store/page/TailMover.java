@@ -73,7 +73,8 @@ final class TailMover {
             case MAP_CHUNK -> {
                 int chunk = run.getInt(4);
                 boolean lies = chunk >= 0 && mapPages.chunk(chunk).page() == start;
-                if (lies) {
+                // A chunk for pages beyond the truncated file is dropped when the map is saved, and must not be rewritten.
+                if (lies && chunk < space.map().chunks()) {
                     space.map().changed().set(chunk);
                 }
                 yield lies;

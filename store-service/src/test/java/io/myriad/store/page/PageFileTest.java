@@ -42,6 +42,13 @@ final class PageFileTest {
         }
     }
 
+    private static void deleteRange(PageFile file, byte[] from, byte[] to) throws IOException {
+        try (PageTransaction transaction = file.begin()) {
+            transaction.deleteRange(from, to);
+            transaction.commit(2, 1);
+        }
+    }
+
     @Test
     void whatWasCommittedIsThereAfterOpeningAgain() throws IOException {
         Entries entries = new Entries();
@@ -243,6 +250,27 @@ final class PageFileTest {
         } catch (IOException | RuntimeException | AssertionError e) {
             throw new AssertionError("seed " + seed, e);
         }
+    }
+
+    @Test
+    void theFileOpensAfterMovingAChunkOfThePageMapThatItNoLongerNeeds() throws IOException {
+        int valueBytes = 1 << 20;
+        int values = 2 + PageMap.CHUNK_PAGES * Pages.PAGE_BYTES / valueBytes;
+        try (PageFile file = PageFile.open(path())) {
+            fill(file, new Entries(), 0, values, valueBytes, 1);
+            deleteRange(file, Entries.key(1), Entries.key(2));
+            // Brings the page map into the gap, so that it stays behind the pages that the next deletion frees.
+            assertThat(file.moveTail(100)).isPositive();
+            deleteRange(file, ALL, null);
+            assertThat(file.fileBytes()).isLessThan(3L * valueBytes);
+        }
+        for (boolean moved = true; moved;) {
+            try (PageFile file = PageFile.open(path())) {
+                file.checkInvariants();
+                moved = file.moveTail(100) > 0;
+            }
+        }
+        assertThat(Files.size(path())).isLessThan(valueBytes);
     }
 
     @Test
