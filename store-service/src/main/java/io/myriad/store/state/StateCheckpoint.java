@@ -355,10 +355,10 @@ public final class StateCheckpoint implements AutoCloseable {
         removed = new RemovedVersions();
     }
 
-    /** Whether the file is fragmented enough to be worth defragmenting. Thread-safe. */
+    /** Whether the file is writable, and fragmented enough to be worth defragmenting. Thread-safe. */
     public boolean isSparse() {
         synchronized (changes) {
-            return file.usedBytes() < file.fileBytes() / 100 * DENSE_PERCENT;
+            return !file.hasFailed() && file.usedBytes() < file.fileBytes() / 100 * DENSE_PERCENT;
         }
     }
 
@@ -391,14 +391,19 @@ public final class StateCheckpoint implements AutoCloseable {
                 collector.add(key, value);
                 return true;
             });
-            forget();
-            writtenRevision = collector.restore();
-            keptRevision = writtenRevision;
-            recording = true;
-            synchronized (changes) {
-                measure(machine.footprint().keyValueBytes());
-            }
+            restoreFrom(collector);
             return reader.appliedIndex();
+        }
+    }
+
+    /** Replaces the machine's state with the collected one, which must be that of the file. */
+    private void restoreFrom(StateEntries.Collector collector) throws IOException {
+        forget();
+        writtenRevision = collector.restore();
+        keptRevision = writtenRevision;
+        recording = true;
+        synchronized (changes) {
+            measure(machine.footprint().keyValueBytes());
         }
     }
 
@@ -410,19 +415,30 @@ public final class StateCheckpoint implements AutoCloseable {
     }
 
     /**
-     * Restores a state exported by another member and returns its applied index. It is written to the file first and
-     * loaded from there, because it may not fit in memory.
+     * Restores a state while another member exports it, and returns its applied index. Each entry is written to the file
+     * and indexed as it arrives, so the file is not read again.
+     *
+     * @param bytes the approximate length of the export. If it is 0, for unknown, no values are loaded into memory
      */
-    public long restore(String name, InputStream exported) throws IOException {
+    public long restore(String name, InputStream exported, long bytes) throws IOException {
         Failpoint.APPLY_BEFORE_OPEN_SNAPSHOT.hit();
-        return restore(entries -> StateExport.read(name, exported, entries));
+        StateEntries.Collector collector = new StateEntries.Collector(machine, bytes > 0 ? bytes : Long.MAX_VALUE,
+                false);
+        replace(entries -> StateExport.read(name, exported, (key, value) -> {
+            collector.add(key.duplicate(), value.duplicate());
+            entries.accept(key, value);
+        }));
+        restoreFrom(collector);
+        return appliedIndex();
     }
 
-    /** Like {@link #restore(String, InputStream)}, for a file. */
+    /** Restores a state from an exported file and returns its applied index. Nothing is loaded until it is verified. */
     public long restore(Path exported) throws IOException {
+        Failpoint.APPLY_BEFORE_OPEN_SNAPSHOT.hit();
         try (InputStream content = new BufferedInputStream(Files.newInputStream(exported))) {
-            return restore(exported.toString(), content);
+            replace(entries -> StateExport.read(exported.toString(), content, entries));
         }
+        return restore();
     }
 
     /** Checks for free disk space. */
@@ -442,26 +458,27 @@ public final class StateCheckpoint implements AutoCloseable {
      *         unchanged
      */
     public void restoreEtcd(Path database, long revision, long appliedIndex, Room room) throws IOException {
-        restore(entries -> {
+        replace(entries -> {
             EtcdImport.read(database, revision, room, entries);
             return appliedIndex;
         });
+        restore();
     }
 
-    private long restore(Source source) throws IOException {
+    /** Replaces the state in the file, but not that of the machine. */
+    private void replace(Source source) throws IOException {
         synchronized (changes) {
             forget();
             try (PageReader before = file.read()) {
-                replace(source);
+                overwrite(source);
                 try (PageReader after = file.read()) {
                     values.replaced(before, after);
                 }
             }
         }
-        return restore();
     }
 
-    private void replace(Source source) throws IOException {
+    private void overwrite(Source source) throws IOException {
         try (PageTransaction transaction = begin()) {
             transaction.unthrottle(); // No throttling: no client is served until the restore has finished.
             transaction.deleteRange(new byte[0], null);

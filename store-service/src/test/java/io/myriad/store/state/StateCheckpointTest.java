@@ -1,7 +1,9 @@
 package io.myriad.store.state;
 
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -192,7 +194,13 @@ final class StateCheckpointTest {
             }
             checkpoint.close();
             open("other" + index + ".pages");
-            assertThat(checkpoint.restore(exported)).isEqualTo(index);
+            try (InputStream stream = new ByteArrayInputStream(Files.readAllBytes(exported))) {
+                assertThat(switch (random.nextInt(3)) {
+                    case 0 -> checkpoint.restore(exported);
+                    case 1 -> checkpoint.restore("an export of known length", stream, Files.size(exported));
+                    default -> checkpoint.restore("an export of unknown length", stream, 0);
+                }).isEqualTo(index);
+            }
             assertThat(checkpoint.appliedIndex()).isEqualTo(index);
         } else {
             Path path = checkpoint.path();
@@ -298,6 +306,9 @@ final class StateCheckpointTest {
                 damaged[at] ^= 0x40;
                 Files.write(exported, damaged);
                 assertThatThrownBy(() -> empty.restore(exported)).as("byte %s", at).isInstanceOf(Exception.class);
+                assertThatThrownBy(() -> empty.restore("a stream", new ByteArrayInputStream(damaged), damaged.length))
+                        .as("byte %s of a stream", at).isInstanceOf(Exception.class);
+                assertThat(empty.appliedIndex()).isZero();
                 assertThat(read.view().revision()).isEqualTo(1);
             }
         }

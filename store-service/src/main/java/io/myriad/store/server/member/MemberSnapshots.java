@@ -83,7 +83,7 @@ final class MemberSnapshots {
         DatabaseSize size = checkpoint.size();
         disk.requireRoomToSave(Math.max(0, bytes - (size.fileBytes() - size.usedBytes())));
         Failpoint.RAFT_BEFORE_APPLY_SNAP.hit();
-        long applied = checkpoint.restore("the leader's snapshot", export);
+        long applied = checkpoint.restore("the leader's snapshot", export, bytes);
         Failpoint.RAFT_AFTER_APPLY_SNAP.hit();
         return applied;
     }
