@@ -44,6 +44,7 @@ import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.mvcc.CompactedException;
 import io.myriad.store.operation.StoreError;
 import io.myriad.store.raft.snapshot.LazySnapshotStorage;
+import io.myriad.store.raft.snapshot.PreferredCandidate;
 import io.myriad.store.raft.snapshot.SnapshotPolicy;
 import io.myriad.store.raft.snapshot.SnapshotProgress;
 import io.myriad.store.raft.snapshot.SnapshotRequests;
@@ -95,6 +96,7 @@ public final class JRaftLog implements ReplicatedLog {
     /** Why the log or a snapshot could not be read or applied; null if there was no error. */
     private volatile @Nullable String problem;
     private volatile @Nullable SegmentedLogStorage storage;
+    private final PreferredCandidate preferred = new PreferredCandidate(System::nanoTime);
     private volatile @Nullable LazySnapshotStorage snapshotStorage;
     private volatile boolean applying;
     private volatile long batchStartNanos;
@@ -126,7 +128,7 @@ public final class JRaftLog implements ReplicatedLog {
         if (transport != null) {
             transport.onCall(this::answer);
             List.of(new AppendEntriesProcessor(this::cannotLead, this::isBusy), new PingRequestProcessor(null),
-                    new VoteProcessor(),
+                    new VoteProcessor(preferred),
                     new TimeoutNowRequestProcessor(null), new ReadIndexRequestProcessor(null),
                     new InstallSnapshotRequestProcessor(null), new GetFileRequestProcessor(null))
                     .forEach(transport::register);
@@ -163,7 +165,7 @@ public final class JRaftLog implements ReplicatedLog {
             @Override
             public SnapshotStorage createSnapshotStorage(NodeOptions given) {
                 var opened = new LazySnapshotStorage(given.getSnapshotUri(), given.getSnapshotTempUri(),
-                        given.getRaftOptions(), state, snapshots, replication.snapshotBytesPerSecond());
+                        given.getRaftOptions(), state, snapshots, preferred, replication.snapshotBytesPerSecond());
                 snapshotStorage = opened;
                 return opened;
             }

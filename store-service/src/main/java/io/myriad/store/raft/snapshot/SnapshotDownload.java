@@ -47,10 +47,10 @@ final class SnapshotDownload extends SnapshotCopier {
 
     private final LocalSnapshotStorage storage;
     private final FullState state;
+    private final PreferredCandidate preferred;
     private final SnapshotCopierOptions options;
     private final Endpoint leader;
     private final long readerId;
-    private final CountDownLatch canceled = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
     /** Fails when the download is canceled, and with it all in-flight requests. */
     private final CompletableFuture<@Nullable GetFileResponse> aborted = new CompletableFuture<>();
@@ -59,7 +59,8 @@ final class SnapshotDownload extends SnapshotCopier {
     private volatile @Nullable SnapshotReader reader;
 
     /** The URI has the form {@code remote://MEMBER:PORT/READER}. */
-    SnapshotDownload(String uri, SnapshotCopierOptions options, LocalSnapshotStorage storage, FullState state) {
+    SnapshotDownload(String uri, SnapshotCopierOptions options, LocalSnapshotStorage storage, FullState state,
+            PreferredCandidate preferred) {
         int slash = uri.lastIndexOf('/');
         this.leader = PeerId.parsePeer(uri.substring(Snapshot.REMOTE_SNAPSHOT_URI_SCHEME.length(), slash))
                 .getEndpoint();
@@ -67,6 +68,7 @@ final class SnapshotDownload extends SnapshotCopier {
         this.options = options;
         this.storage = storage;
         this.state = state;
+        this.preferred = preferred;
         this.export = open(FullState.FILE);
     }
 
@@ -103,11 +105,8 @@ final class SnapshotDownload extends SnapshotCopier {
     }
 
     private void backOff() {
-        try {
-            var _ = canceled.await(FAILURE_DELAY_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        var _ = aborted.exceptionally(_ -> null).completeOnTimeout(null, FAILURE_DELAY_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 
     private void download() throws IOException {
@@ -131,6 +130,9 @@ final class SnapshotDownload extends SnapshotCopier {
                 writer.setError(RaftError.ECANCELED, "incomplete"); // or closing would publish the snapshot
                 throw e;
             }
+        }
+        if (!meta.hasUserMeta()) {
+            preferred.prefer(leader);
         }
     }
 
@@ -180,7 +182,6 @@ final class SnapshotDownload extends SnapshotCopier {
 
     @Override
     public void cancel() {
-        canceled.countDown();
         aborted.completeExceptionally(new IOException("the leader has changed, or this member is stopping"));
     }
 
