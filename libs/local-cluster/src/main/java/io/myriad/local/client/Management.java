@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -81,12 +82,23 @@ public final class Management {
 
     /** Whether any series of the named gauge has the value 1. */
     public boolean readGauge(String name) throws IOException {
-        try (InputStream metrics = open("/actuator/prometheus").getInputStream()) {
-            return new String(metrics.readAllBytes(), UTF_8).lines()
-                    .filter(line -> line.startsWith(name + "{") || line.startsWith(name + " "))
+        try {
+            return series(name).stream()
                     .anyMatch(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)) == 1);
         } catch (NumberFormatException e) {
             throw new IOException("the value of " + name + " is not a number", e);
+        }
+    }
+
+    /** Whether the service exports the named metric. */
+    public boolean hasMetric(String name) throws IOException {
+        return !series(name).isEmpty();
+    }
+
+    private List<String> series(String name) throws IOException {
+        try (InputStream metrics = open("/actuator/prometheus").getInputStream()) {
+            return new String(metrics.readAllBytes(), UTF_8).lines()
+                    .filter(line -> line.startsWith(name + "{") || line.startsWith(name + " ")).toList();
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
@@ -19,10 +20,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * Prepares the store for the restart of one member. Members of version 0.5.0 need this: they stay ready when they fall
- * behind, and stop without transferring leadership.
+ * behind, stop without transferring leadership, and as leaders keep no log for an absent member.
  */
 final class StoreMembers {
     private static final long TRANSFER_TIMEOUT_MILLIS = 10_000;
+    /** Members of version 0.5.0 lack this metric. */
+    private static final String NEWER_METRIC = "myriad_store_snapshot_expected_bytes";
 
     private final Cluster cluster;
     private final List<Component> members;
@@ -52,9 +55,15 @@ final class StoreMembers {
                         "log: " + (target - entry.getValue()) + " entries behind"));
     }
 
-    /** Makes another member the leader, with etcd's MoveLeader. */
-    void moveLeader(Component leader) throws IOException {
-        Component successor = members.stream().filter(member -> !member.equals(leader)).findFirst().orElseThrow();
+    /** Whether a member's version is later than 0.5.0. */
+    boolean isUpgraded(Component member) throws IOException {
+        return management(member).hasMetric(NEWER_METRIC);
+    }
+
+    /** Makes another member the leader, a preferred one if there is any, with etcd's MoveLeader. */
+    void moveLeader(Component leader, List<Component> preferred) throws IOException {
+        Component successor = Stream.concat(preferred.stream(), members.stream())
+                .filter(member -> !member.equals(leader)).findFirst().orElseThrow();
         String body = "{\"targetID\":\"" + Long.toUnsignedString(raft(successor).memberId()) + "\"}";
         try (ApiClient gateway = AdminClients.ofStore(cluster, leader)) {
             gateway.send(ApiRequest.of("POST", "/v3/maintenance/transfer-leadership").withAccept(ApiRequest.JSON)
@@ -63,6 +72,10 @@ final class StoreMembers {
     }
 
     private Management.Raft raft(Component member) throws IOException {
-        return new Management(cluster.port(member, Port.MANAGEMENT)).raft();
+        return management(member).raft();
+    }
+
+    private Management management(Component member) {
+        return new Management(cluster.port(member, Port.MANAGEMENT));
     }
 }
