@@ -40,6 +40,11 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
     private static final int RETRY_AFTER_SECONDS = 1;
     /** The maximum number of attempts of a read that is interrupted by a reinitialization or a compaction. */
     private static final int MAX_READ_ATTEMPTS = 4;
+    /**
+     * The current version of a Lease is read from the store. A renewal needs it whenever the cached one is stale, and
+     * would otherwise wait for the events of all other resources.
+     */
+    private static final String LEASES = "leases.coordination.k8s.io";
 
     /**
      * A snapshot with the resource version to report for it.
@@ -300,6 +305,9 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
             if (requested == 0) {
                 return store.get(namespace, name);
             }
+        }
+        if (resourceVersion.isEmpty() && groupResource.equals(LEASES)) {
+            return store.get(namespace, name);
         }
         try {
             return forVersion(resourceVersion).state().tree().get(namespace, name);
