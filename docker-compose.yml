@@ -135,10 +135,8 @@ x-apiserver: &apiserver
     - --enable-bootstrap-token-auth=true
     - --bootstrap-objects=/pki/bootstrap-objects.jsonl
     - --management-port=8082
-  depends_on:
-    store-1: {condition: service_healthy}
-    store-2: {condition: service_healthy}
-    store-3: {condition: service_healthy}
+  # A service retries until its dependencies answer, which takes less time than waiting for their health checks.
+  depends_on: [store-1, store-2, store-3]
   volumes: ["keys-apiserver:/pki:ro"]
   healthcheck:
     <<: *health
@@ -146,9 +144,7 @@ x-apiserver: &apiserver
 
 x-client: &client
   <<: *service
-  depends_on:
-    apiserver-1: {condition: service_healthy}
-    apiserver-2: {condition: service_healthy}
+  depends_on: [apiserver-1, apiserver-2]
 
 x-controller: &controller
   <<: *client
@@ -429,6 +425,11 @@ services:
     entrypoint: [compose-ready, "${GRAFANA_PORT:-3000}", "${PROMETHEUS_PORT:-9090}"]
     depends_on:
       kubeconfig: {condition: service_completed_successfully}
+      store-1: {condition: service_healthy}
+      store-2: {condition: service_healthy}
+      store-3: {condition: service_healthy}
+      apiserver-1: {condition: service_healthy}
+      apiserver-2: {condition: service_healthy}
       controller-1: {condition: service_healthy}
       controller-2: {condition: service_healthy}
       scheduler-1: {condition: service_healthy}
