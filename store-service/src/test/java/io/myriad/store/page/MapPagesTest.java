@@ -8,6 +8,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 final class MapPagesTest {
+    /** Room for the page map, since extending the file would discard the extra chunk. */
+    private static final int GAP_PAGES = 8;
 
     /** Version 0.5.0 wrote such a map when defragmentation moved a chunk that a truncated file no longer needed. */
     @ParameterizedTest
@@ -18,8 +20,12 @@ final class MapPagesTest {
         PageMap map = written.load(meta(Extent.NONE, MetaPage.PAGES));
         map.resize((chunk + 1) * PageMap.CHUNK_PAGES);
         PageSpace space = new PageSpace(map);
+        int gap = space.take(GAP_PAGES);
+        space.take(1);
+        space.deallocate(gap, GAP_PAGES);
         map.changed().set(chunk);
         Extent index = written.save(space);
+        assertThat(written.chunk(chunk)).isNotEqualTo(Extent.NONE);
         pages.flush();
 
         MapPages read = new MapPages(pages);
