@@ -19,6 +19,7 @@ import io.myriad.apiserver.http.transport.ServerTls;
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.CertificateFiles;
 import io.myriad.certificates.CredentialChain;
+import io.myriad.certificates.KeyPairs;
 import io.myriad.certificates.PemKeys;
 import io.myriad.certificates.Reloaded;
 import io.myriad.metrics.CertificateExpiry;
@@ -80,8 +81,10 @@ final class ServerCertificates implements AutoCloseable {
                     "127.0.0.1", options.serving().bindAddress().getHostAddress(),
                     options.serving().advertiseAddress().getHostAddress(),
                     options.services().ranges().getFirst().address(1));
-            CertificateAuthority.create("apiserver-ca", clock).issueServer("kube-apiserver",
-                    hosts.stream().distinct().toList()).write(certificate, key);
+            CertificateAuthority.create("apiserver-ca", clock).certifying(KeyPairs.readOrGenerate(key))
+                    .issueServer("kube-apiserver",
+                            hosts.stream().distinct().toList())
+                    .write(certificate, key);
         }
         return tls(certificate, key);
     }

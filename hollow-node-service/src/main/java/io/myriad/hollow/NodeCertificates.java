@@ -17,11 +17,10 @@ import io.myriad.certificates.KeyPairs;
 
 /**
  * Issues the client certificates of kubelets, on a thread of its own. They exist only in memory, and share one key
- * because they share a process. Thread-safe.
+ * because they share a process. They are valid as long as the CA, since that key ends with the process. Thread-safe.
  */
 final class NodeCertificates implements AutoCloseable {
     private static final Duration CLOCK_SKEW = Duration.ofDays(1);
-    private static final Duration VALIDITY = Duration.ofDays(365);
 
     private final CertificateSigner signer;
     private final InstantSource clock;
@@ -46,7 +45,7 @@ final class NodeCertificates implements AutoCloseable {
             Instant now = clock.instant();
             try {
                 return new CredentialChain(keys.getPrivate(), List.of(signer.signClient(keys.getPublic(),
-                        "system:node:" + node, "system:nodes", now.minus(CLOCK_SKEW), now.plus(VALIDITY))));
+                        "system:node:" + node, "system:nodes", now.minus(CLOCK_SKEW), signer.expires())));
             } catch (GeneralSecurityException e) {
                 throw new IllegalStateException("failed to issue the certificate of node " + node, e);
             }

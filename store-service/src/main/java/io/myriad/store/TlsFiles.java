@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.Credential;
+import io.myriad.certificates.KeyPairs;
 import io.myriad.flags.InvalidFlagException;
 
 /**
@@ -51,7 +52,7 @@ public record TlsFiles(@Nullable Path certificate, @Nullable Path key, boolean s
     boolean isConfigured() { return certificate != null && key != null; }
 
     /**
-     * Generates the self-signed certificate and key if they are missing or expired. Valid ones are kept, since clients
+     * Generates the self-signed certificate if it is missing or expired. A valid one and the key are kept, since clients
      * may trust them.
      *
      * @param hosts the subject alternative names
@@ -65,7 +66,8 @@ public record TlsFiles(@Nullable Path certificate, @Nullable Path key, boolean s
                 .certificate().getNotAfter().toInstant().isAfter(clock.instant());
         if (!valid) {
             Files.createDirectories(certificate.getParent());
-            CertificateAuthority.selfSigned("etcd", hosts, validity, clock).write(certificate, key);
+            CertificateAuthority.selfSigned(KeyPairs.readOrGenerate(key), "etcd", hosts, validity, clock)
+                    .write(certificate, key);
         }
     }
 

@@ -11,12 +11,14 @@ import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAPrivateKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
@@ -57,8 +59,10 @@ public final class CertificateAuthority {
 
     private final Credential credential;
     private final InstantSource clock;
+    private final Supplier<KeyPair> subjectKeys;
 
-    private CertificateAuthority(Credential credential, InstantSource clock) {
+    private CertificateAuthority(Credential credential, InstantSource clock, Supplier<KeyPair> subjectKeys) {
+        this.subjectKeys = subjectKeys;
         this.credential = credential;
         this.clock = clock;
     }
@@ -70,7 +74,11 @@ public final class CertificateAuthority {
      * @param clock provides the start of validity periods
      */
     public static CertificateAuthority create(String commonName, InstantSource clock) {
-        KeyPair keys = KeyPairs.generate();
+        return create(KeyPairs.generate(), commonName, clock);
+    }
+
+    /** Creates a self-signed CA for an existing key. */
+    public static CertificateAuthority create(KeyPair keys, String commonName, InstantSource clock) {
         X500Name name = name(commonName, List.of());
         Instant now = clock.instant();
         X509v3CertificateBuilder builder = builder(name, name, now.minus(CLOCK_SKEW), now.plus(AUTHORITY_VALIDITY),
@@ -86,7 +94,7 @@ public final class CertificateAuthority {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new CertificateAuthority(sign(builder, keys, keys), clock);
+        return new CertificateAuthority(sign(builder, keys, keys), clock, KeyPairs::generate);
     }
 
     /**
@@ -95,7 +103,12 @@ public final class CertificateAuthority {
      * @param hosts the DNS names and IP address literals of the server
      */
     public static Credential selfSigned(String commonName, List<String> hosts, Duration validity, InstantSource clock) {
-        KeyPair keys = KeyPairs.generate();
+        return selfSigned(KeyPairs.generate(), commonName, hosts, validity, clock);
+    }
+
+    /** Creates a self-signed certificate for an existing key. */
+    public static Credential selfSigned(KeyPair keys, String commonName, List<String> hosts, Duration validity,
+            InstantSource clock) {
         X500Name name = name(commonName, List.of());
         Instant now = clock.instant();
         X509v3CertificateBuilder builder = builder(name, name, now.minus(CLOCK_SKEW), now.plus(validity),
@@ -120,7 +133,12 @@ public final class CertificateAuthority {
             throw new IllegalArgumentException(
                     credential.certificate().getSubjectX500Principal() + " is not a certificate authority");
         }
-        return new CertificateAuthority(credential, clock);
+        return new CertificateAuthority(credential, clock, KeyPairs::generate);
+    }
+
+    /** Returns this CA as one that issues its certificates for a given key, instead of generating one for each. */
+    public CertificateAuthority certifying(KeyPair keys) {
+        return new CertificateAuthority(credential, clock, () -> keys);
     }
 
     /** The authority's own key and certificate. */
@@ -135,7 +153,7 @@ public final class CertificateAuthority {
      * @param hosts the DNS names and IP address literals of the server
      */
     public Credential issueServer(String commonName, List<String> hosts) {
-        return issue(KeyPairs.generate(), name(commonName, List.of()), hosts, KeyPurposeId.id_kp_serverAuth);
+        return issue(subjectKeys.get(), name(commonName, List.of()), hosts, KeyPurposeId.id_kp_serverAuth);
     }
 
     /**
@@ -145,7 +163,7 @@ public final class CertificateAuthority {
      * @param hosts the DNS names and IP address literals of the peer
      */
     public Credential issuePeer(String commonName, List<String> hosts) {
-        return issue(KeyPairs.generate(), name(commonName, List.of()), hosts, KeyPurposeId.id_kp_serverAuth,
+        return issue(subjectKeys.get(), name(commonName, List.of()), hosts, KeyPurposeId.id_kp_serverAuth,
                 KeyPurposeId.id_kp_clientAuth);
     }
 
@@ -156,7 +174,7 @@ public final class CertificateAuthority {
      * @param organizations the user's groups
      */
     public Credential issueClient(String commonName, List<String> organizations) {
-        return issue(KeyPairs.generate(), name(commonName, organizations), List.of(), KeyPurposeId.id_kp_clientAuth);
+        return issue(subjectKeys.get(), name(commonName, organizations), List.of(), KeyPurposeId.id_kp_clientAuth);
     }
 
     /**
@@ -210,7 +228,8 @@ public final class CertificateAuthority {
 
     private static Credential sign(X509v3CertificateBuilder builder, KeyPair subject, KeyPair issuer) {
         try {
-            byte[] encoded = builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(issuer.getPrivate()))
+            String algorithm = issuer.getPrivate() instanceof RSAPrivateKey ? "SHA256withRSA" : "SHA256withECDSA";
+            byte[] encoded = builder.build(new JcaContentSignerBuilder(algorithm).build(issuer.getPrivate()))
                     .getEncoded();
             return new Credential(subject.getPrivate(), Pem.parseCertificate(encoded));
         } catch (OperatorCreationException | CertificateException e) {

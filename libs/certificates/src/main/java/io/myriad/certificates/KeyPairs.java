@@ -1,5 +1,8 @@
 package io.myriad.certificates;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -25,6 +28,17 @@ public final class KeyPairs {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("P-256 keys are not available", e);
         }
+    }
+
+    /**
+     * Returns the key pair of a private key file, or a new one if there is no such file.
+     *
+     * @throws IOException if the file is unreadable or invalid, so that it is not overwritten
+     */
+    public static KeyPair readOrGenerate(Path file) throws IOException {
+        return Files.notExists(file)
+                ? generate()
+                : new KeyPair(PemKeys.readPublicKeys(file).getFirst(), PemKeys.readPrivateKey(file));
     }
 
     /**

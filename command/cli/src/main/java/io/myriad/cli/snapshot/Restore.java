@@ -32,9 +32,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  *
  * @param clusterId the ID of the restored store, which keeps members with old and with new data apart; random, not 0
  * @param limit how long to wait for each restart
+ * @param replacedKeys the directory below which the installation's keys are saved if the snapshot has others
  */
 public record Restore(Installation installation, SnapshotFile snapshot, Progress progress, long clusterId,
-        Duration limit) {
+        Duration limit, Path replacedKeys) {
     /**
      * The restored store continues this far above every known revision, so that no client can resume a watch. It also
      * covers the writes of a lost cluster since its snapshot: a week at 1,500 per second.
@@ -51,6 +52,11 @@ public record Restore(Installation installation, SnapshotFile snapshot, Progress
             Pki pki = installation.pki(scratch.directory("before"));
             checkEncryption();
             boolean otherKeys = !pki.hasKeysOf(snapshot.keys());
+            if (otherKeys) {
+                Pki saved = new Pki(replacedKeys.resolve(Long.toHexString(clusterId)));
+                pki.copyKeysTo(saved);
+                progress.line("The snapshot has other keys. The current ones are saved in " + saved.directory());
+            }
             restoreData(members, pki);
             if (otherKeys) {
                 installation.replaceKeys(snapshot.keys(), progress, limit);

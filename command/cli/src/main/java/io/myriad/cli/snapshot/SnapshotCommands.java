@@ -66,7 +66,7 @@ public final class SnapshotCommands {
                         : null;
                 Installation installation = InstallationOptions.open(arguments, session)) {
             boolean newKeys = new Restore(installation, snapshot, session.progress(), session.random().nextLong() | 1,
-                    limit).run();
+                    limit, session.clusters().home().resolve("replaced-keys")).run();
             session.progress().line("Restored " + installation.description() + " to " + snapshot.manifest().created()
                     + "."
                     + (newKeys ? " It now has the snapshot's keys, so copies of its kubeconfig need renewing." : ""));

@@ -12,6 +12,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.EnumMap;
@@ -19,12 +20,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.Credential;
 import io.myriad.certificates.KeyPairs;
 import io.myriad.certificates.Pem;
 import io.myriad.files.TextFile;
+import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -44,6 +47,7 @@ public record Pki(Path directory) {
      * A certificate is renewed when less than this validity remains, so that it does not expire in a running cluster.
      */
     private static final Duration RENEWAL = Duration.ofDays(90);
+    private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
 
     /** The certificate authorities. */
     public enum Authority {
@@ -177,8 +181,9 @@ public record Pki(Path directory) {
 
     /**
      * Generates missing files, and renews certificates that expire within three months, are not yet valid, or lack a
-     * host. A CA is replaced only if it is invalid itself, together with every certificate that it signed. The service
-     * account keys are never replaced, since issued tokens depend on them.
+     * host. Existing private keys are kept, except those that were certified by a CA that has since been replaced.
+     *
+     * @throws UserError if a CA is not valid at this time, which usually means that the clock is wrong
      */
     public void ensure(Request request, InstantSource clock) throws IOException {
         ensureServices(request, clock);
@@ -251,11 +256,12 @@ public record Pki(Path directory) {
         for (Identity identity : Identity.values()) {
             CertificateAuthority authority = authorities.get(identity.authority);
             if (identity != Identity.ADMIN && authority != null && needsIssue(identity, request, clock)) {
-                write(identity, issue(authority, identity, request), authority, request);
+                KeyPair keys = keepsKey(identity) ? KeyPairs.readOrGenerate(key(identity)) : KeyPairs.generate();
+                write(identity, issue(authority.certifying(keys), identity, request), authority, request);
             }
         }
         if (!Files.exists(serviceAccountPublicKey())) {
-            KeyPair keys = KeyPairs.generate();
+            KeyPair keys = KeyPairs.readOrGenerate(serviceAccountKey());
             Pem.writeSecret(serviceAccountKey(), Pem.encode(keys.getPrivate()));
             Pem.writePublic(serviceAccountPublicKey(), Pem.encode(keys.getPublic()));
         }
@@ -269,7 +275,8 @@ public record Pki(Path directory) {
     public void ensureUser(Request request, InstantSource clock, KeySource keys) throws IOException {
         if (needsIssue(Identity.ADMIN, request, clock)) {
             CertificateAuthority authority = ensure(Identity.ADMIN.authority, clock);
-            Credential user = authority.issueUser(keys.keys(), Identity.ADMIN.commonName, Identity.ADMIN.groups);
+            KeyPair pair = keepsKey(Identity.ADMIN) ? KeyPairs.readOrGenerate(key(Identity.ADMIN)) : keys.keys();
+            Credential user = authority.issueUser(pair, Identity.ADMIN.commonName, Identity.ADMIN.groups);
             write(Identity.ADMIN, user, authority, request);
         }
         // Add the namespace to kubeconfigs from earlier releases, since fabric8's client has no default for it.
@@ -283,17 +290,29 @@ public record Pki(Path directory) {
     private CertificateAuthority ensure(Authority authority, InstantSource clock) throws IOException {
         Path certificate = certificate(authority);
         Path key = key(authority);
-        if (Files.exists(certificate) && isValid(Pem.readCertificate(certificate), clock.instant())) {
+        if (Files.exists(certificate)) {
+            Optional<String> problem = invalid(certificate, clock.instant());
+            if (problem.isPresent()) {
+                throw new UserError(problem.get() + ", and this machine's clock shows "
+                        + clock.instant().truncatedTo(ChronoUnit.SECONDS) + ". Correct the clock. If it is right, "
+                        + "delete that file and run this again, which issues a new CA certificate for the same key");
+            }
             return CertificateAuthority.of(Credential.read(certificate, key), clock);
         }
-        CertificateAuthority created = CertificateAuthority.create(authority.commonName, clock);
+        CertificateAuthority created = CertificateAuthority.create(KeyPairs.readOrGenerate(key), authority.commonName,
+                clock);
         created.credential().write(certificate, key);
         return created;
     }
 
+    private boolean keepsKey(Identity identity) throws IOException {
+        return Files.exists(key(identity)) && (Files.notExists(certificate(identity)) || isSignedBy(
+                Pem.readCertificate(certificate(identity)), Pem.readCertificate(certificate(identity.authority))));
+    }
+
     private boolean needsIssue(Identity identity, Request request, InstantSource clock) throws IOException {
         Path file = identity.usage == Usage.API_CLIENT ? kubeconfig(identity) : certificate(identity);
-        if (!Files.exists(file)) {
+        if (!Stream.of(file, certificate(identity), key(identity)).allMatch(Files::exists)) {
             return true;
         }
         X509Certificate certificate = Pem.readCertificate(certificate(identity));
@@ -318,25 +337,42 @@ public record Pki(Path directory) {
 
     /** Returns a message about an expired or not yet valid certificate; empty if all are valid. */
     public Optional<String> invalid(Instant now) throws IOException {
-        List<Path> certificates = new ArrayList<>();
-        for (Authority authority : Authority.values()) {
-            certificates.add(certificate(authority));
-        }
-        for (Identity identity : Identity.values()) {
-            certificates.add(certificate(identity));
-        }
-        for (Path file : certificates) {
-            if (Files.exists(file)) {
-                X509Certificate certificate = Pem.readCertificate(file);
-                if (!isValid(certificate, now)) {
-                    boolean early = now.isBefore(certificate.getNotBefore().toInstant());
-                    return Optional
-                            .of("the certificate " + file + " " + (early ? "is not valid before " : "expired at ")
-                                    + (early ? certificate.getNotBefore() : certificate.getNotAfter()).toInstant());
-                }
+        for (Path file : certificates()) {
+            Optional<String> problem = invalid(file, now);
+            if (problem.isPresent()) {
+                return problem;
             }
         }
         return Optional.empty();
+    }
+
+    private static Optional<String> invalid(Path file, Instant now) throws IOException {
+        X509Certificate certificate = Pem.readCertificate(file);
+        if (isValid(certificate, now)) {
+            return Optional.empty();
+        }
+        return Optional.of("the certificate " + file + (now.isBefore(certificate.getNotBefore().toInstant())
+                ? " is not valid before " + certificate.getNotBefore().toInstant()
+                : " expired at " + certificate.getNotAfter().toInstant()));
+    }
+
+    /** Returns a message about a certificate that expires within 30 days; empty if none does. */
+    public Optional<String> expiring(Instant now) throws IOException {
+        for (Path file : certificates()) {
+            X509Certificate certificate = Pem.readCertificate(file);
+            if (isValid(certificate, now) && !isValid(certificate, now.plus(EXPIRY_WARNING))) {
+                return Optional.of("the certificate " + file + " expires at " + certificate.getNotAfter().toInstant()
+                        + (certificate.getBasicConstraints() < 0
+                                ? ""
+                                : ", and is renewed only if you delete that file"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private List<Path> certificates() {
+        return Stream.concat(Stream.of(Authority.values()).map(this::certificate),
+                Stream.of(Identity.values()).map(this::certificate)).filter(Files::exists).toList();
     }
 
     private static Credential issue(CertificateAuthority authority, Identity identity, Request request) {

@@ -9,6 +9,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -20,6 +21,7 @@ import io.myriad.certificates.KeyPairs;
 import io.myriad.certificates.Pem;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 final class PkiTest {
     private static final Instant NOW = Instant.parse("2026-11-24T10:00:00Z");
@@ -113,11 +115,54 @@ final class PkiTest {
         assertThat(pki().invalid(later)).hasValueSatisfying(
                 reason -> assertThat(reason).contains("ca.crt expired at "));
 
+        for (Pki.Authority authority : Pki.Authority.values()) {
+            Files.delete(pki().certificate(authority));
+        }
         ensure(later);
 
         assertThat(pki().invalid(later)).isEmpty();
         certificate(Pki.Identity.ADMIN)
                 .verify(Pem.readCertificate(pki().certificate(Pki.Authority.CLUSTER)).getPublicKey());
+    }
+
+    @Test
+    void neitherAWrongClockNorALostCertificateReplacesAKey() throws Exception {
+        ensure(NOW);
+        List<String> keys = privateKeys();
+        X509Certificate authority = Pem.readCertificate(pki().certificate(Pki.Authority.CLUSTER));
+        String accounts = Files.readString(pki().serviceAccountPublicKey());
+        for (int days : List.of(-2, 5000)) {
+            assertThatThrownBy(() -> ensure(NOW.plus(Duration.ofDays(days)))).hasMessageContaining("Correct the clock");
+        }
+        ensure(NOW.plus(Duration.ofDays(700)));
+        Files.delete(pki().certificate(Pki.Authority.CLUSTER));
+        Files.delete(pki().certificate(Pki.Identity.ADMIN));
+        Files.delete(pki().serviceAccountPublicKey());
+        ensure(NOW);
+
+        assertThat(privateKeys()).isEqualTo(keys);
+        assertThat(pki().invalid(NOW)).isEmpty();
+        assertThat(Files.readString(pki().serviceAccountPublicKey())).isEqualTo(accounts);
+        assertThat(Pem.readCertificate(pki().certificate(Pki.Authority.CLUSTER)).getPublicKey())
+                .isEqualTo(authority.getPublicKey());
+        certificate(Pki.Identity.APISERVER).verify(authority.getPublicKey());
+    }
+
+    private List<String> privateKeys() throws IOException {
+        List<String> keys = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(pki().directory())) {
+            for (Path file : files.filter(one -> one.toString().endsWith(".key")).sorted().toList()) {
+                keys.add(Files.readString(file));
+            }
+        }
+        return keys;
+    }
+
+    @Test
+    void warnsThirtyDaysBeforeACertificateExpires() throws Exception {
+        ensure(NOW);
+        assertThat(pki().expiring(NOW.plus(Duration.ofDays(334)))).isEmpty();
+        assertThat(pki().expiring(NOW.plus(Duration.ofDays(336))).orElseThrow()).contains(".crt expires at ");
     }
 
     @Test
