@@ -16,12 +16,15 @@ import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
+import io.myriad.files.ControlCharacters;
+import io.myriad.files.FileErrors;
 import io.myriad.local.client.Management;
 import io.myriad.local.cluster.AllInOneArguments;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.Cluster.ProcessSpec;
 import io.myriad.local.cluster.ClusterState;
 import io.myriad.local.cluster.Component;
+import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.Port;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.lifecycle.Session;
@@ -44,8 +47,10 @@ public final class StatusCommand implements Action {
      * The current status of one service.
      *
      * @param problem why it is not ready; empty if it is ready or not running
+     * @param warnings failures that leave it ready
      */
     private record ServiceStatus(Component component, String process, boolean running, Optional<String> problem,
+            List<String> warnings,
             String leader, long pid, OptionalLong residentBytes) {
         boolean ready() {
             return running && problem.isEmpty();
@@ -73,23 +78,39 @@ public final class StatusCommand implements Action {
             for (Component component : process.components()) {
                 Management management = new Management(cluster.port(component, Port.MANAGEMENT));
                 boolean running = identity.isPresent();
+                Management.Health health = running
+                        ? management.health()
+                        : new Management.Health(Optional.empty(), List.of());
                 services.add(new ServiceStatus(component, process.name(), running,
-                        running ? management.problem() : Optional.empty(),
+                        health.problem(), health.warnings(),
                         running ? leader(component, management) : "-",
                         identity.map(ProcessIdentity::pid).orElse(0L), residentBytes));
             }
         }
         Optional<ProcessIdentity> guard = supervisor.supervisor();
+        Optional<String> certificates = certificateWarning(cluster, session.clock().instant());
         switch (Arguments.output(arguments)) {
-            case json -> session.terminal().out().println(Json.of(json(cluster, services, guard, supervisor.exits())));
+            case json -> {
+                Map<String, Object> json = json(cluster, services, guard, supervisor.exits());
+                json.put("warnings", certificates.stream().toList());
+                session.terminal().out().println(Json.of(json));
+            }
             case text -> {
                 session.terminal().out()
                         .print(text(cluster, services, guard, supervisor.exits(), session.clock().instant()));
-                cluster.directory().pki().invalid(session.clock().instant()).ifPresent(reason -> session.terminal()
-                        .out()
-                        .println("\nClients are rejected: " + reason
-                                + ". To renew it, " + cluster.restartAdvice() + "."));
+                certificates.ifPresent(warning -> session.terminal().out().println("\n" + warning));
             }
+        }
+    }
+
+    private static Optional<String> certificateWarning(Cluster cluster, Instant now) {
+        Pki pki = cluster.directory().pki();
+        try {
+            Optional<String> expiring = pki.expiring(now).map(reason -> "Warning: " + reason);
+            return pki.invalid(now).map(reason -> "Clients are rejected: " + reason).or(() -> expiring)
+                    .map(problem -> problem + ". To renew it, " + cluster.restartAdvice() + ".");
+        } catch (IOException e) {
+            return Optional.of("Warning: cannot read a certificate: " + FileErrors.describe(e));
         }
     }
 
@@ -124,7 +145,11 @@ public final class StatusCommand implements Action {
             text.append('\n').append(GetPoolsCommand.table(cluster));
         }
         services.forEach(service -> service.problem().ifPresent(problem -> text.append('\n')
-                .append(service.component().name()).append(" is not ready: ").append(problem).append('\n')));
+                .append(service.component().name()).append(" is not ready: ").append(ControlCharacters.escape(problem))
+                .append('\n')));
+        services.stream().filter(ServiceStatus::ready).forEach(service -> service.warnings().forEach(warning -> text
+                .append("\nWarning from " + service.component().name() + ": " + ControlCharacters.escape(warning)
+                        + "\n")));
         if (running && cluster.size().inOneProcess()) {
             AllInOneArguments.failure(cluster.directory())
                     .ifPresent(failure -> text.append('\n').append(failure).append('\n'));
@@ -179,6 +204,7 @@ public final class StatusCommand implements Action {
         json.put("running", service.running());
         json.put("ready", service.ready());
         service.problem().ifPresent(problem -> json.put("problem", problem));
+        json.put("warnings", service.warnings());
         if (component.kind() != ServiceKind.APISERVER && component.kind() != ServiceKind.HOLLOW_NODES) {
             json.put("leader", service.running() && (component.count() == 1 || service.leader().equals("yes")));
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -22,6 +23,7 @@ public final class Management {
     private static final int TIMEOUT_MILLIS = 2_000;
     /** An overloaded service takes long for its metrics or a thread dump. */
     private static final int PAGE_TIMEOUT_MILLIS = 20_000;
+    private static final String WARNINGS = "warnings";
 
     private final int port;
 
@@ -36,17 +38,41 @@ public final class Management {
 
     /** Returns the service's reason for not being ready, or empty if it is ready. */
     public Optional<String> problem() {
+        return health().problem();
+    }
+
+    /**
+     * @param problem why the service is not ready; empty if it is
+     * @param warnings failures that affect only part of its work
+     */
+    public record Health(Optional<String> problem, List<String> warnings) {}
+
+    public Health health() {
         try {
             HttpURLConnection connection = open("/actuator/health/readiness");
             boolean ready = connection.getResponseCode() == HttpURLConnection.HTTP_OK;
             InputStream answer = ready ? connection.getInputStream() : connection.getErrorStream();
             try (InputStream body = answer == null ? InputStream.nullInputStream() : answer) {
-                return ready
-                        ? Optional.empty()
-                        : Optional.of(describe(new String(body.readAllBytes(), UTF_8)));
+                String text = new String(body.readAllBytes(), UTF_8);
+                return new Health(ready ? Optional.empty() : Optional.of(describe(text)), warnings(text));
             }
         } catch (IOException e) {
-            return Optional.of("does not answer at port " + port);
+            return new Health(Optional.of("does not answer at port " + port), List.of());
+        }
+    }
+
+    private static List<String> warnings(String text) {
+        if (!text.contains(WARNINGS)) {
+            return List.of();
+        }
+        try {
+            return map(parse(text).get("components")).values().stream()
+                    .flatMap(part -> map(map(part).get("details")).get(WARNINGS) instanceof List<?> lines
+                            ? lines.stream().map(String::valueOf)
+                            : Stream.empty())
+                    .toList();
+        } catch (YAMLException e) {
+            return List.of("its health has warnings that cannot be parsed; see its log");
         }
     }
 

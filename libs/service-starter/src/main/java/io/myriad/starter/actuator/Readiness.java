@@ -1,6 +1,8 @@
 package io.myriad.starter.actuator;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +32,11 @@ public final class Readiness implements HealthIndicator {
     /** Returns {@code UP} without a problem, otherwise {@code OUT_OF_SERVICE} with the detail {@code problem}. */
     public static Health.Builder of(Optional<String> problem) {
         return problem.map(reason -> Health.outOfService().withDetail("problem", reason)).orElseGet(Health::up);
+    }
+
+    /** Returns the health detail for problems that leave a service ready; none if there are no such problems. */
+    public static Map<String, List<String>> warnings(List<String> warnings) {
+        return warnings.isEmpty() ? Map.of() : Map.of("warnings", warnings);
     }
 
     @Override
