@@ -86,6 +86,9 @@ x-store: &store
     - --metrics-trusted-ca-file=/pki/ca.crt
     # API servers cache all objects, and read them only at startup.
     - --value-cache-bytes=4194304
+    - --quota-reserve-percent=10
+    # Otherwise each restart would renew the TTL of all Events.
+    - --feature-gates=LeaseCheckpoint=true
     - --management-port=8081
   # For `myriad snapshot` and etcdctl, at a free port of this machine. It requires a client certificate.
   ports: ["127.0.0.1::2379"]

@@ -253,7 +253,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: store, release: r, instance: a}
             exp_annotations:
-              summary: Store a uses more than 95% of its quota; writes are or will soon be rejected
+              summary: Store a uses more than 88% of its quota; writes are or will soon be rejected
               runbook: docs/runbook.md#storequotafull
 
   - name: memory that fills up

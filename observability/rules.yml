@@ -89,11 +89,11 @@ groups:
       - alert: StoreQuotaFull
         expr: |
           etcd_mvcc_db_total_size_in_use_in_bytes{job="store"}
-            / etcd_server_quota_backend_bytes{job="store"} > 0.95
+            / etcd_server_quota_backend_bytes{job="store"} > 0.88
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: Store {{ $labels.instance }} uses more than 95% of its quota; writes are or will soon be rejected
+          summary: Store {{ $labels.instance }} uses more than 88% of its quota; writes are or will soon be rejected
           runbook: docs/runbook.md#storequotafull
       - alert: StoreMemoryAlmostFull
         # Cached values alone fill up to 72% of the limit. Writes are delayed from 85%.

@@ -72,6 +72,7 @@ store:
   - snapshot-transfer-rate
   - defragmentation-rate
   - value-cache-bytes
+  - quota-reserve-percent
   - value-store
   - experimental-watch-progress-notify-interval
 apiserver:

@@ -70,6 +70,8 @@ spec:
             {{- if not (regexMatch "(?i)value.?cache.?bytes" (toJson .Values.store)) }}
             # API servers cache all objects, and read them only at startup.
             - --value-cache-bytes=4194304
+            - --quota-reserve-percent=10
+            - --feature-gates=LeaseCheckpoint=true
             {{- end }}
             {{- range .Values.store.extraFlags }}
             - {{ . | quote }}

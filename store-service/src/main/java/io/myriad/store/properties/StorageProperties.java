@@ -5,11 +5,13 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 import static io.myriad.flags.FlagValues.requireAtLeast;
+import static io.myriad.flags.FlagValues.requireRange;
 
 /** The quota, compaction, defragmentation and corruption checks of the data. */
 @ConfigurationProperties("myriad.store")
 public record StorageProperties(
         long quotaBackendBytes,
+        int quotaReservePercent,
         String autoCompactionMode,
         String autoCompactionRetention,
         int compactionBatchLimit,
@@ -26,6 +28,7 @@ public record StorageProperties(
     }
 
     public StorageProperties {
+        requireRange("--quota-reserve-percent", quotaReservePercent, 0, 50);
         requireAtLeast("--compaction-batch-limit", compactionBatchLimit, 0);
         requireAtLeast("--defragmentation-rate", defragmentationRate, 0);
         requireAtLeast("--value-cache-bytes", valueCacheBytes, 0);

@@ -210,11 +210,11 @@ public final class JRaftLog implements ReplicatedLog {
 
     /**
      * Writes a snapshot and truncates the whole log before it, unless another member needs it. Does not
-     * block; does nothing while another snapshot is being written.
+     * block; returns false, and does nothing, while another snapshot is being written.
      */
-    public void release() {
+    public boolean release() {
         if (isWritingSnapshot()) {
-            return;
+            return false;
         }
         files().beginFile();
         snapshots.release();
@@ -223,6 +223,7 @@ public final class JRaftLog implements ReplicatedLog {
             snapshots.release();
             requestSnapshot(snapshots::end);
         });
+        return true;
     }
 
     /** The voters and learners. */

@@ -42,6 +42,9 @@ public enum ServiceKind {
                     "--peer-trusted-ca-file=" + pki.certificate(Pki.Authority.STORE), "--peer-client-cert-auth=true",
                     // A small cache suffices: API servers cache all objects and read them only at startup.
                     "--value-cache-bytes=" + (4 << 20),
+                    "--quota-reserve-percent=10",
+                    // Otherwise each restart would renew the TTL of all Events.
+                    "--feature-gates=LeaseCheckpoint=true",
                     management(cluster, component)));
             if (component.count() > 1) {
                 flags.add("--rejoin-when-empty=true");

@@ -1,5 +1,6 @@
 package io.myriad.store.server.maintenance;
 
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -22,6 +23,8 @@ import io.myriad.store.state.Alarms;
  * cluster rejects writes that add data. Deletes, compactions and lease revocations always work, and the member disarms
  * its alarm when there is space again.
  *
+ * <p>The last part of each limit can be reserved for updates. Other writes are rejected there without an alarm.
+ *
  * <p>In-flight operations are still applied, so usage can exceed the quota by as much as a member has in flight.
  * Thread-safe.
  */
@@ -37,18 +40,22 @@ public final class SpaceQuota {
 
     private final long limitBytes;
     private final long memoryLimitBytes;
+    private final int reservePercent;
     private final long memberId;
     private final Alarms alarms;
     private final Proposer proposer;
     private final AtomicBoolean proposing = new AtomicBoolean();
+    private boolean wasInReserve;
 
     /**
      * @param limitBytes limit for the size on disk; negative for no limit
      * @param memoryLimitBytes limit for the index and cached values in memory
      */
-    public SpaceQuota(long limitBytes, long memoryLimitBytes, long memberId, Alarms alarms, Proposer proposer) {
+    public SpaceQuota(long limitBytes, long memoryLimitBytes, int reservePercent, long memberId, Alarms alarms,
+            Proposer proposer) {
         this.limitBytes = limitBytes;
         this.memoryLimitBytes = memoryLimitBytes;
+        this.reservePercent = reservePercent;
         this.memberId = memberId;
         this.alarms = alarms;
         this.proposer = proposer;
@@ -67,6 +74,28 @@ public final class SpaceQuota {
             long memoryBytes) {
         return !adds(command, decoded) || (limitBytes < 0 || usedBytes + payloadBytes <= limitBytes)
                 && memoryBytes + payloadBytes <= memoryLimitBytes;
+    }
+
+    /** Whether this usage reaches into the part of a limit that is reserved for updates. */
+    public boolean isInReserve(long usedBytes, long memoryBytes) {
+        return reservePercent > 0 && exceeds(100 - reservePercent, usedBytes, memoryBytes);
+    }
+
+    private boolean exceeds(int percent, long usedBytes, long memoryBytes) {
+        return (limitBytes >= 0 && usedBytes > limitBytes / 100 * percent)
+                || memoryBytes > memoryLimitBytes / 100 * percent;
+    }
+
+    /** Describes why writes are rejected; empty if they are not. */
+    public Optional<String> shortage(long usedBytes, long memoryBytes) {
+        boolean alarmed = alarms.isRaised(Alarms.Type.NO_SPACE);
+        if (!alarmed && !isInReserve(usedBytes, memoryBytes)) {
+            return Optional.empty();
+        }
+        return Optional.of("the store is full and accepts only " + (alarmed ? "deletions" : "updates and deletions")
+                + ": " + (usedBytes >> 20) + (limitBytes < 0 ? "" : " of " + (limitBytes >> 20)) + " MiB of data, "
+                + (memoryBytes >> 20) + " of " + (memoryLimitBytes >> 20)
+                + " MiB of memory; delete objects, or raise --quota-backend-bytes or the heap size");
     }
 
     /** Whether an operation may add data. */
@@ -96,11 +125,15 @@ public final class SpaceQuota {
 
     /** Disarms this member's alarm when there is space again. To be called several times a second. */
     public void doWork(long usedBytes, long memoryBytes) {
+        boolean inReserve = isInReserve(usedBytes, memoryBytes);
+        if (inReserve && !wasInReserve) {
+            shortage(usedBytes, memoryBytes).ifPresent(reason -> log.warn("Rejecting new keys: {}", reason));
+        }
+        wasInReserve = inReserve;
         if (!alarms.all().contains(new Alarms.Alarm(memberId, Alarms.Type.NO_SPACE, true))) {
             return;
         }
-        if ((limitBytes < 0 || usedBytes <= limitBytes / 100 * ROOM_PERCENT)
-                && memoryBytes <= memoryLimitBytes / 100 * ROOM_PERCENT) {
+        if (!exceeds(ROOM_PERCENT, usedBytes, memoryBytes)) {
             propose(AlarmRequest.AlarmAction.DEACTIVATE, () -> {});
         }
     }

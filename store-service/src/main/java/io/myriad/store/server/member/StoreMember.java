@@ -3,6 +3,7 @@ package io.myriad.store.server.member;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -62,6 +63,7 @@ import io.myriad.store.server.maintenance.CorruptionCheck;
 import io.myriad.store.server.maintenance.Defragmentation;
 import io.myriad.store.server.maintenance.DiskSpace;
 import io.myriad.store.server.maintenance.SpaceQuota;
+import io.myriad.store.server.maintenance.SpaceReclaimer;
 import io.myriad.store.server.maintenance.Updates;
 import io.myriad.store.server.options.MemberOptions;
 import io.myriad.store.server.options.Versions;
@@ -170,7 +172,7 @@ public final class StoreMember implements AutoCloseable {
         this.internal = new InternalRequests(bootstrap, machine, reads, this::propose, this::isClosed);
         this.transfer = new LeadershipTransfer(log, requestTimeoutNanos, nanoTime);
         this.quota = new SpaceQuota(options.space().quotaBytes(),
-                memoryLimitBytes(), bootstrap.self().id(),
+                memoryLimitBytes(), options.space().reservePercent(), bootstrap.self().id(),
                 machine.alarms(), this::propose);
         LeaseCheckpoints leaseCheckpoints = new LeaseCheckpoints(leaseClock, nanoTime, this::propose);
         this.leaseCalls = new LeaseCalls(log, log::askLeader, leaderRequests,
@@ -202,12 +204,15 @@ public final class StoreMember implements AutoCloseable {
         IdleLogTruncator idleLog = new IdleLogTruncator(log::fileBytes, log::writtenBytes,
                 () -> !log.group().isSoleVoter() && log.fileBytes() <= databaseSize().usedBytes(), log::release,
                 nanoTime);
+        SpaceReclaimer reclaimer = new SpaceReclaimer(() -> spaceShortage().isPresent(),
+                () -> databaseSize().keyValueBytes(), log::release, nanoTime.getAsLong());
         return new Ticker(cluster::doWork, List.of(disk::measure,
                 () -> compactor.doWork(log.leadership().local(), nanoTime.getAsLong(), view()),
                 proposals::expire, leaderRequests::doWork,
                 () -> quota.doWork(databaseSize().usedBytes(), memoryBytes()),
                 expiry::doWork, leaseCheckpoints::doWork,
-                () -> corruption.doWork(log.leadership().local()), replication::doWork, idleLog::doWork));
+                () -> corruption.doWork(log.leadership().local()), replication::doWork, idleLog::doWork,
+                () -> reclaimer.doWork(nanoTime.getAsLong())));
     }
 
     private void start() {
@@ -406,6 +411,10 @@ public final class StoreMember implements AutoCloseable {
         } else if (disk.full() || disk.low() && SpaceQuota.adds(command, decoded)
                 && !(disk.takesUpdates() && decoded != null && Updates.isUpdate(decoded, view()))) {
             completion.accept(StoreError.DISK_FULL);
+        } else if (decoded != null
+                && quota.isInReserve(databaseSize().usedBytes() + payload.length, memoryBytes() + payload.length)
+                && !Updates.isUpdate(decoded, view())) {
+            completion.accept(StoreError.NO_SPACE);
         } else if (!quota.admits(command, decoded, payload.length, databaseSize().usedBytes(),
                 memoryBytes())) {
             quota.refuse(memoryBytes(), completion);
@@ -445,6 +454,13 @@ public final class StoreMember implements AutoCloseable {
     public void resign() throws InterruptedException {
         stopping = true;
         new LeaderResignation(log, cluster::isConnected, options.raft().timing()).resign();
+    }
+
+    /** Describes the lack of space for which writes are rejected; empty if there is none. */
+    public Optional<String> spaceShortage() {
+        return disk.low()
+                ? Optional.of("the disk is full, so writes that add data are rejected; delete objects or other files")
+                : quota.shortage(databaseSize().usedBytes(), memoryBytes());
     }
 
     /** Handles lease requests of clients. */
