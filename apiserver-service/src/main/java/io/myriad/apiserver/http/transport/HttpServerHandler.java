@@ -19,6 +19,7 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
@@ -26,6 +27,8 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +84,7 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
     private @Nullable Future<?> bodyDeadline;
     private @Nullable ClientInput upload;
     private boolean answeredEarly;
+    private boolean ignoresInput;
     private @Nullable ChannelHandlerContext context;
     private @Nullable ChannelResponses responses;
 
@@ -115,6 +119,10 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
+        if (ignoresInput) {
+            ReferenceCountUtil.release(message);
+            return;
+        }
         if (waits()) {
             pipelined.add(message);
             if (pipelined.size() >= MAX_PIPELINED) {
@@ -164,6 +172,13 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
         long announced = HttpUtil.getContentLength(request, 0L);
         boolean chunked = HttpUtil.isTransferEncodingChunked(request);
         boolean streamed = (chunked || announced > 0) && RequestInfo.streamsBody(request);
+        if (!streamed && http2 && chunked
+                && (request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD))) {
+            // No handler reads the body of these methods, and some clients never end their side of the stream.
+            dispatch(ctx, NO_BYTES, null);
+            ignoresInput = true;
+            return;
+        }
         if (!streamed) {
             body.begin(announced);
             if (announced > listener.limits().maxBodyBytes()) {
@@ -408,6 +423,10 @@ final class HttpServerHandler extends ChannelInboundHandlerAdapter {
     private void answered(ChannelHandlerContext ctx) {
         if (upload != null) {
             upload.discard();
+        }
+        if (ignoresInput) {
+            // Otherwise the half-open stream would count against the connection's limit for ever.
+            responses().whenRead(() -> ctx.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.NO_ERROR)));
         }
         answeredEarly = state == State.UPLOADING;
         if (answeredEarly) {

@@ -14,6 +14,8 @@ import io.myriad.apiserver.kind.validation.Check;
 import io.myriad.apiserver.kind.validation.NameRule;
 import io.myriad.apiserver.storage.ProtobufIndexer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** The strategies of Events in the core group and in {@code events.k8s.io}. Errors use the core group's field names. */
 public final class EventStrategies {
     private static final int TEXT_LIMIT = 128;
@@ -96,7 +98,7 @@ public final class EventStrategies {
             return false;
         }
         if (timed && !(Names.qualifiedName(event.reportingComponent()).isEmpty() && isShort(event.reportingInstance())
-                && isShort(event.action()) && isShort(event.reason()) && event.message().length() <= NOTE_LIMIT)) {
+                && isShort(event.action()) && isShort(event.reason()) && fits(event.message(), NOTE_LIMIT))) {
             return false;
         }
         return api == FlatEvent.Api.CORE || (timed && TYPES.contains(event.type()) && event.firstSecond() == 0
@@ -105,11 +107,16 @@ public final class EventStrategies {
     }
 
     private static boolean isShort(String text) {
-        return !text.isEmpty() && text.length() <= TEXT_LIMIT;
+        return !text.isEmpty() && fits(text, TEXT_LIMIT);
+    }
+
+    /** Upstream's limits count bytes of UTF-8, of which one {@code char} takes at most three. */
+    private static boolean fits(String text, int bytes) {
+        return text.length() <= bytes / 3 || text.getBytes(UTF_8).length <= bytes;
     }
 
     private static void limited(Check text, int length) {
-        if (text.text().length() > length) {
+        if (!fits(text.text(), length)) {
             text.invalid("can have at most " + length + " characters");
         }
     }

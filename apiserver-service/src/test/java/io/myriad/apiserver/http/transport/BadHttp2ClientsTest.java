@@ -261,4 +261,16 @@ class BadHttp2ClientsTest extends NarrowServer {
         assertCounted(listener, RejectionCounter.Reason.NOT_TAKEN, 1);
         assertServes(listener);
     }
+
+    @Test
+    void aGetIsAnsweredAlthoughItsStreamStaysOpen() throws IOException {
+        try (RawConnection connection = connect2(start(new Times()))) {
+            connection.send(frame(HEADERS, END_HEADERS, 1, GET));
+            assertThat(next(connection, HEADERS).payload()[0]).as("status 200 in HPACK").isEqualTo((byte) 0x88);
+            assertThat(next(connection, RESET).code()).as("NO_ERROR").isZero();
+            connection.send(frame(DATA, END_STREAM, 1));
+            connection.send(get(3));
+            assertThat(next(connection, HEADERS).stream()).isEqualTo(3);
+        }
+    }
 }

@@ -1,6 +1,11 @@
 package io.myriad.control.events;
 
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+
 import org.jspecify.annotations.Nullable;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * An event to record about an object.
@@ -14,12 +19,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record Event(ObjectReference about, @Nullable ObjectReference related, boolean warning, String reason,
         String action, String message) {
-    /** The API's limit on the length of an event's note. */
-    static final int MESSAGE_CHARS_MAX = 1024;
+    /** The API's limit on the size of an event's note in UTF-8. */
+    static final int MESSAGE_BYTES_MAX = 1024;
 
     public Event {
-        if (message.length() > MESSAGE_CHARS_MAX) {
-            message = message.substring(0, MESSAGE_CHARS_MAX - 3) + "...";
+        if (message.length() > MESSAGE_BYTES_MAX / 3 && message.getBytes(UTF_8).length > MESSAGE_BYTES_MAX) {
+            CharBuffer text = CharBuffer.wrap(message);
+            // The encoder stops before the first character that does not fit.
+            UTF_8.newEncoder().encode(text, ByteBuffer.allocate(MESSAGE_BYTES_MAX - 3), true);
+            message = message.substring(0, text.position()) + "...";
         }
     }
 
