@@ -20,7 +20,7 @@ import io.myriad.starter.actuator.Readiness;
 @Configuration(proxyBeanMethods = false)
 @Import({ServiceConfiguration.class, ApiserverOptionsConfiguration.class, StorageConfiguration.class,
         SecurityConfiguration.class, RegistryConfiguration.class, ServingConfiguration.class, PostStartHooks.class,
-        ServerAdvertisement.class, StoreCompaction.class})
+        ServerAdvertisement.class, StoreCompaction.class, DependencyMonitor.class})
 public final class ApiserverConfiguration {
     @Bean
     InstantSource clock() {
@@ -46,7 +46,8 @@ public final class ApiserverConfiguration {
 
     /** As in kube-apiserver, the server is not ready while the store is unavailable. */
     @Bean
-    Readiness apiserverHealthIndicator(ServerHealth health, StoreProbe probe, Storages storages) {
+    Readiness apiserverHealthIndicator(ServerHealth health, StoreProbe probe, Storages storages,
+            DependencyMonitor dependencies) {
         return new Readiness(() -> {
             boolean started = health.isReady();
             boolean ready = started && probe.answers();
@@ -55,7 +56,8 @@ public final class ApiserverConfiguration {
                     ? "connection not established yet"
                     : "initializing watch caches, " + loaded + " objects read";
             return (ready ? Health.up() : Health.outOfService()).withDetail("started", started)
-                    .withDetail("store", ready ? "reachable" : problem).build();
+                    .withDetail("store", ready ? "reachable" : problem)
+                    .withDetails(Readiness.warnings(dependencies.warnings())).build();
         });
     }
 

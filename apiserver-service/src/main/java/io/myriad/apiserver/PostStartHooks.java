@@ -1,6 +1,7 @@
 package io.myriad.apiserver;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -10,6 +11,9 @@ import org.springframework.stereotype.Component;
 import io.myriad.apiserver.aggregation.Aggregator;
 import io.myriad.apiserver.aggregation.LocalApiServices;
 import io.myriad.apiserver.allocation.AddressRange;
+import io.myriad.apiserver.allocation.AllocationRepair;
+import io.myriad.apiserver.authentication.LegacyTokenUses;
+import io.myriad.apiserver.authentication.ServiceAccountTokens;
 import io.myriad.apiserver.authorization.RbacAuthorizer;
 import io.myriad.apiserver.bootstrap.Bootstrap;
 import io.myriad.apiserver.custom.CustomResources;
@@ -17,6 +21,7 @@ import io.myriad.apiserver.custom.DefinedVersions;
 import io.myriad.apiserver.flowcontrol.DefaultObjects;
 import io.myriad.apiserver.flowcontrol.FlowConfigController;
 import io.myriad.apiserver.flowcontrol.FlowControl;
+import io.myriad.apiserver.isolation.ReconcileLoop;
 import io.myriad.apiserver.registry.RegistryWriter;
 import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.apiserver.registry.ServedResource;
@@ -26,6 +31,9 @@ import io.myriad.certificates.Reloaded;
 /** The steps between listening and readiness, and the server's own controllers that they start. */
 @Component
 final class PostStartHooks implements AutoCloseable {
+    /** The period of upstream's controllers for the Service {@code kubernetes} and the default ServiceCIDR. */
+    private static final Duration REPAIR_PERIOD = Duration.ofSeconds(10);
+
     private final ApiserverOptions options;
     private final ResourceCatalog catalog;
     private final ObjectLookup lookup;
@@ -34,13 +42,17 @@ final class PostStartHooks implements AutoCloseable {
     private final CustomResources customResources;
     private final @Nullable Aggregator aggregator;
     private final FlowControl flows;
+    private final AllocationRepair allocations;
+    private final DependencyMonitor dependencies;
+    private final @Nullable ServiceAccountTokens tokens;
     private final InstantSource clock;
     private final StartupRetry retry;
     private final RunningParts controllers = new RunningParts();
 
     PostStartHooks(ApiserverOptions options, ResourceCatalog catalog, ObjectLookup lookup, RegistryWriter writer,
             @Nullable RbacAuthorizer rbac, CustomResources customResources, @Nullable Aggregator aggregator,
-            FlowControl flows, StoreProbe probe, Stores stores, InstantSource clock) {
+            FlowControl flows, AllocationRepair allocations, DependencyMonitor dependencies,
+            RequestAuthentication authentication, StoreProbe probe, Stores stores, InstantSource clock) {
         this.options = options;
         this.catalog = catalog;
         this.lookup = lookup;
@@ -49,6 +61,9 @@ final class PostStartHooks implements AutoCloseable {
         this.customResources = customResources;
         this.aggregator = aggregator;
         this.flows = flows;
+        this.allocations = allocations;
+        this.dependencies = dependencies;
+        this.tokens = authentication.tokens();
         this.clock = clock;
         this.retry = new StartupRetry(options.store().initializationTimeout(),
                 () -> probe.isThere() || stores.main().wasReached());
@@ -65,11 +80,13 @@ final class PostStartHooks implements AutoCloseable {
                         port,
                         ClientTrust.of(options.authentication()), options.api().bootstrapObjectsFile()),
                 clock);
+        dependencies.start();
         if (rbac != null) {
             retry.await(rbac.start(), "roles and bindings");
         }
         retry.await(customResources.start(), "definitions of custom resources");
         retry.create(objects::run, "the bootstrap objects");
+        allocations.start();
         followFlowSchemas();
         return objects;
     }
@@ -97,6 +114,13 @@ final class PostStartHooks implements AutoCloseable {
                     .start();
         }
         controllers.add(objects.follow(Reloaded.INTERVAL));
+        controllers.add(ReconcileLoop.every(REPAIR_PERIOD, "restore system objects",
+                () -> objects.repair(() -> ClientTrust.of(options.authentication())))).startAfter(REPAIR_PERIOD);
+        if (tokens != null) {
+            LegacyTokenUses uses = tokens.lastUses();
+            controllers.add(ReconcileLoop.every(REPAIR_PERIOD, "track legacy tokens", () -> uses.write(writer)))
+                    .start();
+        }
     }
 
     @Override

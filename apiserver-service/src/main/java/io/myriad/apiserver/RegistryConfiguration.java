@@ -28,6 +28,7 @@ import io.myriad.apiserver.aggregation.ExtensionReader;
 import io.myriad.apiserver.aggregation.ExtensionServers;
 import io.myriad.apiserver.aggregation.SimulatedApis;
 import io.myriad.apiserver.allocation.AddressObjects;
+import io.myriad.apiserver.allocation.AllocationRepair;
 import io.myriad.apiserver.allocation.EndpointsDeletion;
 import io.myriad.apiserver.allocation.PortBitmap;
 import io.myriad.apiserver.allocation.ServiceAllocation;
@@ -120,17 +121,29 @@ final class RegistryConfiguration {
                 served.form()::encodeWithoutVersion, new ManifestReader(served));
     }
 
+    @Bean
+    PortBitmap nodePorts(Stores stores) {
+        return new PortBitmap(stores.main(), options.store().prefix() + "/ranges/servicenodeports",
+                options.services().firstNodePort(), options.services().lastNodePort(), random);
+    }
+
+    @Bean
+    AllocationRepair allocationRepair(PortBitmap nodePorts, RegistryWriter writer) {
+        return new AllocationRepair(catalog.state(), addresses(writer), nodePorts, writer,
+                options.serving().requestTimeout(), clock, System::nanoTime);
+    }
+
+    private AddressObjects addresses(ObjectWriter writer) {
+        return new AddressObjects(options.services().ranges(), lookup, writer, random);
+    }
+
     /** The allocation of cluster IPs creates IPAddress objects, through a registry without hooks. */
     @Bean
-    Registry registry(AdmissionChain admission, AuthorizerChain authorizer, Stores stores) {
+    Registry registry(AdmissionChain admission, AuthorizerChain authorizer, PortBitmap nodePorts) {
         Registry plain = new Registry(options.features(), admission, new SchemaOwnership(catalog::state, clock),
                 new ObservedAuthorizer(authorizer, interceptor::allowsWrite), clock, random);
-        ApiserverOptions.Services services = options.services();
         ObjectWriter writer = new RegistryWriter(catalog::state, plain);
-        WriteHooks allocation = new ServiceAllocation(
-                new AddressObjects(services.ranges(), lookup, writer, random),
-                new PortBitmap(stores.main(), options.store().prefix() + "/ranges/servicenodeports",
-                        services.firstNodePort(), services.lastNodePort(), random));
+        WriteHooks allocation = new ServiceAllocation(addresses(writer), nodePorts);
         WriteHooks serviceHooks = options.features().isEnabled(Feature.RETAINED_ENDPOINTS)
                 ? allocation
                 : new EndpointsDeletion(allocation, writer);

@@ -63,8 +63,8 @@ final class StorageConfiguration {
     }
 
     @Bean
-    Storages storages(Stores stores, Strategies strategies) throws IOException {
-        return new Storages(schema, keys, stores.objects(), stores.overrides(),
+    Storages storages(Stores stores, Strategies strategies) {
+        return new Storages(schema, keys, stores.objects(), stores.overriddenObjects(),
                 kind -> strategies.of(kind, false).selectableFields(), metrics);
     }
 

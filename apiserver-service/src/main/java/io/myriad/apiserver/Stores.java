@@ -37,12 +37,20 @@ final class Stores implements AutoCloseable {
     private final MeterRegistry metrics;
     private final RunningParts parts = new RunningParts();
     private final EtcdStore main;
+    private final Map<String, EtcdStore> overrides = new HashMap<>();
     private final @Nullable Supplier<EncryptionConfiguration> encryption;
 
     Stores(ApiserverOptions.Store options, StorageKeys keys, Schema schema, MeterRegistry metrics) throws IOException {
         this.options = options;
         this.metrics = metrics;
         this.main = open(options.servers(), 0);
+        for (Map.Entry<String, List<URI>> override : options.overrides().entrySet()) {
+            int slash = override.getKey().indexOf('/');
+            String group = override.getKey().substring(0, slash);
+            String resource = override.getKey().substring(slash + 1);
+            overrides.put(group.isEmpty() ? resource : resource + "." + group,
+                    open(override.getValue(), overrides.size() + 1));
+        }
         this.encryption = encryption();
         this.resources = encryption == null ? key -> null : keys.resources(schema);
     }
@@ -57,18 +65,16 @@ final class Stores implements AutoCloseable {
         return encrypted(main);
     }
 
-    /** Connects to the per-resource stores of {@code --etcd-servers-overrides}, by resource. */
-    Map<String, KeyValueStore> overrides() throws IOException {
+    /** Returns the stores of {@code --etcd-servers-overrides} by resource, without encryption. */
+    Map<String, EtcdStore> overrides() {
+        return Map.copyOf(overrides);
+    }
+
+    /** Returns the stores of {@code --etcd-servers-overrides} by resource, for API objects. */
+    Map<String, KeyValueStore> overriddenObjects() {
         Map<String, KeyValueStore> stores = new HashMap<>();
-        int number = 0;
-        for (Map.Entry<String, List<URI>> override : options.overrides().entrySet()) {
-            number++;
-            int slash = override.getKey().indexOf('/');
-            String group = override.getKey().substring(0, slash);
-            String resource = override.getKey().substring(slash + 1);
-            stores.put(group.isEmpty() ? resource : resource + "." + group,
-                    encrypted(new CircuitBreaker(open(override.getValue(), number), System::nanoTime)));
-        }
+        overrides.forEach(
+                (resource, store) -> stores.put(resource, encrypted(new CircuitBreaker(store, System::nanoTime))));
         return stores;
     }
 

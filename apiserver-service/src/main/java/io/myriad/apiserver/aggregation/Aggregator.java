@@ -14,9 +14,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -34,6 +34,7 @@ import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.client.HttpsClients;
 import io.myriad.apiserver.informer.LocalInformer;
 import io.myriad.apiserver.isolation.Isolated;
+import io.myriad.apiserver.isolation.ReconcileLoop;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.metrics.GaugeFamily;
@@ -68,12 +69,13 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
     private final ExtensionReader reader;
     private final InstantSource clock;
     private final LocalInformer informer;
-    private final Semaphore changed = new Semaphore(0);
-    private final Thread thread = Thread.ofVirtual().name("aggregator").unstarted(this::run);
+    private final ReconcileLoop loop = new ReconcileLoop("update APIServices", INTERVAL,
+            () -> refresh() ? ReconcileLoop.UNTIL_TRIGGERED : INTERVAL);
     private final @Nullable SimulatedApis simulated;
     private final MeterRegistry registry;
     private final GaugeFamily unavailable;
     private volatile Extensions extensions;
+    private volatile Map<String, String> failures = Map.of();
 
     /**
      * @param storage the storage of {@link #API_SERVICES}
@@ -91,16 +93,16 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
         this.reader = reader;
         this.clock = clock;
         this.informer = new LocalInformer(API_SERVICES.resource(), storage,
-                LocalInformer.Handler.ofAny(changed::release));
+                LocalInformer.Handler.ofAny(loop::trigger));
     }
 
     /** Starts the controller in the background. */
     public void start() {
         informer.start();
         if (simulated != null) {
-            simulated.start(changed::release);
+            simulated.start(loop::trigger);
         }
-        thread.start();
+        loop.startAfter(ReconcileLoop.UNTIL_TRIGGERED);
     }
 
     @Override
@@ -108,21 +110,9 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
         return extensions;
     }
 
-    private void run() {
-        boolean idle = true;
-        try {
-            while (true) {
-                if (idle) {
-                    changed.acquire();
-                } else {
-                    changed.tryAcquire(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-                }
-                changed.drainPermits();
-                idle = Isolated.test(log, "update APIServices, retrying", this::refresh);
-            }
-        } catch (InterruptedException e) {
-            log.debug("APIServices are no longer followed");
-        }
+    /** Returns the causes by unavailable APIService. */
+    public Map<String, String> failures() {
+        return failures;
     }
 
     /** Checks all extension servers. Returns true if no periodic check is needed. */
@@ -152,6 +142,9 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
             checks.put(apiService, check);
         }
         unavailable.set(shown);
+        failures = results.entrySet().stream().filter(result -> !result.getValue().available).collect(Collectors
+                .toUnmodifiableMap(result -> "APIService " + result.getKey().name(),
+                        result -> result.getValue().message));
         Extensions now = new Extensions(extensions.generation() + 1, simulated == null ? found : simulated.with(found));
         if (!now.all().equals(extensions.all())) {
             extensions = now;
@@ -247,6 +240,6 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
         if (simulated != null) {
             simulated.close();
         }
-        thread.interrupt();
+        loop.close();
     }
 }

@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +17,7 @@ import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.informer.LocalInformer;
 import io.myriad.apiserver.isolation.Isolated;
+import io.myriad.apiserver.isolation.ReconcileLoop;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.storage.ObjectStorage;
 
@@ -54,36 +53,23 @@ public final class LocalApiServices implements AutoCloseable {
     private final Definitions definitions;
     private final ObjectLookup lookup;
     private final ObjectWriter writer;
-    private final Semaphore changed = new Semaphore(1);
     private final LocalInformer informer;
-    private final Thread thread = Thread.ofVirtual().name("local-apiservices").unstarted(this::run);
+    private final ReconcileLoop loop = new ReconcileLoop("register local APIServices", RETRY_PAUSE,
+            () -> reconcile() ? ReconcileLoop.UNTIL_TRIGGERED : RETRY_PAUSE);
 
     /** @param storage the storage of {@link Aggregator#API_SERVICES} */
     public LocalApiServices(Definitions definitions, ObjectStorage storage, ObjectLookup lookup, ObjectWriter writer) {
         this.definitions = definitions;
         this.lookup = lookup;
         this.writer = writer;
-        this.informer = new LocalInformer("local-apiservices", storage, LocalInformer.Handler.ofAny(changed::release));
+        this.informer = new LocalInformer("local-apiservices", storage, LocalInformer.Handler.ofAny(loop::trigger));
     }
 
     /** Starts to reconcile in the background. */
     public void start() {
-        definitions.onChange(changed::release);
+        definitions.onChange(loop::trigger);
         informer.start();
-        thread.start();
-    }
-
-    private void run() {
-        try {
-            boolean complete = true;
-            while (true) {
-                changed.tryAcquire(complete ? Long.MAX_VALUE : RETRY_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
-                changed.drainPermits();
-                complete = Isolated.test(log, "register local APIServices, retrying", this::reconcile);
-            }
-        } catch (InterruptedException e) {
-            log.debug("Local APIServices are no longer registered");
-        }
+        loop.start();
     }
 
     private boolean reconcile() {
@@ -142,6 +128,6 @@ public final class LocalApiServices implements AutoCloseable {
     @Override
     public void close() {
         informer.close();
-        thread.interrupt();
+        loop.close();
     }
 }

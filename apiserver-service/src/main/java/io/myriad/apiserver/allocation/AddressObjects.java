@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,12 +25,18 @@ import io.myriad.apiserver.storage.ObjectLookup;
  * servers need no shared bitmap, and clients can see who uses which address (KEP-1880).
  */
 public final class AddressObjects implements AddressAllocator {
-    private static final GroupVersionResource ADDRESSES = new GroupVersionResource("networking.k8s.io", "v1",
+    static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
+    static final GroupVersionResource ADDRESSES = new GroupVersionResource("networking.k8s.io", "v1",
             "ipaddresses");
-    private static final GroupVersionResource SERVICE_CIDRS = new GroupVersionResource("networking.k8s.io", "v1",
+    static final GroupVersionResource SERVICE_CIDRS = new GroupVersionResource("networking.k8s.io", "v1",
             "servicecidrs");
     /** The number of random picks before the range is searched sequentially. */
     private static final int RANDOM_TRIES = 16;
+    /** The attempts to reserve an address whose IPAddress others change concurrently. */
+    private static final int RESERVE_TRIES = 8;
+    private static final String REUSED = "myriad.io/reused-version";
+    static final String MANAGED_BY = "ipaddress.kubernetes.io/managed-by";
+    static final String MANAGER = "ipallocator.k8s.io";
 
     private final List<AddressRange> configured;
     private final ObjectLookup lookup;
@@ -76,15 +83,15 @@ public final class AddressObjects implements AddressAllocator {
 
     /** Tries the configured ranges, then those of ServiceCIDRs that are ready. */
     private <T> Optional<T> first(Function<AddressRange, Optional<T>> attempt) {
-        return first(configured, attempt).or(() -> first(additionalRanges(), attempt));
+        return first(configured, attempt).or(() -> first(additionalRanges(AddressObjects::isReady), attempt));
     }
 
     private static <T> Optional<T> first(List<AddressRange> ranges, Function<AddressRange, Optional<T>> attempt) {
         return ranges.stream().map(attempt).filter(Optional::isPresent).findFirst().flatMap(found -> found);
     }
 
-    private List<AddressRange> additionalRanges() {
-        return lookup.select(SERVICE_CIDRS, "", "", "").stream().filter(AddressObjects::isReady)
+    private List<AddressRange> additionalRanges(Predicate<JsonNode> included) {
+        return lookup.select(SERVICE_CIDRS, "", "", "").stream().filter(included)
                 .flatMap(object -> object.path("spec").path("cidrs").valueStream())
                 .map(cidr -> AddressRange.parse(cidr.asString(""))).filter(range -> !configured.contains(range))
                 .distinct().toList();
@@ -112,14 +119,30 @@ public final class AddressObjects implements AddressAllocator {
                 "IPAddress");
         ObjectNode metadata = object.putObject("metadata").put("name", address);
         metadata.putObject("labels")
-                .put("ipaddress.kubernetes.io/ip-family", address.indexOf(':') < 0 ? "IPv4" : "IPv6")
-                .put("ipaddress.kubernetes.io/managed-by", "ipallocator.k8s.io");
+                .put("ipaddress.kubernetes.io/ip-family", family(address))
+                .put(MANAGED_BY, MANAGER);
         object.putObject("spec").putObject("parentRef").put("resource", "services").put("namespace", namespace)
                 .put("name", service);
         return object;
     }
 
-    private boolean create(String address, String namespace, String service) {
+    static String family(String address) {
+        return address.indexOf(':') < 0 ? "IPv4" : "IPv6";
+    }
+
+    /** Whether a Service has a cluster IP, according to a consistent read. */
+    boolean isAssigned(String address, String namespace, String service) {
+        ObjectNode current = lookup.current(SERVICES, namespace, service);
+        return current != null && ServiceAllocation.clusterIps(current.path("spec")).contains(address);
+    }
+
+    /** Returns the configured ranges and those of all ServiceCIDRs, including terminating ones. */
+    List<AddressRange> allRanges() {
+        return Stream.concat(configured.stream(), additionalRanges(_ -> true).stream()).toList();
+    }
+
+    /** Creates an IPAddress; returns false if it exists. */
+    boolean create(String address, String namespace, String service) {
         try {
             writer.create(ADDRESSES, "", manifest(address, namespace, service));
             return true;
@@ -136,16 +159,48 @@ public final class AddressObjects implements AddressAllocator {
         if (!isInRange(address)) {
             return Reservation.OUT_OF_RANGE;
         }
-        if (create(canonical(address), namespace, service)) {
-            return Reservation.RESERVED;
+        String name = canonical(address);
+        for (int i = 0; i < RESERVE_TRIES; i++) {
+            if (create(name, namespace, service)) {
+                return Reservation.RESERVED;
+            }
+            ObjectNode holder = lookup.current(ADDRESSES, "", name);
+            if (holder == null) {
+                continue;
+            }
+            JsonNode parent = holder.path("spec").path("parentRef");
+            if (!parent.path("namespace").stringValue("").equals(namespace)
+                    || !parent.path("name").stringValue("").equals(service)) {
+                return Reservation.TAKEN;
+            }
+            if (isAssigned(name, namespace, service) || reuse(holder)) {
+                return Reservation.HELD;
+            }
         }
-        ObjectNode holder = lookup.current(ADDRESSES, "", canonical(address));
-        JsonNode parent = holder == null
-                ? JsonNodes.FACTORY.objectNode()
-                : holder.path("spec").path("parentRef");
-        boolean own = parent.path("namespace").stringValue("").equals(namespace)
-                && parent.path("name").stringValue("").equals(service);
-        return own ? Reservation.HELD : Reservation.TAKEN;
+        return Reservation.TAKEN;
+    }
+
+    /**
+     * Gives the IPAddress of an interrupted request a new resource version, so that {@link AddressRepair} does not free
+     * it as a leak. Returns false if it was changed or deleted first.
+     */
+    private boolean reuse(ObjectNode leftover) {
+        ObjectNode metadata = leftover.withObjectProperty("metadata");
+        metadata.withObjectProperty("annotations").set(REUSED, metadata.path("resourceVersion"));
+        return unlessChanged(() -> writer.update(ADDRESSES, "", leftover));
+    }
+
+    /** Runs a conditional write; returns false if its object was changed or deleted first. */
+    static boolean unlessChanged(Runnable write) {
+        try {
+            write.run();
+            return true;
+        } catch (StatusException e) {
+            if (e.status().reason() == StatusReason.CONFLICT || e.status().reason() == StatusReason.NOT_FOUND) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     @Override

@@ -105,6 +105,7 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
     private final List<Verifier> verifiers;
     private final ObjectLookup lookup;
     private final InstantSource clock;
+    private final LegacyTokenUses lastUses;
     private final LongAdder legacyUses = new LongAdder();
     private final LongAdder staleUses = new LongAdder();
     private final LongAdder validUses = new LongAdder();
@@ -125,6 +126,7 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
         this.lifetimes = lifetimes;
         this.lookup = lookup;
         this.clock = clock;
+        this.lastUses = new LegacyTokenUses(lookup, clock);
         try {
             this.signer = signer(signingKey);
             List<Verifier> all = new ArrayList<>();
@@ -191,6 +193,10 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
         FunctionCounter.builder("serviceaccount_legacy_tokens_total", legacyUses, LongAdder::sum).register(registry);
         FunctionCounter.builder("serviceaccount_stale_tokens_total", staleUses, LongAdder::sum).register(registry);
         FunctionCounter.builder("serviceaccount_valid_tokens_total", validUses, LongAdder::sum).register(registry);
+    }
+
+    public LegacyTokenUses lastUses() {
+        return lastUses;
     }
 
     /** Returns the {@code iss} claim of new tokens. */
@@ -449,11 +455,16 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
             return null;
         }
         ObjectNode secret = lookup.cached(Binding.SECRET.resource, namespace, secretName);
-        if (secret == null || !holds(secret, token)) {
+        if (secret == null || !holds(secret, token) || isInvalidated(secret)) {
             // Fall back to a live lookup: the token may be too new for the cache.
             secret = lookup.current(Binding.SECRET.resource, namespace, secretName);
         }
-        return secret != null && holds(secret, token)
+        if (secret == null || !holds(secret, token)) {
+            return null;
+        }
+        // An invalidated token counts too, so that its Secret is not deleted while a client still presents it.
+        lastUses.record(secret);
+        return !isInvalidated(secret)
                 ? new User(USER_PREFIX + namespace + ":" + name, uid,
                         List.of("system:serviceaccounts", "system:serviceaccounts:" + namespace), Map.of())
                 : null;
@@ -464,11 +475,14 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
         return value == null ? "" : value;
     }
 
+    private static boolean isInvalidated(ObjectNode secret) {
+        return secret.path("metadata").path("labels").has(INVALID_SINCE);
+    }
+
     private static boolean holds(ObjectNode secret, String token) {
         String encoded = Base64.getEncoder().encodeToString(token.getBytes(StandardCharsets.UTF_8));
         JsonNode metadata = secret.path("metadata");
         return metadata.path("deletionTimestamp").isMissingNode()
-                && metadata.path("labels").path(INVALID_SINCE).isMissingNode()
                 && MessageDigest.isEqual(encoded.getBytes(StandardCharsets.US_ASCII),
                         secret.path("data").path("token").stringValue("")
                                 .getBytes(StandardCharsets.US_ASCII));

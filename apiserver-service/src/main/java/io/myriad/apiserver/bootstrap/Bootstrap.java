@@ -26,6 +26,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,6 +44,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.version.Features;
+import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.certificates.Reloaded;
 
@@ -57,6 +60,9 @@ public final class Bootstrap {
     private static final String TABLE = "objects.jsonl";
     private static final String AUTO_UPDATE = "rbac.authorization.kubernetes.io/autoupdate";
     private static final String AUTOMANAGED = "kube-aggregator.kubernetes.io/automanaged";
+    /** The only system namespace that can be deleted. It has the Role with which simulated nodes renew their Leases. */
+    private static final String NODE_LEASES = "kube-node-lease";
+    private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
     private static final int CONCURRENT_WRITES = 32;
     private static final String CLIENT_TRUST = "extension-apiserver-authentication";
     /** The ConfigMap that records since when legacy service account tokens are tracked, for the token cleaner. */
@@ -102,6 +108,8 @@ public final class Bootstrap {
     private final Settings settings;
     private final InstantSource clock;
     private final Set<List<Object>> ensured = ConcurrentHashMap.newKeySet();
+    /** The system namespaces, followed by the objects of {@link #NODE_LEASES}. */
+    private volatile List<Entry> maintained = List.of();
 
     public Bootstrap(ObjectLookup lookup, ObjectWriter writer, Settings settings, InstantSource clock) {
         this.lookup = lookup;
@@ -149,12 +157,15 @@ public final class Bootstrap {
         others.add(serviceRange());
         others.add(tokenTracking());
         if (!settings.clientTrust.isEmpty()) {
-            others.add(clientTrust());
+            others.add(clientTrust(settings.clientTrust));
         }
         List<Entry> more = moreObjects();
         List<Entry> classes = more.stream().filter(entry -> entry.resource.group().equals("storage.k8s.io")).toList();
         more.removeAll(classes);
         others.addAll(more);
+        maintained = Stream
+                .concat(namespaces.stream(), others.stream().filter(entry -> entry.namespace.equals(NODE_LEASES)))
+                .toList();
         // Users may delete these permanently, so create them only in a new cluster, which has no namespaces yet.
         boolean isNew = lookup.current(namespaces.getFirst().resource, "", "kube-system") == null;
         int made = (isNew ? ensureAll(classes) : 0) + ensureAll(namespaces) + ensureAll(others)
@@ -164,6 +175,31 @@ public final class Bootstrap {
         if (made > 0) {
             log.info("Created {} default cluster objects", made);
         }
+    }
+
+    /**
+     * Restores the objects that kube-apiserver maintains while it runs. Default roles, priority classes and APIServices are
+     * restored only at startup, as upstream. Call it after {@link #run}.
+     *
+     * @param trust reads the current value of {@link Settings#clientTrust}
+     */
+    public void repair(Supplier<Map<String, String>> trust) {
+        maintained.forEach(this::restore);
+        List.of(serviceRange(), service(), tokenTracking()).forEach(this::restore);
+        Map<String, String> own = trust.get();
+        if (!own.isEmpty()) {
+            ObjectNode stored = lookup.cached(CONFIG_MAPS, "kube-system", CLIENT_TRUST);
+            restore(clientTrust(stored == null ? own : PublishedTrust.merge(stored.path("data"), own)));
+        }
+    }
+
+    private void restore(Entry entry) {
+        String object = entry.resource.resource() + "/" + entry.name;
+        Isolated.run(log, "restore " + object, () -> {
+            if (ensure(entry)) {
+                log.info("Restored {}, which was deleted", object);
+            }
+        });
     }
 
     private boolean isServed(JsonNode apiService) {
@@ -259,6 +295,10 @@ public final class Bootstrap {
             if (e.status().reason() == StatusReason.ALREADY_EXISTS) {
                 return false;
             }
+            if (entry.namespace.equals(NODE_LEASES) && !isActive(NODE_LEASES)) {
+                // Its deletion needs a ready server, and a later repair creates the object.
+                return false;
+            }
             if (entry.optional) {
                 log.warn("Failed to create {} {}; the next start tries again: {}", entry.resource.resource(),
                         entry.name, e.getMessage());
@@ -270,6 +310,11 @@ public final class Bootstrap {
             writeStatus(entry, object);
         }
         return true;
+    }
+
+    private boolean isActive(String namespace) {
+        ObjectNode current = lookup.current(NAMESPACES, "", namespace);
+        return current != null && !current.path("metadata").has("deletionTimestamp");
     }
 
     private void writeStatus(Entry entry, ObjectNode object) {
@@ -359,11 +404,11 @@ public final class Bootstrap {
         }
     }
 
-    private Entry clientTrust() {
+    private static Entry clientTrust(Map<String, String> trust) {
         ObjectNode object = named("v1", "ConfigMap", CLIENT_TRUST);
         object.withObjectProperty("metadata").put("namespace", "kube-system");
         ObjectNode data = object.putObject("data");
-        settings.clientTrust.forEach(data::put);
+        trust.forEach(data::put);
         return new Entry(CONFIG_MAPS, "kube-system", CLIENT_TRUST, object);
     }
 

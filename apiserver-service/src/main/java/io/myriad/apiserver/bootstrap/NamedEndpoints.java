@@ -4,14 +4,11 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.myriad.apiserver.isolation.Isolated;
+import io.myriad.apiserver.isolation.ReconcileLoop;
 import io.myriad.apiserver.storage.ObjectLookup;
 
 /**
@@ -23,8 +20,8 @@ public final class NamedEndpoints implements AutoCloseable {
 
     private final String name;
     private final KubernetesEndpoints endpoints;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("named-endpoints").factory());
+    private final ReconcileLoop loop = ReconcileLoop.every(ServerEndpoints.RENEWAL,
+            "publish the addresses of --advertise-host", () -> publish(resolve()));
 
     public NamedEndpoints(String name, int port, ObjectLookup lookup, ObjectWriter writer) {
         this.name = name;
@@ -33,9 +30,7 @@ public final class NamedEndpoints implements AutoCloseable {
 
     /** Resolves the name periodically in the background. */
     public void start() {
-        var _ = timer.scheduleWithFixedDelay(
-                () -> Isolated.run(log, "publish the addresses of " + name, () -> publish(resolve())), 0,
-                ServerEndpoints.RENEWAL_SECONDS, TimeUnit.SECONDS);
+        loop.start();
     }
 
     private List<InetAddress> resolve() {
@@ -58,6 +53,6 @@ public final class NamedEndpoints implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        loop.close();
     }
 }

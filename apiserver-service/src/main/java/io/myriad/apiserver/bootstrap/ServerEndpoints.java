@@ -1,8 +1,6 @@
 package io.myriad.apiserver.bootstrap;
 
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +13,7 @@ import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.isolation.Isolated;
+import io.myriad.apiserver.isolation.ReconcileLoop;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.storage.ServerKeys;
@@ -26,15 +25,15 @@ import io.myriad.apiserver.storage.ServerKeys;
 public final class ServerEndpoints implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ServerEndpoints.class);
     private static final long LEASE_SECONDS = 15;
-    static final long RENEWAL_SECONDS = 10;
+    private static final String ACTION = "update the endpoints of the Service kubernetes";
+    static final Duration RENEWAL = Duration.ofSeconds(10);
 
     private final ServerKeys leases;
     private final String address;
     private final boolean forwarded;
     private final KubernetesEndpoints endpoints;
     private final ObjectType endpointsType;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("server-endpoints").factory());
+    private final ReconcileLoop loop = ReconcileLoop.every(RENEWAL, ACTION, this::renew);
 
     /**
      * @param root the prefix of all keys, with a trailing slash
@@ -56,11 +55,7 @@ public final class ServerEndpoints implements AutoCloseable {
 
     /** Registers this server and keeps renewing its lease in the background. */
     public void start() {
-        timer.scheduleWithFixedDelay(() -> attempt(this::renew), 0, RENEWAL_SECONDS, TimeUnit.SECONDS);
-    }
-
-    private static void attempt(Isolated.Step step) {
-        Isolated.run(log, "update the endpoints of service \"kubernetes\"", step);
+        loop.start();
     }
 
     void renew() {
@@ -77,11 +72,11 @@ public final class ServerEndpoints implements AutoCloseable {
     /** Removes this server's endpoint, unless other servers may share its address; then the lease is left to expire. */
     @Override
     public void close() {
-        timer.shutdownNow();
+        loop.close();
         if (forwarded) {
             return;
         }
-        attempt(() -> {
+        Isolated.run(log, ACTION, () -> {
             if (leases.remove()) {
                 reconcile();
             }

@@ -2,7 +2,12 @@ package io.myriad.apiserver.cache;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,6 +41,10 @@ final class ResourceStore {
     private static final Logger log = LoggerFactory.getLogger(ResourceStore.class);
     /** The maximum number of interned namespace strings; the table is cleared when it is full. */
     private static final int MAX_SHARED_NAMESPACES = 1 << 16;
+    /** The maximum number of undecodable objects that are reported by name. */
+    private static final int MAX_UNDECODABLE = 10;
+
+    private record Undecodable(long revision, String cause) {}
 
     /** One page of a list read from the store. */
     record Page(List<CachedObject> objects, long revision, String next, long count) {}
@@ -44,6 +53,7 @@ final class ResourceStore {
     private final StoredKind kind;
     private final Indexer indexer;
     private final CacheMetrics metrics;
+    private final Map<String, Undecodable> undecodable = new ConcurrentHashMap<>();
     private final SharedBases bases = new SharedBases();
     private final Cache<String, String> namespaces = Caches.withMaximumSize(MAX_SHARED_NAMESPACES);
 
@@ -212,10 +222,31 @@ final class ResourceStore {
                     indexer.withResourceVersion(value, offset, length, revision), revision);
         } catch (RuntimeException | StackOverflowError e) {
             metrics.decodeErrors.increment();
+            if (undecodable.size() < MAX_UNDECODABLE) {
+                undecodable.merge(kind.key(namespace, name),
+                        new Undecodable(revision, "cannot be decoded: " + e.getMessage()),
+                        BinaryOperator.maxBy(Comparator.comparingLong(Undecodable::revision)));
+            }
             log.warn("Skipping {} at revision {}, failed to decode it as {}: {}", kind.key(namespace, name), revision,
                     kind.kind(), e.getMessage());
             return null;
         }
+    }
+
+    /** Reports the skipped values that are still in the store, each with its cause. */
+    void reportUndecodable(BiConsumer<String, String> report) {
+        undecodable.forEach((key, skipped) -> {
+            try {
+                KeyValueStore.KeyValue current = store.get(key);
+                if (current != null && current.revision() == skipped.revision) {
+                    report.accept("object " + key, skipped.cause);
+                } else {
+                    undecodable.remove(key, skipped);
+                }
+            } catch (StatusException e) {
+                report.accept("object " + key, e.status().message());
+            }
+        });
     }
 
     /**

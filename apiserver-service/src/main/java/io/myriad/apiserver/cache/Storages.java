@@ -1,19 +1,18 @@
 package io.myriad.apiserver.cache;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -23,11 +22,9 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.StatusException;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
-import io.myriad.apiserver.storage.Compactor;
 import io.myriad.apiserver.storage.Indexer;
 import io.myriad.apiserver.storage.JsonIndexer;
 import io.myriad.apiserver.storage.KeyValueStore;
@@ -46,8 +43,7 @@ import io.myriad.apiserver.storage.StoredKind;
 public final class Storages implements AutoCloseable {
     /** The field by which watches are indexed (upstream's trigger index): each kubelet watches the pods of one node. */
     private static final String WATCH_FIELD = "spec.nodeName";
-    /** The delay after a failed compaction, and before the first one, so that caches can load their history first. */
-    private static final Duration COMPACTION_PAUSE = Duration.ofMinutes(1);
+
     private static final Logger log = LoggerFactory.getLogger(Storages.class);
 
     private final Schema schema;
@@ -63,8 +59,6 @@ public final class Storages implements AutoCloseable {
     /** Paused while the caches warm up, so that events do not expire before clients can resume their watches. */
     private final PausableClock historyClock = new PausableClock(System::nanoTime);
     private final Map<String, WatchCache> byPrefix = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer = Executors
-            .newSingleThreadScheduledExecutor(Thread.ofVirtual().name("compact-", 0).factory());
 
     /**
      * Creates the storage layer. The stores are not watched until {@link #start()}.
@@ -194,7 +188,7 @@ public final class Storages implements AutoCloseable {
         long start = System.nanoTime();
         long before = 0;
         while (!completes(filled, timeout)) {
-            long read = awaited.stream().mapToLong(WatchCache::progress).sum();
+            long read = progress(awaited);
             if (read == before || !keepWaiting.getAsBoolean()) {
                 log.warn("Not all watch caches are initialized after {} ms, serving without them", millisSince(start));
                 return;
@@ -227,36 +221,28 @@ public final class Storages implements AutoCloseable {
     }
 
     /**
-     * Compacts the main store periodically, coordinated with the other API servers. An interval of 0 disables it.
+     * Records a compaction, so that lists of older resource versions expire.
      *
-     * @param turns runs one compaction attempt, see {@link Compactor#compactIfDue}
+     * @param groupResource a resource in the compacted store; empty for the main store
      */
-    public void compactEvery(Duration interval, Supplier<Compactor.Round> turns) {
-        if (interval.isPositive()) {
-            Duration pause = interval.compareTo(COMPACTION_PAUSE) < 0 ? interval : COMPACTION_PAUSE;
-            compactAfter(pause, turns, pause);
-        }
+    public void compacted(String groupResource, long revision) {
+        storeWatcher(groupResource).compacted(revision);
     }
 
-    private void compactAfter(Duration delay, Supplier<Compactor.Round> turns, Duration pause) {
-        timer.schedule(() -> {
-            Duration next = pause;
-            try {
-                Compactor.Round turn = turns.get();
-                mainWatcher.compacted(turn.compactedRevision());
-                next = turn.untilNext();
-            } catch (StatusException e) {
-                log.warn("Failed to compact the store, retrying in {} ms: {}", pause.toMillis(), e.getMessage());
-            } catch (RuntimeException | Error e) {
-                log.error("Failed to compact the store, retrying in {} ms", pause.toMillis(), e);
-            }
-            compactAfter(next, turns, pause);
-        }, delay.toNanos(), TimeUnit.NANOSECONDS);
+    /** Returns the causes by watch cache that fails to initialize, and by undecodable object. Reads from the stores. */
+    public Map<String, String> failures() {
+        Map<String, String> failures = new HashMap<>();
+        byPrefix.values().forEach(cache -> cache.reportFailures(failures::put));
+        return failures;
     }
 
     /** Returns the number of objects that the watch caches have read from the stores to initialize themselves. */
     public long loadedObjects() {
-        return byPrefix.values().stream().mapToLong(WatchCache::progress).sum();
+        return progress(byPrefix.values());
+    }
+
+    private static long progress(Collection<WatchCache> caches) {
+        return caches.stream().mapToLong(WatchCache::progress).sum();
     }
 
     /** Returns the state of all watch caches, those with the most objects first. */
@@ -269,7 +255,6 @@ public final class Storages implements AutoCloseable {
     /** Ends all watches and stops; the stores stay open. */
     @Override
     public void close() {
-        timer.shutdownNow();
         byPrefix.values().forEach(WatchCache::close);
         mainWatcher.close();
         overrides.values().forEach(StoreWatcher::close);

@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -102,6 +103,15 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
         return new CacheStatus(groupResource, state.ready(), state.tree().size(), state.revision(),
                 core.history().size(),
                 core.history().retainedBytes(), core.indexes().count());
+    }
+
+    /** Reports a failing initialization and undecodable objects, each with its cause. */
+    void reportFailures(BiConsumer<String, String> report) {
+        StatusException failure = lastFailure;
+        if (failure != null) {
+            report.accept("watch cache of " + groupResource, failure.status().message());
+        }
+        store.reportUndecodable(report);
     }
 
     @Override

@@ -100,18 +100,22 @@ public final class ConversionWebhook {
         String uid = Uuids.next(dependencies.random);
         long began = System.nanoTime();
         boolean succeeded = false;
+        String dependency = "conversion webhook of " + definition;
         try {
             byte[] answer;
             try {
                 answer = dependencies.client.post(endpoint,
                         ConversionReview.request(reviewVersion, uid, object, to.apiVersion()), TIMEOUT_SECONDS);
             } catch (IOException e) {
+                dependencies.client.failures().failed(dependency, e);
                 throw failure(object, "failed: " + e.getMessage());
             }
             ObjectNode converted = ConversionReview.answer(answer, reviewVersion, uid, object, to);
             succeeded = true;
+            dependencies.client.failures().succeeded(dependency);
             return converted;
         } catch (ConversionReview.InvalidResponseException e) {
+            dependencies.client.failures().failed(dependency, e);
             throw failure(object, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,11 +1,9 @@
 package io.myriad.apiserver.flowcontrol;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +16,7 @@ import io.myriad.api.StatusReason;
 import io.myriad.apiserver.bootstrap.Bootstrap;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.isolation.Isolated;
+import io.myriad.apiserver.isolation.ReconcileLoop;
 import io.myriad.apiserver.storage.ObjectLookup;
 
 /**
@@ -30,12 +29,11 @@ public final class DefaultObjects implements AutoCloseable {
     private static final String AUTO_UPDATE = "apf.kubernetes.io/autoupdate-spec";
     private static final Set<String> TRUE = Set.of("1", "t", "T", "true", "TRUE", "True");
     private static final Set<String> FALSE = Set.of("0", "f", "F", "false", "FALSE", "False");
-    private static final long INTERVAL_SECONDS = 60;
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
 
     private final ObjectLookup lookup;
     private final ObjectWriter writer;
-    private final ScheduledExecutorService timer = Executors
-            .newSingleThreadScheduledExecutor(Thread.ofVirtual().name("default-flow-schemas").factory());
+    private final ReconcileLoop loop = ReconcileLoop.every(INTERVAL, "restore default FlowSchemas", this::restore);
 
     public DefaultObjects(ObjectLookup lookup, ObjectWriter writer) {
         this.lookup = lookup;
@@ -44,8 +42,7 @@ public final class DefaultObjects implements AutoCloseable {
 
     /** Starts the periodic reconciliation in the background. */
     public void start() {
-        timer.scheduleWithFixedDelay(() -> Isolated.run(log, "restore default FlowSchemas", this::restore), 0,
-                INTERVAL_SECONDS, TimeUnit.SECONDS);
+        loop.start();
     }
 
     void restore() {
@@ -118,6 +115,6 @@ public final class DefaultObjects implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        loop.close();
     }
 }

@@ -57,6 +57,12 @@ public final class RegistryWriter implements ObjectWriter {
         registry.delete(served(resource), request("delete", namespace, name, ""), DeleteOptions.NONE);
     }
 
+    /** Deletes a cluster-scoped object; throws a StatusException (Conflict) if it has another resource version. */
+    public void deleteVersion(GroupVersionResource resource, String name, long resourceVersion) {
+        registry.delete(served(resource), request("delete", "", name, ""),
+                new DeleteOptions(null, null, Long.toString(resourceVersion), null, null, false));
+    }
+
     private ServedResource served(GroupVersionResource resource) {
         ServedResource served = catalog.get().served(resource);
         if (served == null) {

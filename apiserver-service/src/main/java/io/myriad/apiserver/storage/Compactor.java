@@ -25,6 +25,8 @@ import io.myriad.store.api.mvcc.KeyValue;
  * <p>Like kube-apiserver, each round writes the compacted revision to {@link RevisionQuery#COMPACTION_KEY}, so that
  * both kinds of servers can share a store. After a round by a server that does not write the time, the interval
  * restarts.
+ *
+ * <p>A full store rejects these writes, so {@link #reclaim} compacts it without them.
  */
 public final class Compactor {
     /** The key that holds the time of the last compaction round, in milliseconds since the epoch. */
@@ -43,12 +45,17 @@ public final class Compactor {
     private final long timeoutMillis;
     private final Duration interval;
     private final InstantSource clock;
+    private final SpacePressure pressure;
+    /** The revision that the next call of {@link #reclaim} compacts, or 0. */
+    private long reclaimable;
 
-    Compactor(KVGrpc.KVBlockingStub store, long timeoutMillis, Duration interval, InstantSource clock) {
+    Compactor(KVGrpc.KVBlockingStub store, long timeoutMillis, Duration interval, InstantSource clock,
+            SpacePressure pressure) {
         this.store = store;
         this.timeoutMillis = timeoutMillis;
         this.interval = interval;
         this.clock = clock;
+        this.pressure = pressure;
     }
 
     /**
@@ -60,7 +67,41 @@ public final class Compactor {
         try {
             return tryCompact();
         } catch (StatusRuntimeException e) {
+            if (EtcdErrors.isFull(e)) {
+                pressure.rejected(false);
+            }
             throw EtcdErrors.translate("compact", e, timeoutMillis);
+        }
+    }
+
+    /**
+     * Compacts all history of a full store, up to its revision at the previous call, which gives watches time to pass
+     * that revision. To be called every few seconds, by one thread.
+     *
+     * @return the compacted revision, or 0 if there was no compaction
+     */
+    public long reclaim() {
+        try {
+            long compacted = reclaimable > 0 && compact(reclaimable) ? reclaimable : 0;
+            reclaimable = pressure.take()
+                    ? deadline().range(get(REVISION_KEY).getRequestRange()).getHeader().getRevision()
+                    : 0;
+            return compacted;
+        } catch (StatusRuntimeException e) {
+            throw EtcdErrors.translate("compact", e, timeoutMillis);
+        }
+    }
+
+    /** Returns false if the store lacks the revision, because it was compacted further or restored. */
+    private boolean compact(long revision) {
+        try {
+            deadline().compact(CompactionRequest.newBuilder().setRevision(revision).build());
+            return true;
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == io.grpc.Status.Code.OUT_OF_RANGE) {
+                return false;
+            }
+            throw e;
         }
     }
 
@@ -88,7 +129,7 @@ public final class Compactor {
         }
         if (deadline().txn(take.build()).getSucceeded() && timed) {
             compacted = time.getModRevision();
-            deadline().compact(CompactionRequest.newBuilder().setRevision(compacted).build());
+            compact(compacted);
         }
         return new Round(compacted, interval);
     }

@@ -32,6 +32,11 @@ final class EtcdErrors {
                 || failure.getStatus().getCause() instanceof ClosedChannelException;
     }
 
+    /** Whether a write was rejected because the store's quota, memory or disk is full. */
+    static boolean isFull(StatusRuntimeException failure) {
+        return failure.getStatus().getCode() == Code.RESOURCE_EXHAUSTED && text(failure).contains("space exceeded");
+    }
+
     /** Whether the failure says that the revision has been compacted. */
     static boolean isCompacted(StatusRuntimeException failure) {
         return failure.getStatus().getCode() == Code.OUT_OF_RANGE && text(failure).contains("compacted");
@@ -76,7 +81,7 @@ final class EtcdErrors {
                 if (text.contains("larger than max") || text.contains("maximum size")) {
                     yield requestTooLarge(text);
                 }
-                if (text.contains("space exceeded")) {
+                if (isFull(failure)) {
                     yield StorageStatus.insufficientStorage(text);
                 }
                 yield text.contains("too many requests")

@@ -20,6 +20,7 @@ import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.StatusException;
 import io.myriad.api.wait.Backoff;
 import io.myriad.store.api.DeleteRangeRequest;
 import io.myriad.store.api.KVGrpc;
@@ -59,6 +60,7 @@ public final class EtcdStore implements KeyValueStore {
     private final ConditionalWrites writes;
     private final WatchGrpc.WatchStub watches;
     private final LeasePool leases;
+    private final SpacePressure pressure = new SpacePressure();
     private final RevisionQuery revisionQuery;
     private final ScheduledExecutorService timer;
     private final long timeoutMillis;
@@ -168,6 +170,21 @@ public final class EtcdStore implements KeyValueStore {
     }
 
     private long put(String key, long expectedRevision, byte[] value, long ttlSeconds) {
+        try {
+            long revision = sendPut(key, expectedRevision, value, ttlSeconds);
+            if (expectedRevision == 0) {
+                pressure.created();
+            }
+            return revision;
+        } catch (StatusException e) {
+            if (e.status().code() == StorageStatus.INSUFFICIENT_STORAGE) {
+                pressure.rejected(expectedRevision == 0);
+            }
+            throw e;
+        }
+    }
+
+    private long sendPut(String key, long expectedRevision, byte[] value, long ttlSeconds) {
         PutRequest.Builder put = PutRequest.newBuilder().setKey(bytes(key))
                 .setValue(UnsafeByteOperations.unsafeWrap(value));
         if (ttlSeconds == 0) {
@@ -190,7 +207,10 @@ public final class EtcdStore implements KeyValueStore {
     @Override
     public long remove(String key, long expectedRevision) {
         DeleteRangeRequest delete = DeleteRangeRequest.newBuilder().setKey(bytes(key)).build();
-        return write("delete", key, expectedRevision, RequestOp.newBuilder().setRequestDeleteRange(delete).build());
+        long revision = write("delete", key, expectedRevision,
+                RequestOp.newBuilder().setRequestDeleteRange(delete).build());
+        pressure.deleted();
+        return revision;
     }
 
     private long write(String operation, String key, long expectedRevision, RequestOp then) {
@@ -226,7 +246,7 @@ public final class EtcdStore implements KeyValueStore {
 
     /** Returns a compactor that coordinates with the other API servers through this store. */
     public Compactor compactor(Duration interval, InstantSource clock) {
-        return new Compactor(keyValues, timeoutMillis, interval, clock);
+        return new Compactor(keyValues, timeoutMillis, interval, clock, pressure);
     }
 
     private KVGrpc.KVBlockingStub reading(long millis) {

@@ -14,7 +14,7 @@ public final class StorageStatus {
     /** The Retry-After delay for a resource version that the cache has not reached yet. */
     private static final int TOO_LARGE_RETRY_SECONDS = 1;
 
-    private static final int INSUFFICIENT_STORAGE = 507;
+    static final int INSUFFICIENT_STORAGE = 507;
 
     private StorageStatus() {}
 

@@ -40,6 +40,7 @@ public final class WebhookClient {
 
     private final ServiceAddresses services;
     private final Connector connector;
+    private final WebhookFailures failures = new WebhookFailures();
     private final X509Metrics old = new X509Metrics();
     private final HttpsClients clients = new HttpsClients(old);
 
@@ -51,6 +52,11 @@ public final class WebhookClient {
     WebhookClient(ServiceAddresses services, Connector connector) {
         this.services = services;
         this.connector = connector;
+    }
+
+    /** Returns where callers record the outcome of a call, once they have read its response. */
+    public WebhookFailures failures() {
+        return failures;
     }
 
     /** Registers the client's meters. */

@@ -96,6 +96,7 @@ public final class WebhookDispatcher {
                 ? WebhookMetrics.Outcome.IGNORED
                 : WebhookMetrics.Outcome.FAILED;
         int code = UNAVAILABLE;
+        String dependency = "admission webhook " + webhook.name();
         try {
             MatchConditions.Unmet unmet = webhook.conditions().unmet(request,
                     () -> AuthorizerFunctions.variables(new UserAccess(authorizer, write.user()),
@@ -113,6 +114,7 @@ public final class WebhookDispatcher {
             byte[] body = client.post(webhook.client(), Review.body(webhook.reviewVersion(), request),
                     webhook.timeoutSeconds());
             Review.Response response = Review.response(webhook, uid, body, mutating);
+            client.failures().succeeded(dependency);
             response.warnings().forEach(write.warnings());
             if (response.rejection() != null) {
                 outcome = WebhookMetrics.Outcome.REFUSED;
@@ -123,6 +125,7 @@ public final class WebhookDispatcher {
             code = 200;
             return response;
         } catch (IOException e) {
+            client.failures().failed(dependency, e);
             return failed(webhook, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

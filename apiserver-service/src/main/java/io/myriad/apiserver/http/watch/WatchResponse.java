@@ -252,6 +252,9 @@ public final class WatchResponse implements WatchLoops.Task {
                 made = true;
             } catch (StatusException e) {
                 log.debug("Closing a watch, failed to convert an object: {}", e.getMessage());
+                frame.size(0);
+                frames.accept(new Event(EventType.ERROR, null, 0, false, e.status()), frame);
+                made = true;
             } finally {
                 if (!made) {
                     frame.size(0);
