@@ -3,8 +3,6 @@ package io.myriad.controller;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -41,10 +39,10 @@ public final class ControllerConfiguration {
     @Bean(destroyMethod = "")
     ControllerService controllerService(ControllerOptions options, ReplicatedComponent component,
             MeterRegistry registry) {
-        Queue<Runnable> afterStart = new ConcurrentLinkedQueue<>();
+        AfterStart afterStart = new AfterStart();
         ControllerContext context = new ControllerContext("", options.features(), component.client(),
                 new ClusterInformers(component.informers()), registry, InstantSource.system(), System::nanoTime,
-                () -> ThreadLocalRandom.current().nextLong(), afterStart::add);
+                () -> ThreadLocalRandom.current().nextLong(), afterStart);
         List<Controller> controllers = reportingInvalidFiles(
                 () -> Controllers.create(options, component.authorities(), context));
         return new ControllerService(component, controllers, afterStart);
@@ -59,7 +57,8 @@ public final class ControllerConfiguration {
     @Bean
     Readiness controllersHealthIndicator(ReplicatedComponent component, Leadership leadership) {
         return new Readiness(() -> Readiness.of(component.problem()).withDetail("leading", leadership.isLeader())
-                .withDetail("leader", leadership.holder()).build());
+                .withDetail("leader", leadership.holder()).withDetails(Readiness.warnings(component.warnings()))
+                .build());
     }
 
     @Bean

@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,8 @@ import io.myriad.controller.job.JobController;
 import io.myriad.controller.loadbalancer.SimulatedLoadBalancers;
 import io.myriad.controller.loop.Controller;
 import io.myriad.controller.loop.ControllerContext;
+import io.myriad.controller.loop.GatedController;
+import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.namespace.NamespaceController;
 import io.myriad.controller.nodeipam.NodeIpamController;
 import io.myriad.controller.nodelifecycle.NodeLifecycleController;
@@ -235,11 +239,11 @@ final class Controllers {
                 rootAuthority == null ? trusted : TextFile.readAscii(rootAuthority), accountKey(options));
         List<Controller> controllers = new ArrayList<>();
         for (ControllerDescriptor descriptor : ALL) {
-            Controller controller = descriptor.enabled(options.controllers())
-                    ? descriptor.constructor().create(inputs.named(descriptor.name()))
-                    : null;
-            if (controller != null) {
-                controllers.add(controller);
+            if (descriptor.enabled(options.controllers())) {
+                List<CompletableFuture<Void>> synced = new ArrayList<>();
+                ClusterInformers.reportingRequests(informer -> synced.add(informer.synced()),
+                        () -> Optional.ofNullable(descriptor.constructor().create(inputs.named(descriptor.name()))))
+                        .ifPresent(controller -> controllers.add(new GatedController(controller, synced)));
             }
         }
         return controllers;

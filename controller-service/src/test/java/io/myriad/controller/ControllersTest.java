@@ -116,6 +116,8 @@ class ControllersTest extends ControllersFixture {
         JsonNode status = review(token);
         assertThat(status.path("authenticated").asBoolean()).isTrue();
         assertThat(status.path("user").path("username").asString()).isEqualTo("system:serviceaccount:" + ns + ":robot");
+        Await.until("the token's use is recorded", () -> get(Resources.SECRETS, ns, "robot-token").path("metadata")
+                .path("labels").has("kubernetes.io/legacy-token-last-used"));
 
         merge(Resources.SECRETS, ns, "robot-token", "", "{'data':{'ca.crt':null,'token':'" + base64("another") + "'}}");
         Await.until("the authorities again",

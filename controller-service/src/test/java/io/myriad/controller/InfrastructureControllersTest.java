@@ -316,4 +316,19 @@ class InfrastructureControllersTest extends ControllersFixture {
                 .asString().equals("Failed"));
         merge(Resources.PODS, namespace, pod, "", "{'metadata':{'finalizers':[]}}");
     }
+
+    @Test
+    void aDeletionFreesQuotaBeforeThePeriodicRecount() {
+        String ns = namespace("secret-quota");
+        create(Resources.RESOURCE_QUOTAS, ns,
+                "{'apiVersion':'v1','kind':'ResourceQuota'," + meta("one") + ",'spec':{'hard':{'secrets':'1'}}}");
+        for (int i = 0; i < 3; i++) {
+            Await.until("the quota is unused", Duration.ofSeconds(20),
+                    () -> get(Resources.RESOURCE_QUOTAS, ns, "one").at("/status/used/secrets").asString("")
+                            .equals("0"));
+            Await.until("the Secret is admitted", Duration.ofSeconds(20), () -> create(Resources.SECRETS, ns,
+                    "{'apiVersion':'v1','kind':'Secret'," + meta("only") + "}") != null);
+            delete(Resources.SECRETS, ns, "only", "Background");
+        }
+    }
 }

@@ -50,6 +50,7 @@ public final class SchedulerConfiguration {
     @Bean
     Readiness schedulerHealthIndicator(ReplicatedComponent component, Leadership leadership) {
         return new Readiness(
-                () -> Readiness.of(component.problem()).withDetail("leader", leadership.isLeader()).build());
+                () -> Readiness.of(component.problem()).withDetail("leader", leadership.isLeader())
+                        .withDetails(Readiness.warnings(component.warnings())).build());
     }
 }

@@ -2,7 +2,6 @@ package io.myriad.controller.garbagecollector;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,6 +68,8 @@ public final class GarbageCollector implements Controller {
      */
     private static final Backoff REDISCOVERY_BACKOFF = new Backoff(250, DISCOVERY_MILLIS);
     private static final long DISCOVERY_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** How long a new informer may delay the removal of finalizers; upstream waits as long for it. */
+    private static final long SYNC_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int ABSENT_OWNERS_MAX = 10_000;
     private static final int UNKNOWN_KINDS_MAX = 1_000;
     private static final String DISCOVERY_KEY = "";
@@ -79,12 +80,16 @@ public final class GarbageCollector implements Controller {
     private static final Set<String> DEFINITIONS = Set.of("customresourcedefinitions.apiextensions.k8s.io",
             "apiservices.apiregistration.k8s.io");
 
+    private record Monitor(Informer<GraphNode> informer, long createdNanos) {
+        boolean isSynced() { return informer.synced().isDone(); }
+    }
+
     private final ControllerContext context;
     private final Discovery discovery;
     private final EventRecorder recorder;
     private final Interner<List<OwnerReference>> owners = new Interner<>();
     private final Graph graph = new Graph();
-    private final Map<GroupVersionResource, Informer<GraphNode>> monitors = new HashMap<>();
+    private final Map<GroupVersionResource, Monitor> monitors = new ConcurrentHashMap<>();
     private final AbsentOwners absentOwners = new AbsentOwners(ABSENT_OWNERS_MAX);
     private final ControlLoop<Graph.Work> loop;
     private final ControlLoop<String> discoveryLoop;
@@ -146,18 +151,16 @@ public final class GarbageCollector implements Controller {
 
     private Requeue discover() {
         Discovery.Snapshot found = discovery.since(context.nanoTime().getAsLong());
-        Set<GroupVersionResource> wanted = new HashSet<>();
+        Map<String, GroupVersionResource> wanted = new HashMap<>();
         for (ApiResource resource : found.preferred()) {
             if (resource.verbs().containsAll(NEEDED_VERBS) && !IGNORED.contains(resource.name().groupResource())) {
-                wanted.add(resource.name());
+                wanted.put(resource.name().groupResource(), resource.name());
                 monitor(resource);
             }
         }
-        if (found.missing().isEmpty()) {
-            unmonitor(wanted);
-        }
+        boolean retired = unmonitor(wanted, found.missing());
         context.informers().startNew();
-        if (unknownKinds.removeIf(kind -> found.kind(kind) != null)) {
+        if (unknownKinds.removeIf(kind -> found.kind(kind) != null) || retired) {
             enqueue(graph.pendingWork());
         }
         long next = discoveryMillis;
@@ -177,7 +180,7 @@ public final class GarbageCollector implements Controller {
         Selection selection = context.informers().watchesWhole(resource.name()) ? Selection.ALL : Selection.METADATA;
         Informer<GraphNode> informer = context.informers()
                 .own(InformerSpec.of(resource.name(), object -> item(resource, object)).select(selection));
-        monitors.put(resource.name(), informer);
+        monitors.put(resource.name(), new Monitor(informer, context.nanoTime().getAsLong()));
         if (DEFINITIONS.contains(resource.name().groupResource())) {
             informer.addHandler(InformerHandler.ofKey(key -> definitionChanged()));
         }
@@ -209,15 +212,39 @@ public final class GarbageCollector implements Controller {
         });
     }
 
-    private synchronized void unmonitor(Set<GroupVersionResource> wanted) {
-        monitors.entrySet().removeIf(entry -> {
-            if (wanted.contains(entry.getKey())) {
-                return false;
+    /**
+     * Stops the informers of resources that are gone, and of versions whose successor has synced.
+     *
+     * @param wanted the preferred versions by group resource
+     * @param missing the group versions whose resources are unknown
+     * @return whether these informers had any object
+     */
+    private synchronized boolean unmonitor(Map<String, GroupVersionResource> wanted, List<String> missing) {
+        boolean retired = false;
+        for (Map.Entry<GroupVersionResource, Monitor> entry : monitors.entrySet()) {
+            GroupVersionResource name = entry.getKey();
+            GroupVersionResource preferred = wanted.get(name.groupResource());
+            Monitor successor = preferred == null ? null : monitors.get(preferred);
+            if (name.equals(preferred) || missing.contains(name.group() + "/" + name.version())
+                    || (successor != null && !successor.isSynced())) {
+                continue;
             }
-            context.informers().stop(entry.getValue());
-            entry.getValue().values().forEach(item -> graph.remove(item.uid()));
-            return true;
-        });
+            monitors.remove(name);
+            context.informers().stop(entry.getValue().informer);
+            for (GraphNode item : entry.getValue().informer.values()) {
+                graph.retire(item,
+                        () -> successor == null ? null : successor.informer.get(item.namespace(), item.name()));
+                retired = true;
+            }
+        }
+        return retired;
+    }
+
+    /** Whether an informer that is still listing may add dependents to the graph. */
+    private boolean isSyncing() {
+        long now = context.nanoTime().getAsLong();
+        return monitors.values().stream()
+                .anyMatch(monitor -> !monitor.isSynced() && now - monitor.createdNanos < SYNC_LIMIT_NANOS);
     }
 
     private GraphNode item(ApiResource resource, ApiObject object) {
@@ -243,6 +270,9 @@ public final class GarbageCollector implements Controller {
         GraphNode item = graph.get(work.uid());
         if (item == null) {
             return Requeue.NONE;
+        }
+        if ((item.orphansDependents() || item.waitsForDependents()) && isSyncing()) {
+            return Requeue.after(LATER_MILLIS);
         }
         return switch (work) {
             case Graph.AttemptToOrphan release -> orphanDependents(item);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +110,24 @@ final class Graph {
         }
         of(uid).forEach(dependent -> work.add(new AttemptToDelete(dependent)));
         return work;
+    }
+
+    /**
+     * Drops an object of an API version that is no longer watched, unless it was last observed in another.
+     *
+     * @param successor reads the object from the informer of the resource's new version; null if that lacks it
+     */
+    synchronized void retire(GraphNode old, Supplier<@Nullable GraphNode> successor) {
+        GraphNode known = items.get(old.uid());
+        if (known == null || !known.resource().name().equals(old.resource().name())) {
+            return;
+        }
+        GraphNode now = successor.get();
+        if (now != null && now.uid().equals(old.uid())) {
+            put(now);
+        } else {
+            remove(old.uid());
+        }
     }
 
     private void unlink(String ownerUid, String uid) {

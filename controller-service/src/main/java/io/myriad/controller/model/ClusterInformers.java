@@ -1,9 +1,11 @@
 package io.myriad.controller.model;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -84,6 +86,8 @@ public final class ClusterInformers {
                     ? List.of()
                     : List.of(claim.fields().className()));
 
+    private static final ScopedValue<Consumer<Informer<?>>> REQUESTS = ScopedValue.newInstance();
+
     private final InformerFactory factory;
     private final MetaReader metadata = new MetaReader();
     private final PodReader podReader = new PodReader(metadata);
@@ -143,91 +147,91 @@ public final class ClusterInformers {
     }
 
     public Informer<Pod> pods() {
-        return factory.informer(pods);
+        return own(pods);
     }
 
     public Informer<CachedObject> replicaSets() {
-        return factory.informer(replicaSets);
+        return own(replicaSets);
     }
 
     public Informer<CachedObject> replicationControllers() {
-        return factory.informer(replicationControllers);
+        return own(replicationControllers);
     }
 
     public Informer<CachedObject> deployments() {
-        return factory.informer(deployments);
+        return own(deployments);
     }
 
     public Informer<CachedObject> statefulSets() {
-        return factory.informer(statefulSets);
+        return own(statefulSets);
     }
 
     public Informer<CachedObject> daemonSets() {
-        return factory.informer(daemonSets);
+        return own(daemonSets);
     }
 
     public Informer<CachedObject> controllerRevisions() {
-        return factory.informer(controllerRevisions);
+        return own(controllerRevisions);
     }
 
     public Informer<CachedObject> horizontalPodAutoscalers() {
-        return factory.informer(horizontalPodAutoscalers);
+        return own(horizontalPodAutoscalers);
     }
 
     public Informer<CachedObject> jobs() {
-        return factory.informer(jobs);
+        return own(jobs);
     }
 
     public Informer<CachedObject> cronJobs() {
-        return factory.informer(cronJobs);
+        return own(cronJobs);
     }
 
     public Informer<CachedObject> clusterRoles() {
-        return factory.informer(clusterRoles);
+        return own(clusterRoles);
     }
 
     public Informer<Node> nodes() {
-        return factory.informer(nodes);
+        return own(nodes);
     }
 
     public Informer<Service> services() {
-        return factory.informer(services);
+        return own(services);
     }
 
     public Informer<CachedObject> ingresses() {
-        return factory.informer(ingresses);
+        return own(ingresses);
     }
 
     public Informer<CachedObject> endpoints() {
-        return factory.informer(endpoints);
+        return own(endpoints);
     }
 
     public Informer<CachedObject> endpointSlices() {
-        return factory.informer(endpointSlices);
+        return own(endpointSlices);
     }
 
     public Informer<NamespaceInfo> namespaces() {
-        return factory.informer(namespaces);
+        return own(namespaces);
     }
 
     public Informer<CachedObject> disruptionBudgets() {
-        return factory.informer(disruptionBudgets);
+        return own(disruptionBudgets);
     }
 
     public Informer<CachedVolume> volumes() {
-        return factory.informer(volumes);
+        return own(volumes);
     }
 
     public Informer<CachedClaim> volumeClaims() {
-        return factory.informer(volumeClaims);
+        return own(volumeClaims);
     }
 
     public Informer<CachedStorageClass> storageClasses() {
-        return factory.informer(storageClasses);
+        return own(storageClasses);
     }
 
     public Informer<CachedObject> volumeAttributesClasses() {
-        return factory.informer(volumeAttributesClasses);
+        return own(volumeAttributesClasses);
     }
 
     /** Converts a pod as the pod informer would. */
@@ -237,7 +241,23 @@ public final class ClusterInformers {
 
     /** Creates an informer for the use of a single controller. */
     public <T> Informer<T> own(InformerSpec<T> spec) {
-        return factory.informer(spec);
+        Informer<T> informer = factory.informer(spec);
+        if (REQUESTS.isBound()) {
+            REQUESTS.get().accept(informer);
+        }
+        return informer;
+    }
+
+    /** Runs the constructor of a controller, and reports each informer that it requests. */
+    public static <R> R reportingRequests(Consumer<Informer<?>> listener,
+            ScopedValue.CallableOp<R, IOException> constructor) throws IOException {
+        return ScopedValue.where(REQUESTS, listener).call(constructor);
+    }
+
+    /** Whether the server rejects the initial list of a resource. */
+    public boolean isRejected(String groupResource) {
+        return factory.unsynced().stream()
+                .anyMatch(unsynced -> unsynced.resource().equals(groupResource) && unsynced.rejection() != null);
     }
 
     /** Whether an informer has synced, and has caught up since its watch last failed. */

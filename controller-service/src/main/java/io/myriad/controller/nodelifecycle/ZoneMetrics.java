@@ -2,7 +2,9 @@ package io.myriad.controller.nodelifecycle;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 
@@ -17,6 +19,7 @@ final class ZoneMetrics {
     private final GaugeFamily sizes;
     private final GaugeFamily lost;
     private final GaugeFamily health;
+    private final Map<Tags, Counter> evictions = new ConcurrentHashMap<>();
 
     ZoneMetrics(MeterRegistry registry) {
         this.registry = registry;
@@ -33,17 +36,27 @@ final class ZoneMetrics {
             Tags tags = tags(zone);
             sizeRows.put(tags, ready + notReady);
             lostRows.put(tags, notReady);
-            registry.counter(PREFIX + "evictions_total", tags); // register the counter, so that rates start from 0
+            evictions(tags); // register the counter, so that rates start from 0
             healthRows.put(tags, PERCENT * ready / (ready + notReady));
         });
         sizes.set(sizeRows);
         lost.set(lostRows);
         health.set(healthRows);
+        evictions.forEach((tags, counter) -> {
+            if (!sizeRows.containsKey(tags)) {
+                registry.remove(counter);
+                evictions.remove(tags);
+            }
+        });
+    }
+
+    private Counter evictions(Tags zone) {
+        return evictions.computeIfAbsent(zone, _ -> registry.counter(PREFIX + "evictions_total", zone));
     }
 
     /** Counts a node that got a NoExecute taint. */
     void evicted(String zone) {
-        registry.counter(PREFIX + "evictions_total", tags(zone)).increment();
+        evictions(tags(zone)).increment();
     }
 
     /** Upstream separates region and zone with a NUL character, which neither can contain. */

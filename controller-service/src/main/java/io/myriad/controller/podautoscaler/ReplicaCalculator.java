@@ -196,9 +196,11 @@ final class ReplicaCalculator {
         if (readiness == null || start == null) {
             return true;
         }
+        // As upstream, the sample of a pod whose readiness is Unknown counts.
+        boolean unready = readiness.status().equals("False");
         if (start.plus(options.cpuInitialization()).isAfter(now)) {
-            return !readiness.ready() || usage.time().isBefore(readiness.since().plus(usage.window()));
+            return unready || usage.time().isBefore(readiness.since().plus(usage.window()));
         }
-        return !readiness.ready() && start.plus(options.initialReadinessDelay()).isAfter(readiness.since());
+        return unready && start.plus(options.initialReadinessDelay()).isAfter(readiness.since());
     }
 }

@@ -19,7 +19,7 @@ import io.myriad.controller.model.Conditions;
 record ScaledPod(String name, String phase, boolean terminating, @Nullable Instant startTime,
         @Nullable Readiness readiness, JsonNode spec) {
     /** The status and last transition time of a Ready condition. */
-    record Readiness(boolean ready, Instant since) {}
+    record Readiness(String status, Instant since) {}
 
     static ScaledPod of(JsonNode pod) {
         JsonNode status = pod.path("status");
@@ -31,7 +31,7 @@ record ScaledPod(String name, String phase, boolean terminating, @Nullable Insta
 
     private static Readiness readiness(ObjectNode condition) {
         Instant since = time(condition.path("lastTransitionTime"));
-        return new Readiness(condition.path("status").asString("").equals("True"),
+        return new Readiness(condition.path("status").asString(""),
                 since == null ? Instant.EPOCH : since);
     }
 
@@ -39,7 +39,7 @@ record ScaledPod(String name, String phase, boolean terminating, @Nullable Insta
         return text.isString() ? Timestamps.parse(text.asString()) : null;
     }
 
-    boolean isReady() { return phase.equals("Running") && readiness != null && readiness.ready; }
+    boolean isReady() { return phase.equals("Running") && readiness != null && readiness.status.equals("True"); }
 
     /**
      * Returns the pod's request for a resource, in milli-units.

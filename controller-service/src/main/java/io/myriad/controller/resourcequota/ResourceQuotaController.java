@@ -2,21 +2,26 @@ package io.myriad.controller.resourcequota;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.schema.Schema;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Discovery;
 import io.myriad.control.client.ListPage;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
+import io.myriad.control.client.TransportException;
 import io.myriad.control.informer.Index;
 import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.InformerHandler;
@@ -28,14 +33,16 @@ import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.Service;
+import io.myriad.process.LogMarkers;
 
 /**
- * Recalculates the usage in a ResourceQuota's status: when the quota changes, when pods or services in its namespace go
- * away, and periodically for all other resources. Pods are counted from the informer, and other objects are listed from
+ * Recalculates the usage in a ResourceQuota's status: when the quota changes, when a counted object is
+ * deleted, and periodically. Pods are counted from the informer, and other objects are listed from
  * the API server. The update uses the quota's resource version from before the count, so usage that admission charges
  * meanwhile is not lost.
  */
 public final class ResourceQuotaController implements LoopController {
+    private static final Logger log = LoggerFactory.getLogger(ResourceQuotaController.class);
     private static final Index<Wanted> BY_NAMESPACE = Index.byNamespace();
     private static final Set<String> WHOLE = Set.of("services", "persistentvolumeclaims");
     private static final int WORKERS = 5;
@@ -50,6 +57,7 @@ public final class ResourceQuotaController implements LoopController {
     private final ControllerContext context;
     private final Discovery discovery;
     private final Informer<Wanted> quotas;
+    private final DeletionWatches deletions;
     private final PodTally tally = new PodTally();
     private final ControlLoop<ObjectKey> loop;
 
@@ -62,6 +70,7 @@ public final class ResourceQuotaController implements LoopController {
                                 quota.annotations()))
                 .indexed(BY_NAMESPACE));
         this.loop = ControlLoop.over(quotas, context, WORKERS, this::reconcile);
+        this.deletions = new DeletionWatches(context.informers(), this::recount);
         quotas.addHandler(ControlLoop.enqueueing(loop));
         context.informers().pods().addHandler(tally).addHandler(new InformerHandler<>() {
             @Override
@@ -104,6 +113,7 @@ public final class ResourceQuotaController implements LoopController {
 
     private Requeue reconcile(ObjectKey key) {
         if (quotas.get(key) == null) {
+            deletions.set(key, List.of());
             return Requeue.NONE;
         }
         ApiPath path = ApiPath.of(Resources.RESOURCE_QUOTAS).in(key.namespace()).named(key.name());
@@ -115,6 +125,8 @@ public final class ResourceQuotaController implements LoopController {
                 return Requeue.NONE;
             }
             ObjectNode quota = found.getFirst().copy();
+            deletions.set(key, Usage.counted(quota.path("spec")).stream().map(this::resource)
+                    .filter(Objects::nonNull).toList());
             ObjectNode status = count(key.namespace(), quota);
             if (status == null) {
                 return Requeue.after(GATHER_MILLIS);
@@ -148,8 +160,8 @@ public final class ResourceQuotaController implements LoopController {
                 continue;
             }
             GroupVersionResource resource = resource(counted);
-            if (resource != null) {
-                count(namespace, counted, resource, usage);
+            if (resource != null && !tryCount(namespace, counted, resource, usage)) {
+                usage.keep(counted, quota.path("status").path("used"));
             }
         }
         return usage.status();
@@ -167,6 +179,21 @@ public final class ResourceQuotaController implements LoopController {
                 + first.remainingItemCount();
     }
 
+    /** Returns false if the resource cannot be listed, which must not keep the usage of others from falling. */
+    private boolean tryCount(String namespace, String counted, GroupVersionResource resource, Usage usage) {
+        if (context.informers().isRejected(counted)) {
+            return false;
+        }
+        try {
+            count(namespace, counted, resource, usage);
+            return true;
+        } catch (StatusException | TransportException e) {
+            log.warn(LogMarkers.MAY_FLOOD, "Failed to count {} for a quota in namespace {}: {}", counted, namespace,
+                    e.getMessage());
+            return false;
+        }
+    }
+
     private void count(String namespace, String counted, GroupVersionResource resource, Usage usage) {
         Selection selection = WHOLE.contains(counted) ? Selection.ALL : Selection.METADATA;
         String next = "";
@@ -182,7 +209,8 @@ public final class ResourceQuotaController implements LoopController {
     /** Resolves a group resource to a served version. Returns null if there is none. */
     private @Nullable GroupVersionResource resource(String groupResource) {
         if (groupResource.indexOf('.') < 0) {
-            return new GroupVersionResource("", "v1", groupResource);
+            GroupVersionResource core = new GroupVersionResource("", "v1", groupResource);
+            return Schema.builtin().resource(core) == null ? null : core;
         }
         for (Discovery.ApiResource known : discovery.known().preferred()) {
             if (known.name().groupResource().equals(groupResource) && known.namespaced()) {

@@ -24,6 +24,8 @@ final class Usage {
     private final JsonNode spec;
     private final Instant now;
     private final Map<String, Quantity> used = new TreeMap<>();
+    /** The previous {@code status.used} by resource that could not be counted. */
+    private final Map<String, JsonNode> uncounted = new TreeMap<>();
 
     /** @param spec the quota's {@code spec} */
     Usage(JsonNode spec, Instant now) {
@@ -92,6 +94,11 @@ final class Usage {
                         .plusSeconds(Timestamps.boundedSeconds(metadata.path("deletionGracePeriodSeconds").asLong())));
     }
 
+    /** Keeps the previous amounts of a resource. Without one its usage stays unknown, and admission rejects additions. */
+    void keep(String groupResource, JsonNode previous) {
+        uncounted.put(groupResource, previous);
+    }
+
     /** Returns the quota's computed status. */
     ObjectNode status() {
         ObjectNode status = JsonNodes.FACTORY.objectNode();
@@ -102,7 +109,12 @@ final class Usage {
         status.set("hard", hard.deepCopy());
         ObjectNode shown = status.putObject("used");
         for (String name : hard.propertyNames()) {
-            shown.put(name, used.getOrDefault(name, Quantity.ZERO).toString());
+            JsonNode previous = uncounted.get(resource(name));
+            if (previous == null) {
+                shown.put(name, used.getOrDefault(name, Quantity.ZERO).toString());
+            } else if (previous.has(name)) {
+                shown.set(name, previous.get(name));
+            }
         }
         return status;
     }

@@ -147,4 +147,20 @@ class GraphTest {
         assertThat(absent.contains(item("q"), ref("a", false))).isTrue();
         assertThat(absent.contains(item("q"), ref("b", false))).isFalse();
     }
+
+    @Test
+    void anObjectStaysWhenItsResourceIsWatchedInAnotherVersion() {
+        GraphNode old = item("dependent", ref("owner", false));
+        GraphNode now = new GraphNode(new ApiResource(new GroupVersionResource("", "v2", "configmaps"),
+                new GroupVersionKind("", "v2", "ConfigMap"), true, Set.of()), "default", old.name(), old.uid(), "1",
+                old.owners(), false, false, false);
+        for (List<GraphNode> events : List.of(List.of(old, now), List.of(now, old))) {
+            Graph both = new Graph();
+            events.forEach(both::put);
+            both.retire(old, () -> now);
+            assertThat(both.dependentsOf("owner")).containsExactly(now);
+            both.retire(now, () -> null);
+            assertThat(both.size()).isZero();
+        }
+    }
 }

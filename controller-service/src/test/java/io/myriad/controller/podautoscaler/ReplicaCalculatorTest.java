@@ -27,14 +27,15 @@ class ReplicaCalculatorTest {
 
     /**
      * Each pod is written as its usage in thousandths of a processor, with {@code -} for none, and {@code !} behind it when it
-     * is not ready, {@code *} when it has just started, {@code x} when it has failed, {@code p} when it is pending.
+     * is not ready, {@code ?} when that is unknown, {@code *} when it has just started, {@code x} when it has failed, {@code p} when it is pending.
      */
     @ParameterizedTest
     @CsvSource({"3, 300 500 700, 30, 5, 50", "3, 300! 500 700, 30, 4, 60", "3, 300* 500 700, 30, 4, 60",
             "3, 400 500! 700!, 30, 3, 40", "2, 500 700 300x 500x, 30, 4, 60", "5, 100 300 500 250 250, 50, 3, 28",
             "3, 1010 1030 1020, 100, 3, 102", "4, 400 95 - -, 100, 3, 24", "2, 1000 -, 100, 2, 100",
             "2, 1900 -, 100, 2, 190", "2, 600 -, 100, 2, 60", "3, 100! 450 -, 50, 3, 45", "3, 100! 2000 -, 50, 4, 200",
-            "4, 100! 100 100 -, 50, 3, 10", "2, 100 100 -, 50, 2, 10", "3, -p 500 700, 30, 4, 60"})
+            "4, 100! 100 100 -, 50, 3, 10", "2, 100 100 -, 50, 2, 10", "3, -p 500 700, 30, 4, 60",
+            "3, 300? 500 700, 30, 5, 50"})
     void utilizationLeadsToUpstreamsReplicas(int current, String usages, int target, int replicas, int utilization)
             throws MetricException {
         List<ScaledPod> pods = new ArrayList<>();
@@ -62,7 +63,8 @@ class ReplicaCalculatorTest {
         Instant start = NOW.minus(written.endsWith("*") ? Duration.ofMinutes(1) : Duration.ofMinutes(3));
         Instant since = written.endsWith("*") ? NOW : start;
         String phase = written.endsWith("x") ? "Failed" : written.endsWith("p") ? "Pending" : "Running";
-        return new ScaledPod(name, phase, false, start, new Readiness(!written.endsWith("!"), since),
+        return new ScaledPod(name, phase, false, start,
+                new Readiness(written.endsWith("!") ? "False" : written.endsWith("?") ? "Unknown" : "True", since),
                 JsonMapper.shared().readTree("""
                         {"containers": [{"name": "c", "resources": {"requests": {"cpu": "1"}}}]}"""));
     }

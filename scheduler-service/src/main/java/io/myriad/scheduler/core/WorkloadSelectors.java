@@ -28,6 +28,8 @@ final class WorkloadSelectors {
 
     private final Map<String, Namespace> namespaces = new HashMap<>();
     private final SelectorIndex<String> servicesBySelector = new SelectorIndex<>();
+    /** Shared by all namespaces, so that one that is dropped and returns repeats no epoch. */
+    private long lastEpoch;
 
     /** Returns a counter that changes whenever the default selectors in this namespace may change. */
     long epoch(String namespace) {
@@ -52,8 +54,9 @@ final class WorkloadSelectors {
             if (now != null) {
                 servicesBySelector.add(namespace, now, name);
             }
-            target.epoch++;
+            target.epoch = ++lastEpoch;
         }
+        dropIfEmpty(namespace, target);
     }
 
     /** Sets a workload controller's selector; null if it was deleted. */
@@ -63,7 +66,14 @@ final class WorkloadSelectors {
                 ? target.workloads.remove(workload)
                 : target.workloads.put(workload, selector);
         if (!Objects.equals(before, selector)) {
-            target.epoch++;
+            target.epoch = ++lastEpoch;
+        }
+        dropIfEmpty(namespace, target);
+    }
+
+    private void dropIfEmpty(String name, Namespace namespace) {
+        if (namespace.services.isEmpty() && namespace.workloads.isEmpty()) {
+            namespaces.remove(name);
         }
     }
 

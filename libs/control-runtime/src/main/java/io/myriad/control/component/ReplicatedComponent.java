@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -279,6 +280,12 @@ public final class ReplicatedComponent implements AutoCloseable {
      */
     public Optional<String> problem() {
         return Optional.ofNullable(failure).or(() -> synced ? electionProblem() : Optional.of(syncProblem()));
+    }
+
+    /** Returns a line for each resource whose initial list the server rejects. */
+    public List<String> warnings() {
+        return informers.unsynced().stream().filter(unsynced -> unsynced.rejection() != null)
+                .map(unsynced -> "cannot list " + unsynced.resource() + ": " + unsynced.rejection()).toList();
     }
 
     private String syncProblem() {

@@ -13,6 +13,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,15 @@ public final class InformerFactory implements AutoCloseable {
 
     private record Source(GroupVersionResource resource, String namespace, Selection selection) {}
 
-    private record Member(Informer<?> informer, Reflector reflector) {}
+    private record Member(Informer<?> informer, Reflector reflector, List<Meter> meters) {}
+
+    /**
+     * A resource with an informer that has not synced.
+     *
+     * @param objects the number of objects listed so far
+     * @param rejection the server's last error; null if there is none
+     */
+    public record Unsynced(String resource, int objects, @Nullable String rejection) {}
 
     private final ApiClient client;
     private final VersionQuery versions;
@@ -48,6 +58,7 @@ public final class InformerFactory implements AutoCloseable {
 
     private volatile FailureListener failures = (resource, key, failure) -> {};
     private volatile boolean closed;
+    private long created;
 
     public InformerFactory(ApiClient client, MeterRegistry registry) {
         this(client, registry, Duration.ofSeconds(30));
@@ -103,16 +114,15 @@ public final class InformerFactory implements AutoCloseable {
                 source -> new Reflector(client, spec.namespace().isEmpty() ? clusterVersions : versions, path,
                         source.selection, timing));
         reflector.add(informer.sink);
-        members.put(spec, new Member(informer, reflector));
-        Tags tags = Tags.of("resource", spec.resource().groupResource(), "kept", Integer.toString(members.size()));
-        registry.gauge("informer_objects", tags, informer, Informer::size);
-        registry.more().counter("informer_events", tags, informer, Informer::events);
-        registry.more().counter("informer_faults", tags, informer, Informer::faults);
-        registry.more().counter("informer_lists", tags, reflector.lists, LongAdder::sum);
-        registry.more().counter("informer_watches", tags, reflector.watches,
-                LongAdder::sum);
-        registry.more().counter("informer_failures", tags, reflector.failures,
-                LongAdder::sum);
+        created++;
+        Tags tags = Tags.of("resource", spec.resource().groupResource(), "kept", Long.toString(created));
+        members.put(spec, new Member(informer, reflector, List.of(
+                Gauge.builder("informer_objects", informer, Informer::size).tags(tags).register(registry),
+                registry.more().counter("informer_events", tags, informer, Informer::events),
+                registry.more().counter("informer_faults", tags, informer, Informer::faults),
+                registry.more().counter("informer_lists", tags, reflector.lists, LongAdder::sum),
+                registry.more().counter("informer_watches", tags, reflector.watches, LongAdder::sum),
+                registry.more().counter("informer_failures", tags, reflector.failures, LongAdder::sum))));
         return informer;
     }
 
@@ -149,19 +159,32 @@ public final class InformerFactory implements AutoCloseable {
                 .toArray(CompletableFuture[]::new));
     }
 
-    /** Describes the informers that have not synced, such as {@code listed 1200 objects of nodes, pods}; empty if all have. */
-    public synchronized Optional<String> syncProgress() {
-        Map<String, Integer> listed = new TreeMap<>();
+    /** Returns the resources that have not synced, sorted by name. */
+    public synchronized List<Unsynced> unsynced() {
+        Map<String, Unsynced> found = new TreeMap<>();
         members.forEach((spec, member) -> {
             if (!member.informer.synced().isDone()) {
-                listed.merge(spec.resource().groupResource(), member.informer.size(), Math::max);
+                String resource = spec.resource().groupResource();
+                found.merge(resource, new Unsynced(resource, member.informer.size(), member.reflector.rejection()),
+                        (one, other) -> one.objects >= other.objects ? one : other);
             }
         });
+        return List.copyOf(found.values());
+    }
+
+    /** Whether at least one informer has synced. */
+    public synchronized boolean anySynced() {
+        return members.values().stream().anyMatch(member -> member.informer.synced().isDone());
+    }
+
+    /** Describes the informers that have not synced, such as {@code listed 1200 objects of nodes, pods}; empty if all have. */
+    public Optional<String> syncProgress() {
+        List<Unsynced> listed = unsynced();
         if (listed.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of("listed " + listed.values().stream().mapToLong(count -> count).sum() + " objects of "
-                + String.join(", ", listed.keySet().stream().limit(NAMED_RESOURCES_MAX).toList())
+        return Optional.of("listed " + listed.stream().mapToLong(Unsynced::objects).sum() + " objects of "
+                + String.join(", ", listed.stream().map(Unsynced::resource).limit(NAMED_RESOURCES_MAX).toList())
                 + (listed.size() > NAMED_RESOURCES_MAX ? " and others" : ""));
     }
 
@@ -196,6 +219,7 @@ public final class InformerFactory implements AutoCloseable {
                 if (member.informer != informer) {
                     return false;
                 }
+                member.meters.forEach(registry::remove);
                 if (!member.reflector.remove(informer.sink)) {
                     unused.add(member.reflector);
                     pending.values().remove(member.reflector);

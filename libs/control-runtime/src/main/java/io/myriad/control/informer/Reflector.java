@@ -100,6 +100,7 @@ final class Reflector implements AutoCloseable {
     final Freshness freshness;
     private boolean watchList = true;
     private String resourceVersion = "";
+    private volatile @Nullable String rejection;
     private volatile boolean started;
     private volatile boolean stopped;
     private volatile @Nullable Watch watch;
@@ -127,6 +128,19 @@ final class Reflector implements AutoCloseable {
     boolean remove(Sink sink) {
         sinks.remove(sink);
         return !sinks.isEmpty();
+    }
+
+    /** Returns the server's last error for a list or watch, or null. */
+    @Nullable
+    String rejection() {
+        return rejection;
+    }
+
+    /** An expired version and overload are not failures of the resource. */
+    private void noteRejection(@Nullable Throwable why) {
+        if (why instanceof StatusException refused && code(why) != 410 && code(why) != 429) {
+            rejection = refused.status().message();
+        }
     }
 
     boolean started() {
@@ -212,6 +226,7 @@ final class Reflector implements AutoCloseable {
             list("", 0); // the continue token expired: fall back to an unpaginated list
             return;
         }
+        noteRejection(cause);
         log.warn(LogMarkers.MAY_FLOOD, "Failed to list {}, retrying: {}", path, cause.getMessage());
         pause();
     }
@@ -284,14 +299,13 @@ final class Reflector implements AutoCloseable {
             if (stopped) {
                 return;
             }
-            if (!useful) {
-                useful = true;
-                retries = 0;
-            }
+            useful = true;
             if (listing) {
                 initial(type, object);
                 return;
             }
+            // Initial events do not reset the backoff, since a list can fail at the same object each time.
+            retries = 0;
             resourceVersion = object.resourceVersion();
             switch (type) {
                 case ADDED, MODIFIED -> tell(Sink::changed, object);
@@ -312,6 +326,7 @@ final class Reflector implements AutoCloseable {
                 case BOOKMARK -> {
                     if ("true".equals(object.annotations().get(INITIAL_EVENTS_END))) {
                         listing = false;
+                        retries = 0;
                         listed(object.resourceVersion());
                     }
                 }
@@ -323,6 +338,7 @@ final class Reflector implements AutoCloseable {
             if (stopped) {
                 return;
             }
+            noteRejection(why);
             int code = code(why);
             long lastedNanos = timing.nanoTime.getAsLong() - startNanos;
             boolean stillAbsent = absent && code == 404;
