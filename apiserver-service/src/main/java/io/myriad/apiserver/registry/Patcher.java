@@ -178,6 +178,7 @@ public final class Patcher {
         if (!resource.custom()) {
             completeKind(resource, object, request);
         }
+        resource.ignoreKindOfStatus(object, request);
         requireKind(resource, object);
         List<String> problems = new ArrayList<>(patchProblems);
         problems.addAll(parsed.problems());

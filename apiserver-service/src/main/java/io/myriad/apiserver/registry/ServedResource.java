@@ -116,4 +116,11 @@ public record ServedResource(Resource resource, Strategy strategy, ObjectStorage
     public StatusException notFound(String name) {
         return new StatusException(Status.notFound(groupResource(), name));
     }
+
+    /** Corrects the kind in a write of a custom resource's status, of which upstream takes only the status. */
+    public void ignoreKindOfStatus(ObjectNode object, WriteRequest request) {
+        if (custom() && request.subresource().equals("status") && !object.path("kind").stringValue("").isEmpty()) {
+            object.put("kind", kind().kind());
+        }
+    }
 }

@@ -90,10 +90,7 @@ public final class BodyReader {
         JsonReader.Parsed parsed = format(call, false) == OutputFormat.Encoding.YAML
                 ? yaml(call, resource.kind(), null)
                 : json(call, resource.kind(), null);
-        if (request.subresource().equals("status") && !parsed.object().path("kind").stringValue("").isEmpty()) {
-            // Upstream validates the kind after it has taken everything but the status from the stored object.
-            parsed.object().put("kind", resource.kind().kind());
-        }
+        resource.ignoreKindOfStatus(parsed.object(), request);
         requireCustomKind(parsed.object(), resource.kind(), call.body());
         return recorded(call, strict(resource.conform(parsed), "", request), resource::applyDefaults);
     }
