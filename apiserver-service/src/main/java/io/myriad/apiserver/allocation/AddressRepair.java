@@ -21,6 +21,8 @@ final class AddressRepair {
     private static final String CONTROLLER = "ipallocator-repair-controller";
 
     /**
+     * The relevant fields of an IPAddress.
+     *
      * @param managed whether its label assigns it to this allocator
      * @param service the name of its parent; empty if that is not a Service
      */
@@ -58,6 +60,8 @@ final class AddressRepair {
     }
 
     /**
+     * Creates the missing IPAddresses, corrects wrong ones, and deletes leaked ones.
+     *
      * @param cutoffNanos requests that were in flight at this time had ended before the Services were listed
      * @return whether nothing is left to examine
      */

@@ -37,7 +37,7 @@ public final class AllocationRepair implements AutoCloseable {
     private final ReconcileLoop loop = new ReconcileLoop(ACTION, RETRY, this::run).atMostEvery(MIN_INTERVAL);
     private long periodStartNanos;
 
-    /** @param requestTimeout the longest time between an allocation and the write of its Service */
+    /** The request timeout is the longest time between an allocation and the write of its Service. */
     public AllocationRepair(ResourceCatalog.State catalog, AddressObjects allocator, PortBitmap bitmap,
             RegistryWriter writer, Duration requestTimeout, InstantSource clock, LongSupplier nanoTime) {
         ServedResource serviceResource = served(catalog, AddressObjects.SERVICES);

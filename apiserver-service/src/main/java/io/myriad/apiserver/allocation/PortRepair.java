@@ -39,6 +39,8 @@ final class PortRepair {
     }
 
     /**
+     * Allocates the missing ports, and frees leaked ones.
+     *
      * @param services lists the Services consistently
      * @param cutoffNanos requests that were in flight at this time have ended
      * @return whether nothing is left to examine

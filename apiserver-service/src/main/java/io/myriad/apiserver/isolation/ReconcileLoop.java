@@ -32,6 +32,8 @@ public final class ReconcileLoop implements AutoCloseable {
     private volatile boolean closed;
 
     /**
+     * Creates a loop whose task chooses its own delays.
+     *
      * @param action completes "Failed to ..." in the log, and names the thread
      * @param retry the delay after a failure
      */

@@ -25,7 +25,7 @@ final class DeletionWatches {
     private final Consumer<String> recount;
     private final Map<GroupVersionResource, Watch> watches = new HashMap<>();
 
-    /** @param recount gets the namespaces whose usage may have fallen */
+    /** The listener gets the namespaces whose usage may have fallen */
     DeletionWatches(ClusterInformers informers, Consumer<String> recount) {
         this.informers = informers;
         this.recount = recount;

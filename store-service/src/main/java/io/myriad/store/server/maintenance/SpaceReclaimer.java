@@ -18,6 +18,8 @@ public final class SpaceReclaimer {
     private long peakBytes = Long.MAX_VALUE;
 
     /**
+     * Creates a reclaimer for one member.
+     *
      * @param keyValueBytes the size of all versions, which falls as a compaction proceeds
      * @param checkpoint starts a checkpoint; returns false if another one is being written
      */
