@@ -79,7 +79,7 @@ public final class StoreConfiguration {
         }
         String failure = member.failure();
         return (failure == null ? Health.up() : Health.down().withDetail("failure", failure))
-                .withDetails(Readiness.warnings(member.spaceShortage().stream().toList()))
+                .withDetails(Readiness.warnings(member.quotaShortage().stream().toList()))
                 .withDetail("leader", Long.toHexString(member.log().leadership().leaderId())).build();
     }
 }

@@ -45,7 +45,7 @@ public final class MvccStore implements RevisionStore {
     /** Whether compaction has removed a key that is still in the published view. */
     private boolean keyRemoved;
     private LongSupplier dispatchedRevision = () -> Long.MAX_VALUE;
-    private Removals removals = (modRevision, subRevision) -> {};
+    private Removals removals = (_, _, _) -> {};
     private ValueCache values;
     private volatile long compactedRevision;
     private boolean compactedAtBeginning;
@@ -159,7 +159,7 @@ public final class MvccStore implements RevisionStore {
     /** Receives the revision and sub-revision of each version that compaction removes. */
     @FunctionalInterface
     public interface Removals {
-        void accept(long modRevision, int subRevision);
+        void accept(long modRevision, int subRevision, int bytes);
     }
 
     /** Sets a listener for versions removed by compaction, called on the writer's thread. */
@@ -208,7 +208,7 @@ public final class MvccStore implements RevisionStore {
     private void gone(KeyVersion version) {
         sum.remove(version.size(), version.savedBytes());
         values.removed(version);
-        removals.accept(version.modRevision(), version.subRevision());
+        removals.accept(version.modRevision(), version.subRevision(), version.size());
     }
 
     /**

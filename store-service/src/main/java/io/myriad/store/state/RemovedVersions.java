@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/** The versions that compaction removed since the last checkpoint, twelve bytes each. Not thread-safe. */
+/** The versions that compaction removed since the last checkpoint, twelve bytes each. Any thread may read the sizes. */
 final class RemovedVersions {
 
     /** Number of versions sorted at a time, which bounds the memory for sorting. */
@@ -14,7 +14,8 @@ final class RemovedVersions {
 
     private long[] revisions = new long[64];
     private int[] subRevisions = new int[64];
-    private int size;
+    private volatile int size;
+    private volatile long bytes;
 
     /** Receives the revision and sub-revision of removed versions. */
     @FunctionalInterface
@@ -26,6 +27,16 @@ final class RemovedVersions {
 
     int size() {
         return size;
+    }
+
+    /** Returns the size of the removed key-values. */
+    long bytes() {
+        return bytes;
+    }
+
+    void add(long modRevision, int subRevision, int versionBytes) {
+        bytes += versionBytes;
+        add(modRevision, subRevision);
     }
 
     void add(long modRevision, int subRevision) {

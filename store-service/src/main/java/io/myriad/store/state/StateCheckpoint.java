@@ -45,6 +45,8 @@ public final class StateCheckpoint implements AutoCloseable {
     private static final long MAX_THROTTLED_BACKLOG_BYTES = 8L << 20;
     /** Upper estimate of the bytes written to remove a version: the page that contained it. */
     private static final long BYTES_PER_REMOVAL = 4096;
+    /** Upper estimate of the bytes written for each byte of a new version, since pages are not full. */
+    private static final long SPACE_FACTOR = 2;
 
     private final Path path;
     private final Opener opener;
@@ -69,7 +71,7 @@ public final class StateCheckpoint implements AutoCloseable {
     private volatile int generation;
     private volatile LongConsumer commitNanos = nanos -> {};
     private volatile LongConsumer loadedBytes = bytes -> {};
-    private RemovedVersions removed = new RemovedVersions();
+    private volatile RemovedVersions removed = new RemovedVersions();
 
     /** Opens a page file, creating an empty one if it does not exist. */
     @FunctionalInterface
@@ -100,9 +102,9 @@ public final class StateCheckpoint implements AutoCloseable {
             this.values.clear();
         }
         machine.keepValuesIn(this::readValues, budget);
-        machine.onRemoval((modRevision, subRevision) -> {
+        machine.onRemoval((modRevision, subRevision, bytes) -> {
             if (recording) {
-                removed.add(modRevision, subRevision);
+                removed.add(modRevision, subRevision, bytes);
             }
         });
     }
@@ -140,6 +142,17 @@ public final class StateCheckpoint implements AutoCloseable {
     /** Returns the applied index of a state written by {@link #export}. */
     public static long appliedIndex(Path exported) throws IOException {
         return StateExport.appliedIndex(exported);
+    }
+
+    /** Estimates the disk space that the next checkpoint needs for new versions. Thread-safe. */
+    public long bytesToAdd() {
+        return SPACE_FACTOR
+                * Math.max(0, machine.footprint().keyValueBytes() + removed.bytes() - written.keyValueBytes());
+    }
+
+    /** Estimates all the disk space that the next checkpoint needs. Thread-safe. */
+    public long bytesToSave() {
+        return bytesToAdd() + removed.size() * BYTES_PER_REMOVAL;
     }
 
     /** Captures the machine's state at the given applied index and term. */
@@ -189,7 +202,7 @@ public final class StateCheckpoint implements AutoCloseable {
                 return stateBytes + stateBytes / 2;
             }
             long[] bytes = {taken.size() * BYTES_PER_REMOVAL};
-            source.forEachAfter(since, version -> bytes[0] += 2L * version.size());
+            source.forEachAfter(since, version -> bytes[0] += SPACE_FACTOR * version.size());
             return bytes[0];
         }
 

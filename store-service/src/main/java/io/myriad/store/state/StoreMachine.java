@@ -59,7 +59,7 @@ public final class StoreMachine {
     private final OperationCounts counts = new OperationCounts();
     private volatile KeyOperations keys = new KeyOperations(leases, counts);
     private LongSupplier keptRevision = () -> Long.MAX_VALUE;
-    private MvccStore.Removals removals = (modRevision, subRevision) -> {};
+    private MvccStore.Removals removals = (_, _, _) -> {};
     private final ValueCacheStats valueFigures = new ValueCacheStats();
     private @Nullable BlockingValueSource valueSource;
     private ValueBudget valueBudget = ValueBudget.UNLIMITED;

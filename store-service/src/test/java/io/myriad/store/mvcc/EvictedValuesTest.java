@@ -49,7 +49,7 @@ final class EvictedValuesTest extends RevisionStoreContractTest {
     private MvccStore create(ValueBudget budget) {
         MvccStore store = new MvccStore();
         store.keepValuesIn(this::read, budget, figures);
-        store.onRemoval((modRevision, subRevision) -> elsewhere.remove(place(modRevision, subRevision)));
+        store.onRemoval((modRevision, subRevision, _) -> elsewhere.remove(place(modRevision, subRevision)));
         return store;
     }
 

@@ -1,7 +1,6 @@
 package io.myriad.system;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @Tag("faults")
 final class FullStoreTest {
     private static final int INSUFFICIENT_STORAGE = 507;
-    private static final int OBJECTS_MAX = 1_000;
+    private static final int OBJECTS_MAX = 20_000;
 
     @TempDir
     private Path home;
@@ -33,6 +32,10 @@ final class FullStoreTest {
     void deletingANamespaceMakesRoom() throws Exception {
         try (TestCluster cluster = create(); KubernetesClient client = cluster.client()) {
             fill(client);
+            Await.until("the status names the cause", TestCluster.PATIENCE, () -> {
+                fillWith(client, 1_000);
+                return cluster.run("status").contains("the store is full");
+            });
             client.namespaces().withName("large").delete();
             awaitRoom(cluster, client);
         }
@@ -56,11 +59,14 @@ final class FullStoreTest {
 
     private static void fill(KubernetesClient client) {
         client.resource(new NamespaceBuilder().withNewMetadata().withName("large").endMetadata().build()).create();
-        for (int bytes : List.of(400_000, 1_000)) {
-            assertThatThrownBy(() -> IntStream.range(0, OBJECTS_MAX).forEach(_ -> store(client, "large", bytes)))
-                    .isInstanceOfSatisfying(KubernetesClientException.class,
-                            full -> assertThat(full.getCode()).isEqualTo(INSUFFICIENT_STORAGE));
-        }
+        fillWith(client, 400_000);
+        fillWith(client, 1_000);
+    }
+
+    private static void fillWith(KubernetesClient client, int bytes) {
+        assertThatThrownBy(() -> IntStream.range(0, OBJECTS_MAX).forEach(_ -> store(client, "large", bytes)))
+                .isInstanceOfSatisfying(KubernetesClientException.class,
+                        full -> assertThat(full.getCode()).isEqualTo(INSUFFICIENT_STORAGE));
     }
 
     private static void awaitRoom(TestCluster cluster, KubernetesClient client) throws Exception {

@@ -31,10 +31,16 @@ public final class DiskSpace {
     /** At or above this, all writes are accepted again. */
     static final long RESUME_BYTES = 48L << 20;
 
+    /** A smaller checkpoint fits into the reserved space, and is not written early. */
+    private static final long SMALL_CHECKPOINT_BYTES = 2L << 20;
+
     private static final Logger log = LoggerFactory.getLogger(DiskSpace.class);
 
     private final Path directory;
     private final LongSupplier usableBytes;
+    private volatile long measuredBytes = -1;
+    /** Whether the files alone have reached the reserve, so that a checkpoint does not end the shortage. */
+    private boolean exhausted;
     private volatile boolean low;
     private volatile boolean full;
     private volatile boolean takesUpdates = true;
@@ -65,21 +71,28 @@ public final class DiskSpace {
         };
     }
 
-    /** Measures the free space. To be called several times a second. */
-    public void measure() {
+    /**
+     * Measures the free space. To be called several times a second.
+     *
+     * @param unsavedBytes the space that the next checkpoint needs for accepted writes; nothing is freed without it
+     */
+    public void measure(long unsavedBytes) {
         long usable = usableBytes.getAsLong();
+        measuredBytes = usable;
         if (usable < 0) {
             return;
         }
         full = usable < REJECT_ALL_BYTES;
         takesUpdates = usable >= UPDATE_BYTES;
-        if (!low && usable < RESERVED_BYTES) {
+        exhausted = usable < (exhausted ? RESUME_BYTES : RESERVED_BYTES);
+        boolean lacksSpace = exhausted || !isEnoughFor(unsavedBytes, RESERVED_BYTES, usable);
+        if (!low && lacksSpace) {
             low = true;
             log.error(
                     "Low disk space in {}: {} MiB available, accepting only deletes and small updates until {} MiB are available",
                     directory,
-                    usable >> 20, RESUME_BYTES >> 20);
-        } else if (low && usable >= RESUME_BYTES) {
+                    Math.max(0, usable - unsavedBytes) >> 20, RESUME_BYTES >> 20);
+        } else if (low && !lacksSpace) {
             low = false;
             log.info("Disk space in {} recovered: {} MiB available, accepting writes", directory, usable >> 20);
         }
@@ -93,6 +106,22 @@ public final class DiskSpace {
     /** Whether to accept updates of about the same size while writes that add data are rejected. */
     public boolean takesUpdates() {
         return takesUpdates;
+    }
+
+    /** Whether a checkpoint of this size should be written now, because one of twice the size would need the reserve. */
+    public boolean isTightFor(long checkpointBytes) {
+        return checkpointBytes > SMALL_CHECKPOINT_BYTES
+                && !isEnoughFor(2 * checkpointBytes, RESERVED_BYTES, measuredBytes);
+    }
+
+    /** Whether {@link #requireRoomToSave} would have passed at the last measurement. */
+    public boolean hasRoomToSave(long bytes) {
+        return isEnoughFor(bytes, REJECT_ALL_BYTES, measuredBytes);
+    }
+
+    /** Whether writes are rejected, or soon will be. */
+    public boolean isScarce() {
+        return low || !isEnoughFor(0, RESUME_BYTES, measuredBytes);
     }
 
     /** Whether to reject all writes. */

@@ -81,6 +81,11 @@ public final class SpaceQuota {
         return reservePercent > 0 && exceeds(100 - reservePercent, usedBytes, memoryBytes);
     }
 
+    /** Rejections keep the usage just below the reserve, so it is reported from one percent less. */
+    private boolean isAtReserve(long usedBytes, long memoryBytes) {
+        return reservePercent > 0 && exceeds(99 - reservePercent, usedBytes, memoryBytes);
+    }
+
     private boolean exceeds(int percent, long usedBytes, long memoryBytes) {
         return (limitBytes >= 0 && usedBytes > limitBytes / 100 * percent)
                 || memoryBytes > memoryLimitBytes / 100 * percent;
@@ -89,10 +94,11 @@ public final class SpaceQuota {
     /** Describes why writes are rejected; empty if they are not. */
     public Optional<String> shortage(long usedBytes, long memoryBytes) {
         boolean alarmed = alarms.isRaised(Alarms.Type.NO_SPACE);
-        if (!alarmed && !isInReserve(usedBytes, memoryBytes)) {
+        if (!alarmed && !isAtReserve(usedBytes, memoryBytes)) {
             return Optional.empty();
         }
-        return Optional.of("the store is full and accepts only " + (alarmed ? "deletions" : "updates and deletions")
+        return Optional.of("the store is full"
+                + (alarmed ? " and accepts only deletions" : " and has little or no room for new keys")
                 + ": " + (usedBytes >> 20) + (limitBytes < 0 ? "" : " of " + (limitBytes >> 20)) + " MiB of data, "
                 + (memoryBytes >> 20) + " of " + (memoryLimitBytes >> 20)
                 + " MiB of memory; delete objects, or raise --quota-backend-bytes or the heap size");
@@ -125,9 +131,9 @@ public final class SpaceQuota {
 
     /** Disarms this member's alarm when there is space again. To be called several times a second. */
     public void doWork(long usedBytes, long memoryBytes) {
-        boolean inReserve = isInReserve(usedBytes, memoryBytes);
+        boolean inReserve = isAtReserve(usedBytes, memoryBytes);
         if (inReserve && !wasInReserve) {
-            shortage(usedBytes, memoryBytes).ifPresent(reason -> log.warn("Rejecting new keys: {}", reason));
+            shortage(usedBytes, memoryBytes).ifPresent(reason -> log.warn("Low on space: {}", reason));
         }
         wasInReserve = inReserve;
         if (!alarms.all().contains(new Alarms.Alarm(memberId, Alarms.Type.NO_SPACE, true))) {

@@ -4,16 +4,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 /**
- * Requests a checkpoint when a member that lacks space has compacted data. Only a checkpoint frees pages and log files,
- * and a member that rejects writes would not reach the next one by itself.
+ * Requests checkpoints after a compaction while space is lacking: one so that the compacted versions can be removed,
+ * and one that frees their pages. A member that rejects writes would not reach either by itself.
  */
 public final class SpaceReclaimer {
     static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final BooleanSupplier lacksSpace;
+    private final LongSupplier compactedRevision;
     private final LongSupplier keyValueBytes;
     private final BooleanSupplier checkpoint;
     private long checkedNanos;
+    private long savedCompaction;
     /** The largest size since the last checkpoint. The first shortage always gets one, which truncates the log. */
     private long peakBytes = Long.MAX_VALUE;
 
@@ -21,11 +23,13 @@ public final class SpaceReclaimer {
      * Creates a reclaimer for one member.
      *
      * @param keyValueBytes the size of all versions, which falls as a compaction proceeds
-     * @param checkpoint starts a checkpoint; returns false if another one is being written
+     * @param checkpoint starts a checkpoint; returns false if it has to be called again
      */
-    public SpaceReclaimer(BooleanSupplier lacksSpace, LongSupplier keyValueBytes, BooleanSupplier checkpoint,
+    public SpaceReclaimer(BooleanSupplier lacksSpace, LongSupplier compactedRevision, LongSupplier keyValueBytes,
+            BooleanSupplier checkpoint,
             long nowNanos) {
         this.lacksSpace = lacksSpace;
+        this.compactedRevision = compactedRevision;
         this.keyValueBytes = keyValueBytes;
         this.checkpoint = checkpoint;
         this.checkedNanos = nowNanos;
@@ -36,12 +40,16 @@ public final class SpaceReclaimer {
         if (nowNanos - checkedNanos < INTERVAL_NANOS) {
             return;
         }
-        checkedNanos = nowNanos;
+        long compacted = compactedRevision.getAsLong();
         long bytes = keyValueBytes.getAsLong();
         if (!lacksSpace.getAsBoolean()) {
             peakBytes = Long.MAX_VALUE;
-        } else if (bytes >= peakBytes || checkpoint.getAsBoolean()) {
+        } else if ((bytes >= peakBytes && compacted == savedCompaction) || checkpoint.getAsBoolean()) {
             peakBytes = bytes;
+            savedCompaction = compacted;
+        } else {
+            return;
         }
+        checkedNanos = nowNanos;
     }
 }

@@ -58,6 +58,7 @@ import io.myriad.store.server.lease.LeaseCalls;
 import io.myriad.store.server.lease.LeaseCheckpoints;
 import io.myriad.store.server.lease.LeaseExpiry;
 import io.myriad.store.server.maintenance.AutoCompactor;
+import io.myriad.store.server.maintenance.CheckpointRequest;
 import io.myriad.store.server.maintenance.CompactionBatches;
 import io.myriad.store.server.maintenance.CorruptionCheck;
 import io.myriad.store.server.maintenance.Defragmentation;
@@ -136,7 +137,7 @@ public final class StoreMember implements AutoCloseable {
         this.bootstrap = bootstrap;
         this.options = options;
         this.disk = new DiskSpace(bootstrap.raftDirectory(), bootstrap.usableBytes());
-        disk.measure();
+        disk.measure(0);
         LeaseClock leaseClock = new LeaseClock(options.leases().checkpointNanos());
         ResponseHeader header = new ResponseHeader(bootstrap.clusterId(), bootstrap.self().id());
         this.machine = new StoreMachine(header, leaseClock, nanoTime);
@@ -166,7 +167,10 @@ public final class StoreMember implements AutoCloseable {
         this.proposals = new ProposalBatcher(bootstrap.self().id(), System.currentTimeMillis() << 20, log,
                 BATCH_WINDOW_NANOS,
                 requestTimeoutNanos, nanoTime);
-        this.compactions = new CompactionBatches(state::removeCompacted, options.compaction().pace());
+        // On a nearly full disk, removals wait for checkpoints, since one with too many of them would never fit.
+        this.compactions = new CompactionBatches(
+                versions -> !disk.isTightFor(checkpoint.bytesToSave()) && state.removeCompacted(versions),
+                options.compaction().pace());
         LeaderRequests leaderRequests = new LeaderRequests(log, requestTimeoutNanos, nanoTime);
         this.reads = new LinearizableReads(log, leaderRequests);
         this.internal = new InternalRequests(bootstrap, machine, reads, this::propose, this::isClosed);
@@ -202,17 +206,42 @@ public final class StoreMember implements AutoCloseable {
         AutoCompactor compactor = new AutoCompactor(options.compaction().automatic(), internal::compact);
         LeaseExpiry expiry = new LeaseExpiry(leaseClock, log, nanoTime, this::propose);
         IdleLogTruncator idleLog = new IdleLogTruncator(log::fileBytes, log::writtenBytes,
-                () -> !log.group().isSoleVoter() && log.fileBytes() <= databaseSize().usedBytes(), log::release,
+                () -> !log.group().isSoleVoter() && log.fileBytes() <= databaseSize().usedBytes(), this::truncateLog,
                 nanoTime);
-        SpaceReclaimer reclaimer = new SpaceReclaimer(() -> spaceShortage().isPresent(),
-                () -> databaseSize().keyValueBytes(), log::release, nanoTime.getAsLong());
-        return new Ticker(cluster::doWork, List.of(disk::measure,
+        BooleanSupplier earlyCheckpoint = requestCheckpoint();
+        SpaceReclaimer reclaimer = new SpaceReclaimer(() -> disk.isScarce() || quotaShortage().isPresent(),
+                () -> view().compactedRevision(),
+                () -> databaseSize().keyValueBytes(), requestCheckpoint(), nanoTime.getAsLong());
+        return new Ticker(cluster::doWork, List.of(() -> measureDisk(earlyCheckpoint),
                 () -> compactor.doWork(log.leadership().local(), nanoTime.getAsLong(), view()),
                 proposals::expire, leaderRequests::doWork,
                 () -> quota.doWork(databaseSize().usedBytes(), memoryBytes()),
                 expiry::doWork, leaseCheckpoints::doWork,
                 () -> corruption.doWork(log.leadership().local()), replication::doWork, idleLog::doWork,
                 () -> reclaimer.doWork(nanoTime.getAsLong())));
+    }
+
+    private void measureDisk(BooleanSupplier earlyCheckpoint) {
+        disk.measure(checkpoint.bytesToAdd());
+        if (disk.isTightFor(checkpoint.bytesToSave())) {
+            var _ = earlyCheckpoint.getAsBoolean();
+        }
+    }
+
+    private BooleanSupplier requestCheckpoint() {
+        CheckpointRequest request = new CheckpointRequest(this::propose, log::release);
+        return () -> canSave() && request.advance();
+    }
+
+    private void truncateLog() {
+        if (canSave()) {
+            log.release();
+        }
+    }
+
+    /** An attempt to write a checkpoint without room would only lengthen the log. */
+    private boolean canSave() {
+        return disk.hasRoomToSave(checkpoint.bytesToSave());
     }
 
     private void start() {
@@ -456,11 +485,9 @@ public final class StoreMember implements AutoCloseable {
         new LeaderResignation(log, cluster::isConnected, options.raft().timing()).resign();
     }
 
-    /** Describes the lack of space for which writes are rejected; empty if there is none. */
-    public Optional<String> spaceShortage() {
-        return disk.low()
-                ? Optional.of("the disk is full, so writes that add data are rejected; delete objects or other files")
-                : quota.shortage(databaseSize().usedBytes(), memoryBytes());
+    /** Describes how the quota or the memory limit restricts writes; empty if neither does. */
+    public Optional<String> quotaShortage() {
+        return quota.shortage(databaseSize().usedBytes(), memoryBytes());
     }
 
     /** Handles lease requests of clients. */

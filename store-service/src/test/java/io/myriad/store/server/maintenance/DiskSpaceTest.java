@@ -1,16 +1,24 @@
 package io.myriad.store.server.maintenance;
 
+import java.io.File;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 import com.google.protobuf.ByteString;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.myriad.store.TestOptions;
+import io.myriad.store.api.CompactionRequest;
 import io.myriad.store.api.DeleteRangeRequest;
 import io.myriad.store.api.PutRequest;
 import io.myriad.store.api.RequestOp;
@@ -41,7 +49,7 @@ class DiskSpaceTest {
                 {DiskSpace.RESUME_BYTES - 1, 0}, {-1, 0}, {0, 1}};
         for (long[] step : steps) {
             usable.set(step[0]);
-            disk.measure();
+            disk.measure(0);
             assertThat(disk.low()).as("%s bytes", step[0]).isEqualTo(step[1] == 1);
         }
         usable.set(DiskSpace.RESERVED_BYTES + 100);
@@ -50,9 +58,13 @@ class DiskSpaceTest {
     }
 
     private StoreMember member(Path directory) throws Exception {
+        return member(directory, usable::get);
+    }
+
+    private StoreMember member(Path directory, LongSupplier free) throws Exception {
         List<Member> members = List.of(Member.initial("s", List.of("http://127.0.0.1:2380"), ""));
         Bootstrap bootstrap = new Bootstrap(1, "disk-" + directory.getFileName(), members.getFirst(), members,
-                Membership.UNKNOWN, List.of(), directory, usable::get);
+                Membership.UNKNOWN, List.of(), directory, free);
         MemberOptions options = TestOptions.member("--quota-backend-bytes=-1");
         return new StoreMember(bootstrap, options, null, null, nanos -> {}, bytes -> {});
     }
@@ -119,5 +131,46 @@ class DiskSpaceTest {
                     () -> member.log().leadership().known() && member.view().revision() >= expected);
             assertThat(member.view().revision()).isEqualTo(revision);
         }
+    }
+
+    /** The free space falls with the member's own files, so only deletions can restore it. */
+    @ParameterizedTest
+    @Tag("faults")
+    @ValueSource(ints = {2_000, 200_000})
+    void aDiskThatTheStoreHasFilledRecoversAfterDeletions(int valueBytes, @TempDir Path directory) throws Exception {
+        try (StoreMember member = member(directory, () -> Math.max(0, (64L << 20) - sizeOf(directory.toFile())))) {
+            Await.until("there is a leader", () -> member.log().leadership().known());
+            AtomicLong keys = new AtomicLong();
+            Await.until("the data fills the disk", Duration.ofMinutes(2), () -> {
+                List<CompletableFuture<Reply>> replies = Stream.generate(() -> propose(member, Command.PUT,
+                        PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k" + keys.incrementAndGet()))
+                                .setValue(ByteString.copyFrom(new byte[valueBytes])).build().toByteArray()))
+                        .limit(400_000 / valueBytes).toList();
+                return replies.stream().map(CompletableFuture::join).toList().contains(StoreError.DISK_FULL)
+                        && member.databaseSize().fileBytes() > 15 << 20;
+            });
+
+            assertThat(propose(member, Command.DELETE_RANGE,
+                    DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k"))
+                            .setRangeEnd(ByteString.copyFromUtf8("l")).build().toByteArray())
+                    .join()).isNotInstanceOf(StoreError.class);
+            assertThat(propose(member, Command.COMPACT,
+                    CompactionRequest.newBuilder().setRevision(member.view().revision())
+                            .build().toByteArray())
+                    .join()).isNotInstanceOf(StoreError.class);
+            Await.until("writes resume", Duration.ofMinutes(2),
+                    () -> member.databaseSize().usedBytes() < 4 << 20 && !(put(member, "after") instanceof StoreError));
+        }
+    }
+
+    private static CompletableFuture<Reply> propose(StoreMember member, Command command, byte[] request) {
+        CompletableFuture<Reply> answer = new CompletableFuture<>();
+        member.propose(command, request, answer::complete);
+        return answer.orTimeout(30, TimeUnit.SECONDS);
+    }
+
+    private static long sizeOf(File file) {
+        File[] children = file.listFiles();
+        return children == null ? file.length() : Stream.of(children).mapToLong(DiskSpaceTest::sizeOf).sum();
     }
 }

@@ -7,9 +7,10 @@ final class SpaceReclaimerTest {
     private boolean full;
     private boolean busy;
     private long bytes = 100;
+    private long compacted;
     private long nanos;
     private int checkpoints;
-    private final SpaceReclaimer reclaimer = new SpaceReclaimer(() -> full, () -> bytes,
+    private final SpaceReclaimer reclaimer = new SpaceReclaimer(() -> full, () -> compacted, () -> bytes,
             () -> !busy && ++checkpoints > 0, 0);
 
     @Test
@@ -23,6 +24,8 @@ final class SpaceReclaimerTest {
         busy = false;
         assertThat(checkpointsAt(105)).isEqualTo(2);
         assertThat(checkpointsAt(105)).isEqualTo(2);
+        compacted++;
+        assertThat(checkpointsAt(105)).isEqualTo(3);
     }
 
     private int checkpointsAt(long size) {
