@@ -21,6 +21,7 @@ final class Http2KeepAlive extends ChannelInboundHandlerAdapter {
     private final Http2Connection connection;
     private long lastReadNanos = System.nanoTime();
     private long idleSinceNanos = System.nanoTime();
+    private int lastStream;
     private boolean pinged;
     private @Nullable Future<?> check;
 
@@ -41,11 +42,12 @@ final class Http2KeepAlive extends ChannelInboundHandlerAdapter {
 
     private void check(ChannelHandlerContext ctx) {
         long now = System.nanoTime();
-        if (connection.numActiveStreams() > 0) {
+        // Short requests begin and end between two checks, and show only in the stream ID.
+        if (connection.numActiveStreams() > 0 || connection.remote().lastStreamCreated() != lastStream) {
+            lastStream = connection.remote().lastStreamCreated();
             idleSinceNanos = now;
         } else if (now - idleSinceNanos > TimeUnit.MILLISECONDS.toNanos(limits.idleTimeoutMillis())) {
-            ctx.channel().close();
-            return;
+            listener.goAway(ctx.channel());
         }
         long silentMillis = TimeUnit.NANOSECONDS.toMillis(now - lastReadNanos);
         if (pinged && silentMillis >= limits.keepAliveTimeoutMillis()) {

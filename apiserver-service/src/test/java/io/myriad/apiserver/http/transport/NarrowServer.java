@@ -74,13 +74,14 @@ abstract class NarrowServer {
         long tls = PATIENCE_MILLIS;
         long head = PATIENCE_MILLIS;
         long body = PATIENCE_MILLIS;
+        long idle = PATIENCE_MILLIS;
         long silence = PATIENCE_MILLIS;
         long take = PATIENCE_MILLIS;
     }
 
     private static HttpListener.Limits limits(Times times) {
         return new HttpListener.Limits(4, 2, 32 << 10, 64 << 10, 200 << 10, 8, 50, 64 << 10, times.tls, times.head,
-                times.body, PATIENCE_MILLIS, times.silence, times.silence, SOON_MILLIS, times.take, "{}");
+                times.body, times.idle, times.silence, times.silence, SOON_MILLIS, times.take, "{}");
     }
 
     HttpListener start(Times times) throws IOException {
