@@ -101,7 +101,8 @@ final class ChurnTest {
         client.nodes().withLabel("churn").delete();
         Await.until("all is deleted", TestCluster.PATIENCE,
                 () -> client.namespaces().withLabel("churn").list().getItems().isEmpty()
-                        && client.apiextensions().v1().customResourceDefinitions().list().getItems().isEmpty());
+                        && client.apiextensions().v1().customResourceDefinitions().withLabel("churn").list().getItems()
+                                .isEmpty());
     }
 
     /** Keeps the class histogram and the metrics in {@code target/churn}, where two rounds show what grows. */
