@@ -68,7 +68,7 @@ final class ChurnTest {
             List<Usage> rounds = new ArrayList<>();
             for (int round = 0; round < ROUNDS; round++) {
                 churn(client, round);
-                rounds.add(measure(cluster.services().getFirst(), round));
+                rounds.add(measure(cluster.services(), round));
                 System.out.printf("after %d teams: %s%n", (round + 1) * TEAMS_PER_ROUND, rounds.getLast());
             }
             assertLevel("live heap", rounds, Usage::heapKibibytes, 1.05);
@@ -106,20 +106,23 @@ final class ChurnTest {
     }
 
     /** Keeps the class histogram and the metrics in {@code target/churn}, where two rounds show what grows. */
-    private static Usage measure(TestCluster.Service process, int round) throws IOException {
+    private static Usage measure(List<TestCluster.Service> services, int round) throws IOException {
         Path directory = Files.createDirectories(Path.of("target", "churn").toAbsolutePath());
         String histogram = new Program(Path.of(System.getProperty("java.home"), "bin", "jcmd"), directory, Map.of())
-                .run(Long.toString(process.pid()), "GC.class_histogram");
+                .run(Long.toString(services.getFirst().pid()), "GC.class_histogram");
         Files.writeString(directory.resolve("heap-" + round), histogram);
-        try (InputStream page = URI.create("http://127.0.0.1:" + process.managementPort() + "/actuator/prometheus")
-                .toURL().openStream()) {
-            List<String> series = new String(page.readAllBytes(), UTF_8).lines().filter(line -> !line.startsWith("#"))
-                    .toList();
-            Files.write(directory.resolve("metrics-" + round), series);
-            return new Usage(lastNumber(histogram) >> 10, series.size(), lastNumber(series.stream()
-                    .filter(line -> line.startsWith("etcd_mvcc_db_total_size_in_bytes")).findFirst()
-                    .orElseThrow()) >> 10);
+        List<String> series = new ArrayList<>();
+        for (TestCluster.Service service : services) {
+            try (InputStream page = URI.create("http://127.0.0.1:" + service.managementPort() + "/actuator/prometheus")
+                    .toURL().openStream()) {
+                new String(page.readAllBytes(), UTF_8).lines().filter(line -> !line.startsWith("#"))
+                        .forEach(series::add);
+            }
         }
+        Files.write(directory.resolve("metrics-" + round), series);
+        return new Usage(lastNumber(histogram) >> 10, series.size(), lastNumber(series.stream()
+                .filter(line -> line.startsWith("etcd_mvcc_db_total_size_in_bytes")).findFirst()
+                .orElseThrow()) >> 10);
     }
 
     private static long lastNumber(String text) {
