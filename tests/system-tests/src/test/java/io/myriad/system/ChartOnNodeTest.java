@@ -72,7 +72,8 @@ class ChartOnNodeTest {
         Path home = Optional.ofNullable(System.getenv("HOST_HOME")).map(Path::of)
                 .orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache", "myriad-host"));
         kubeconfig = home.resolve("data").resolve("kubeconfig");
-        host = new Program(MyriadCommand.checkout().resolve("tests/upstream/framework/host.sh"), directory, Map.of());
+        host = new Program(MyriadCommand.checkout().resolve("tests/upstream/framework/host.sh"), directory, Map.of())
+                .within(PATIENCE);
         host.run("start");
         host.run(Stream.concat(Stream.of("load"), images.stream()).toArray(String[]::new));
         kubectl = new Program(Peers.program("kubectl"), directory, Map.of("HOME", directory.toString()),
