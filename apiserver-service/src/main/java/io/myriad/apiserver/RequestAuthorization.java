@@ -24,7 +24,7 @@ import io.myriad.apiserver.authorization.config.AuthorizationConfiguration;
 import io.myriad.apiserver.authorization.config.AuthorizationMode;
 import io.myriad.apiserver.authorization.webhook.WebhookAuthorizer;
 import io.myriad.apiserver.authorization.webhook.WebhookSettings;
-import io.myriad.apiserver.bootstrap.Bootstrap;
+import io.myriad.apiserver.bootstrap.BootstrapTable;
 import io.myriad.apiserver.config.ConfigFile;
 import io.myriad.apiserver.config.ReloadMetrics;
 import io.myriad.apiserver.registry.ResourceCatalog;
@@ -70,7 +70,8 @@ final class RequestAuthorization implements AutoCloseable {
                 yield new FixedAuthorizer(true);
             }
             case ALWAYS_DENY -> new FixedAuthorizer(false);
-            case NODE -> new NodeAuthorizer(lookup, Bootstrap.defaultClusterRole("system:node", catalog.features()));
+            case NODE ->
+                new NodeAuthorizer(lookup, BootstrapTable.defaultClusterRole("system:node", catalog.features()));
             case RBAC -> new RbacAuthorizer(name -> source(catalog, name));
             case WEBHOOK -> throw new IllegalArgumentException("a webhook is not a built-in authorizer");
         };

@@ -18,6 +18,7 @@ import io.myriad.api.StatusReason;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.IpAddresses;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
+import io.myriad.apiserver.isolation.RacingWrite;
 import io.myriad.apiserver.storage.ObjectLookup;
 
 /**
@@ -192,15 +193,7 @@ public final class AddressObjects implements AddressAllocator {
 
     /** Runs a conditional write; returns false if its object was changed or deleted first. */
     static boolean unlessChanged(Runnable write) {
-        try {
-            write.run();
-            return true;
-        } catch (StatusException e) {
-            if (e.status().reason() == StatusReason.CONFLICT || e.status().reason() == StatusReason.NOT_FOUND) {
-                return false;
-            }
-            throw e;
-        }
+        return RacingWrite.attempt(write, StatusReason.CONFLICT, StatusReason.NOT_FOUND);
     }
 
     @Override

@@ -2,11 +2,14 @@ package io.myriad.apiserver.allocation;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import com.google.common.base.Suppliers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +20,7 @@ import io.myriad.apiserver.isolation.ReconcileLoop;
 import io.myriad.apiserver.registry.RegistryWriter;
 import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.apiserver.registry.ServedResource;
+
 /** Repairs cluster IPs and node ports: at startup, after changes of Services and IPAddresses, and periodically. */
 public final class AllocationRepair implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AllocationRepair.class);
@@ -79,8 +83,16 @@ public final class AllocationRepair implements AutoCloseable {
 
     private boolean repair() {
         long cutoffNanos = nanoTime.getAsLong() - requestTimeout.toNanos();
-        boolean portsComplete = ports.run(services::list, cutoffNanos);
-        return addresses.run(services.list(), cutoffNanos) && portsComplete;
+        // One list serves both. The ports' repair makes it, because it has to read the bitmap first.
+        Supplier<Collection<ServiceSummary>> listed = Suppliers.memoize(services::list);
+        boolean portsComplete;
+        boolean addressesComplete;
+        try {
+            portsComplete = ports.run(listed, cutoffNanos);
+        } finally {
+            addressesComplete = addresses.run(listed.get(), cutoffNanos);
+        }
+        return portsComplete && addressesComplete;
     }
 
     @Override

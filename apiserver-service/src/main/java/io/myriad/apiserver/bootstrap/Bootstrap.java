@@ -1,12 +1,6 @@
 package io.myriad.apiserver.bootstrap;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -32,19 +26,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.version.Features;
+import io.myriad.apiserver.bootstrap.BootstrapTable.Entry;
 import io.myriad.apiserver.isolation.Isolated;
+import io.myriad.apiserver.isolation.RacingWrite;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.certificates.Reloaded;
 
@@ -54,10 +47,9 @@ import io.myriad.certificates.Reloaded;
  * default roles and bindings annotated for reconciliation, which get missing rules and subjects after an upgrade.
  *
  * <p>After a failure {@link #run} continues where it stopped. Several API servers can run this concurrently. The
- * objects are in {@code objects.jsonl}.
+ * objects are in {@link BootstrapTable}.
  */
 public final class Bootstrap {
-    private static final String TABLE = "objects.jsonl";
     private static final String AUTO_UPDATE = "rbac.authorization.kubernetes.io/autoupdate";
     private static final String AUTOMANAGED = "kube-aggregator.kubernetes.io/automanaged";
     /** The only system namespace that can be deleted. It has the Role with which simulated nodes renew their Leases. */
@@ -92,17 +84,6 @@ public final class Bootstrap {
             List<String> serviceRanges, int securePort,
             Map<String, String> clientTrust, @Nullable Path moreObjects) {}
 
-    /**
-     * @param update whether the {@code data} of an existing object is updated
-     * @param optional whether the server starts even if the object is rejected, for example by a webhook
-     */
-    private record Entry(GroupVersionResource resource, String namespace, String name, ObjectNode object,
-            boolean update, boolean optional) {
-        Entry(GroupVersionResource resource, String namespace, String name, ObjectNode object) {
-            this(resource, namespace, name, object, false, false);
-        }
-    }
-
     private final ObjectLookup lookup;
     private final ObjectWriter writer;
     private final Settings settings;
@@ -118,27 +99,6 @@ public final class Bootstrap {
         this.clock = clock;
     }
 
-    /** Returns a default ClusterRole by name. */
-    public static ObjectNode defaultClusterRole(String name, Features features) {
-        return find(table(features), "clusterroles", name);
-    }
-
-    /** Returns a default object by resource and name. */
-    public static ObjectNode object(String resource, String name) {
-        return find(table(), resource, name);
-    }
-
-    private static ObjectNode find(List<Entry> entries, String resource, String name) {
-        return entries.stream()
-                .filter(entry -> entry.resource.resource().equals(resource) && entry.name.equals(name))
-                .findFirst().orElseThrow().object;
-    }
-
-    /** Returns the default objects of an API group. */
-    public static List<ObjectNode> objects(String group) {
-        return table().stream().filter(entry -> entry.resource.group().equals(group)).map(Entry::object).toList();
-    }
-
     /** Returns the number of objects ensured so far; another attempt skips them. */
     int progress() {
         return ensured.size();
@@ -146,28 +106,33 @@ public final class Bootstrap {
 
     /** Creates all missing objects. Throws a StatusException if the store fails. */
     public void run() {
-        List<Entry> entries = table(settings.features);
-        entries.removeIf(entry -> entry.resource.equals(API_SERVICES)
-                && !(settings.serves.test(API_SERVICES.group(), API_SERVICES.version()) && isServed(entry.object)));
+        ensureObjects(settings.clientTrust);
+    }
+
+    /** Creates all missing objects, and replaces the published CAs unless {@code trust} is empty. */
+    private void ensureObjects(Map<String, String> trust) {
+        List<Entry> entries = BootstrapTable.table(settings.features);
+        entries.removeIf(entry -> entry.resource().equals(API_SERVICES)
+                && !(settings.serves.test(API_SERVICES.group(), API_SERVICES.version()) && isServed(entry.object())));
         // Namespaces first: everything else lives in them.
-        List<Entry> namespaces = entries.stream().filter(entry -> entry.resource.resource().equals("namespaces"))
+        List<Entry> namespaces = entries.stream().filter(entry -> entry.resource().resource().equals("namespaces"))
                 .toList();
         List<Entry> others = new ArrayList<>(entries);
         others.removeAll(namespaces);
         others.add(serviceRange());
         others.add(tokenTracking());
-        if (!settings.clientTrust.isEmpty()) {
-            others.add(clientTrust(settings.clientTrust));
+        if (!trust.isEmpty()) {
+            others.add(clientTrust(trust));
         }
-        List<Entry> more = moreObjects();
-        List<Entry> classes = more.stream().filter(entry -> entry.resource.group().equals("storage.k8s.io")).toList();
+        List<Entry> more = BootstrapTable.read(settings.moreObjects);
+        List<Entry> classes = more.stream().filter(entry -> entry.resource().group().equals("storage.k8s.io")).toList();
         more.removeAll(classes);
         others.addAll(more);
         maintained = Stream
-                .concat(namespaces.stream(), others.stream().filter(entry -> entry.namespace.equals(NODE_LEASES)))
+                .concat(namespaces.stream(), others.stream().filter(entry -> entry.namespace().equals(NODE_LEASES)))
                 .toList();
         // Users may delete these permanently, so create them only in a new cluster, which has no namespaces yet.
-        boolean isNew = lookup.current(namespaces.getFirst().resource, "", "kube-system") == null;
+        boolean isNew = lookup.current(namespaces.getFirst().resource(), "", "kube-system") == null;
         int made = (isNew ? ensureAll(classes) : 0) + ensureAll(namespaces) + ensureAll(others)
                 + ensureAll(List.of(service()));
         ensured.clear();
@@ -194,7 +159,7 @@ public final class Bootstrap {
     }
 
     private void restore(Entry entry) {
-        String object = entry.resource.resource() + "/" + entry.name;
+        String object = entry.resource().resource() + "/" + entry.name();
         Isolated.run(log, "restore " + object, () -> {
             if (ensure(entry)) {
                 log.info("Restored {}, which was deleted", object);
@@ -235,7 +200,8 @@ public final class Bootstrap {
             return () -> {};
         }
         Reloaded.Source<Path> source = () -> {
-            run();
+            // The CAs read at startup may have been rotated since, and repair() maintains them.
+            ensureObjects(Map.of());
             return file;
         };
         return Reloaded.every(interval, List.of(file), source, log::info, log::warn);
@@ -247,7 +213,7 @@ public final class Bootstrap {
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Boolean>> results = new ArrayList<>(entries.size());
             for (Entry entry : entries) {
-                List<Object> place = List.of(entry.resource, entry.namespace, entry.name);
+                List<Object> place = List.of(entry.resource(), entry.namespace(), entry.name());
                 if (ensured.contains(place)) {
                     continue;
                 }
@@ -277,11 +243,11 @@ public final class Bootstrap {
     }
 
     private boolean ensure(Entry entry) {
-        ObjectNode object = entry.object.deepCopy();
+        ObjectNode object = entry.object().deepCopy();
         JsonNode conditions = object.path("status").path("conditions");
         conditions.forEach(condition -> ((ObjectNode) condition).put("lastTransitionTime",
                 clock.instant().truncatedTo(ChronoUnit.SECONDS).toString()));
-        ObjectNode existing = lookup.cached(entry.resource, entry.namespace, entry.name);
+        ObjectNode existing = lookup.cached(entry.resource(), entry.namespace(), entry.name());
         if (existing != null) {
             reconcile(entry, existing);
             if (!conditions.isEmpty() && existing.path("status").path("conditions").isEmpty()) {
@@ -290,18 +256,18 @@ public final class Bootstrap {
             return false;
         }
         try {
-            writer.create(entry.resource, entry.namespace, object.deepCopy());
+            writer.create(entry.resource(), entry.namespace(), object.deepCopy());
         } catch (StatusException e) {
             if (e.status().reason() == StatusReason.ALREADY_EXISTS) {
                 return false;
             }
-            if (entry.namespace.equals(NODE_LEASES) && !isActive(NODE_LEASES)) {
+            if (entry.namespace().equals(NODE_LEASES) && !isActive(NODE_LEASES)) {
                 // Its deletion needs a ready server, and a later repair creates the object.
                 return false;
             }
-            if (entry.optional) {
-                log.warn("Failed to create {} {}; the next start tries again: {}", entry.resource.resource(),
-                        entry.name, e.getMessage());
+            if (entry.optional()) {
+                log.warn("Failed to create {} {}; the next start tries again: {}", entry.resource().resource(),
+                        entry.name(), e.getMessage());
                 return false;
             }
             throw e;
@@ -318,10 +284,10 @@ public final class Bootstrap {
     }
 
     private void writeStatus(Entry entry, ObjectNode object) {
-        ObjectNode current = lookup.current(entry.resource, entry.namespace, entry.name);
+        ObjectNode current = lookup.current(entry.resource(), entry.namespace(), entry.name());
         if (current != null) {
             current.set("status", object.get("status"));
-            updateUnlessChanged(() -> writer.updateStatus(entry.resource, entry.namespace, current));
+            updateUnlessChanged(() -> writer.updateStatus(entry.resource(), entry.namespace(), current));
         }
     }
 
@@ -331,53 +297,53 @@ public final class Bootstrap {
      * tracking date.
      */
     private void reconcile(Entry entry, ObjectNode existing) {
-        if (entry.resource.equals(CONFIG_MAPS) && entry.name.equals(CLIENT_TRUST)) {
+        if (entry.resource().equals(CONFIG_MAPS) && entry.name().equals(CLIENT_TRUST)) {
             // The CA files may have changed since the ConfigMap was written.
-            if (!existing.path("data").equals(entry.object.path("data"))) {
-                existing.set("data", entry.object.path("data").deepCopy());
-                updateUnlessChanged(() -> writer.update(entry.resource, entry.namespace, existing));
+            if (!existing.path("data").equals(entry.object().path("data"))) {
+                existing.set("data", entry.object().path("data").deepCopy());
+                updateUnlessChanged(() -> writer.update(entry.resource(), entry.namespace(), existing));
             }
             return;
         }
-        if (entry.resource.equals(CONFIG_MAPS) && entry.name.equals(TOKEN_TRACKING)) {
+        if (entry.resource().equals(CONFIG_MAPS) && entry.name().equals(TOKEN_TRACKING)) {
             if (!isDate(existing.path("data").path("since").asString(""))) {
-                existing.withObjectProperty("data").set("since", entry.object.path("data").get("since"));
-                updateUnlessChanged(() -> writer.update(entry.resource, entry.namespace, existing));
+                existing.withObjectProperty("data").set("since", entry.object().path("data").get("since"));
+                updateUnlessChanged(() -> writer.update(entry.resource(), entry.namespace(), existing));
             }
             return;
         }
-        if (entry.resource.equals(SERVICE_CIDRS)) {
+        if (entry.resource().equals(SERVICE_CIDRS)) {
             JsonNode stored = existing.path("spec").path("cidrs");
-            JsonNode wanted = entry.object.path("spec").path("cidrs");
+            JsonNode wanted = entry.object().path("spec").path("cidrs");
             if (stored.size() == 1 && wanted.size() == 2 && stored.path(0).equals(wanted.path(0))) {
                 existing.withObjectProperty("spec").set("cidrs", wanted.deepCopy());
-                updateUnlessChanged(() -> writer.update(entry.resource, entry.namespace, existing));
+                updateUnlessChanged(() -> writer.update(entry.resource(), entry.namespace(), existing));
             }
             return;
         }
-        if (entry.update) {
+        if (entry.update()) {
             // Keep keys that other controllers add, such as signatures.
             ObjectNode data = existing.withObjectProperty("data");
             ObjectNode updated = data.deepCopy();
-            entry.object.path("data").forEachEntry(updated::set);
+            entry.object().path("data").forEachEntry(updated::set);
             if (!updated.equals(data)) {
                 existing.set("data", updated);
-                updateUnlessChanged(() -> writer.update(entry.resource, entry.namespace, existing));
+                updateUnlessChanged(() -> writer.update(entry.resource(), entry.namespace(), existing));
             }
             return;
         }
-        String list = switch (entry.resource.resource()) {
+        String list = switch (entry.resource().resource()) {
             case "clusterroles", "roles" -> "rules";
             case "clusterrolebindings", "rolebindings" -> "subjects";
             default -> "";
         };
         // An object that an earlier version created without the annotation follows its current definition.
-        boolean allowed = autoUpdate(existing, autoUpdate(entry.object, "")).equals("true");
+        boolean allowed = autoUpdate(existing, autoUpdate(entry.object(), "")).equals("true");
         if (list.isEmpty() || !allowed || existing.has("aggregationRule")) {
             return;
         }
         List<JsonNode> missing = new ArrayList<>();
-        for (JsonNode wanted : entry.object.path(list)) {
+        for (JsonNode wanted : entry.object().path(list)) {
             if (existing.path(list).valueStream().noneMatch(wanted::equals)) {
                 missing.add(wanted);
             }
@@ -385,7 +351,7 @@ public final class Bootstrap {
         if (!missing.isEmpty()) {
             ArrayNode target = existing.withArrayProperty(list);
             missing.forEach(target::add);
-            updateUnlessChanged(() -> writer.update(entry.resource, entry.namespace, existing));
+            updateUnlessChanged(() -> writer.update(entry.resource(), entry.namespace(), existing));
         }
     }
 
@@ -395,13 +361,7 @@ public final class Bootstrap {
 
     /** Runs an update, ignoring a conflict with another API server that makes the same update. */
     private static void updateUnlessChanged(Runnable update) {
-        try {
-            update.run();
-        } catch (StatusException e) {
-            if (e.status().reason() != StatusReason.CONFLICT) {
-                throw e;
-            }
-        }
+        RacingWrite.attempt(update, StatusReason.CONFLICT);
     }
 
     private static Entry clientTrust(Map<String, String> trust) {
@@ -452,61 +412,5 @@ public final class Bootstrap {
         ObjectNode object = JsonNodes.FACTORY.objectNode().put("apiVersion", apiVersion).put("kind", kind);
         object.putObject("metadata").put("name", name);
         return object;
-    }
-
-    private static List<Entry> table(Features features) {
-        List<Entry> latest = table();
-        ObjectNode objects = VersionedObjects.of(latest.stream().map(Entry::object).toList(), features);
-        List<Entry> entries = new ArrayList<>();
-        for (Entry entry : latest) {
-            if (objects.path(VersionedObjects.key(entry.object)) instanceof ObjectNode object) {
-                entries.add(
-                        new Entry(entry.resource, entry.namespace, entry.name, object, entry.update, entry.optional));
-            }
-        }
-        return entries;
-    }
-
-    /** Returns the objects of the latest version. */
-    private static List<Entry> table() {
-        List<Entry> entries = new ArrayList<>();
-        try (InputStream in = Bootstrap.class.getResourceAsStream(TABLE)) {
-            if (in == null) {
-                throw new IllegalStateException(TABLE + " is missing from the class path");
-            }
-            read(new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)), entries);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return entries;
-    }
-
-    private List<Entry> moreObjects() {
-        List<Entry> entries = new ArrayList<>();
-        if (settings.moreObjects != null) {
-            try (BufferedReader lines = Files.newBufferedReader(settings.moreObjects)) {
-                read(lines, entries);
-            } catch (IOException | JacksonException e) {
-                throw new IllegalStateException("failed to read the objects in " + settings.moreObjects + ": "
-                        + e.getMessage(), e);
-            }
-        }
-        return entries;
-    }
-
-    private static void read(BufferedReader lines, List<Entry> entries) throws IOException {
-        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            entries.add(entry(JsonMapper.shared().readTree(line)));
-        }
-    }
-
-    private static Entry entry(JsonNode row) {
-        ObjectNode object = (ObjectNode) row.path("object");
-        GroupVersionKind kind = GroupVersionKind.of(object.path("apiVersion").stringValue(""),
-                object.path("kind").stringValue(""));
-        JsonNode metadata = object.path("metadata");
-        return new Entry(new GroupVersionResource(kind.group(), kind.version(), row.path("resource").stringValue("")),
-                metadata.path("namespace").stringValue(""), metadata.path("name").stringValue(""), object,
-                row.path("update").booleanValue(false), row.path("optional").booleanValue(false));
     }
 }

@@ -11,11 +11,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.apiserver.bootstrap.Bootstrap;
+import io.myriad.apiserver.bootstrap.BootstrapTable;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.isolation.Isolated;
+import io.myriad.apiserver.isolation.RacingWrite;
 import io.myriad.apiserver.isolation.ReconcileLoop;
 import io.myriad.apiserver.storage.ObjectLookup;
 
@@ -48,7 +48,7 @@ public final class DefaultObjects implements AutoCloseable {
     void restore() {
         Set<String> schemas = new HashSet<>();
         Set<String> levels = new HashSet<>();
-        for (ObjectNode wanted : Bootstrap.objects(FlowConfiguration.GROUP)) {
+        for (ObjectNode wanted : BootstrapTable.objects(FlowConfiguration.GROUP)) {
             boolean isSchema = wanted.path("kind").asString("").equals("FlowSchema");
             (isSchema ? schemas : levels).add(FlowConfiguration.name(wanted));
             Isolated.run(log, "restore " + wanted.path("kind").asString("") + " " + FlowConfiguration.name(wanted),
@@ -62,7 +62,7 @@ public final class DefaultObjects implements AutoCloseable {
         String name = FlowConfiguration.name(wanted);
         ObjectNode current = lookup.cached(resource, "", name);
         if (current == null) {
-            ignoring(StatusReason.ALREADY_EXISTS, () -> writer.create(resource, "", wanted));
+            RacingWrite.attempt(() -> writer.create(resource, "", wanted), StatusReason.ALREADY_EXISTS);
             return;
         }
         JsonNode annotation = current.path("metadata").path("annotations").path(AUTO_UPDATE);
@@ -80,7 +80,7 @@ public final class DefaultObjects implements AutoCloseable {
         }
         current.withObjectProperty("metadata").withObjectProperty("annotations").put(AUTO_UPDATE,
                 Boolean.toString(updated));
-        ignoring(StatusReason.CONFLICT, () -> writer.update(resource, "", current));
+        RacingWrite.attempt(() -> writer.update(resource, "", current), StatusReason.CONFLICT);
     }
 
     /** Whether the spec is auto-updated. Without a valid annotation, it is if the object was never modified. */
@@ -97,18 +97,7 @@ public final class DefaultObjects implements AutoCloseable {
             if (!names.contains(name) && TRUE
                     .contains(object.path("metadata").path("annotations").path(AUTO_UPDATE).asString(""))) {
                 Isolated.run(log, "delete " + resource.resource() + " " + name,
-                        () -> ignoring(StatusReason.NOT_FOUND, () -> writer.delete(resource, "", name)));
-            }
-        }
-    }
-
-    /** Runs a write and ignores one error reason, since another API server may make the same write concurrently. */
-    private static void ignoring(StatusReason harmless, Runnable write) {
-        try {
-            write.run();
-        } catch (StatusException e) {
-            if (e.status().reason() != harmless) {
-                throw e;
+                        () -> RacingWrite.attempt(() -> writer.delete(resource, "", name), StatusReason.NOT_FOUND));
             }
         }
     }

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.apiserver.authorization.AuthorizerChain;
-import io.myriad.apiserver.bootstrap.Bootstrap;
+import io.myriad.apiserver.bootstrap.BootstrapTable;
 import io.myriad.apiserver.flowcontrol.FlowSchema.NonResourceRule;
 import io.myriad.apiserver.flowcontrol.FlowSchema.ResourceRule;
 import io.myriad.apiserver.flowcontrol.FlowSchema.Rule;
@@ -55,7 +55,8 @@ public record FlowConfiguration(List<FlowSchema> schemas, List<PriorityLevelConf
                     () -> read.put(name(object), reader.apply(object)));
         }
         MANDATORY
-                .forEach(name -> read.computeIfAbsent(name, missing -> reader.apply(Bootstrap.object(resource, name))));
+                .forEach(name -> read.computeIfAbsent(name,
+                        missing -> reader.apply(BootstrapTable.object(resource, name))));
         return List.copyOf(read.values());
     }
 
@@ -65,7 +66,7 @@ public record FlowConfiguration(List<FlowSchema> schemas, List<PriorityLevelConf
 
     /** Returns the configuration of a new cluster. */
     public static FlowConfiguration ofNewCluster() {
-        Map<Boolean, List<ObjectNode>> objects = Bootstrap.objects(GROUP).stream()
+        Map<Boolean, List<ObjectNode>> objects = BootstrapTable.objects(GROUP).stream()
                 .collect(Collectors.partitioningBy(object -> object.path("kind").asString("").equals("FlowSchema")));
         return of(objects.getOrDefault(true, List.of()), objects.getOrDefault(false, List.of()));
     }

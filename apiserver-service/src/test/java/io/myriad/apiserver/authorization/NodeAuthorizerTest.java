@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.version.Features;
 import io.myriad.apiserver.authentication.User;
-import io.myriad.apiserver.bootstrap.Bootstrap;
+import io.myriad.apiserver.bootstrap.BootstrapTable;
 import io.myriad.apiserver.storage.KnownObjects;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +29,7 @@ class NodeAuthorizerTest {
         SoftAssertions verdicts = new SoftAssertions();
         KnownObjects objects = new KnownObjects();
         NodeAuthorizer authorizer = new NodeAuthorizer(objects,
-                Bootstrap.defaultClusterRole("system:node", Features.LATEST));
+                BootstrapTable.defaultClusterRole("system:node", Features.LATEST));
         try (BufferedReader reader = new BufferedReader(new InputStreamReader(
                 NodeAuthorizerTest.class.getResourceAsStream("/access/node-authorizer.jsonl"),
                 StandardCharsets.UTF_8))) {
@@ -64,7 +64,7 @@ class NodeAuthorizerTest {
 
     private static Authorizer.Decision list(String node, String selector) {
         NodeAuthorizer authorizer = new NodeAuthorizer(new KnownObjects(),
-                Bootstrap.defaultClusterRole("system:node", Features.LATEST));
+                BootstrapTable.defaultClusterRole("system:node", Features.LATEST));
         User user = new User("system:node:" + node, "", List.of("system:nodes"), Map.of());
         return authorizer.authorize(
                 new Authorizer.Attributes(user, "list", "", "", "v1", "pods", "", "", "", selector));

@@ -198,6 +198,22 @@ class BootstrapTest {
         }
     }
 
+    @Test
+    void aChangedFileKeepsRotatedAuthorities(@TempDir Path directory) throws Exception {
+        String trust = "configmaps kube-system/extension-apiserver-authentication";
+        Path file = Files.writeString(directory.resolve("objects.jsonl"), "");
+        Bootstrap server = new Bootstrap(new Lookup(), new Writer(), new Bootstrap.Settings(Features.LATEST, STABLE,
+                "10.0.0.1", List.of("10.0.0.0/16"), 6443, Map.of("client-ca-file", "old"), file),
+                InstantSource.system());
+        server.run();
+        objects.get(trust).withObjectProperty("data").put("client-ca-file", "rotated");
+        objects.remove("services default/kubernetes");
+        try (AutoCloseable _ = server.follow(Duration.ofMillis(1))) {
+            Await.until("the last object is restored", () -> objects.containsKey("services default/kubernetes"));
+        }
+        assertThat(objects.get(trust).path("data").path("client-ca-file").asString()).isEqualTo("rotated");
+    }
+
     /** On a busy machine some requests fail, each time others. */
     @Test
     void goesOnWhereItFailed() {

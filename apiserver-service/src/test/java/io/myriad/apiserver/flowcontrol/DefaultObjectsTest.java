@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.apiserver.bootstrap.Bootstrap;
+import io.myriad.apiserver.bootstrap.BootstrapTable;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.storage.ObjectLookup;
 
@@ -106,7 +106,7 @@ class DefaultObjectsTest {
 
     @BeforeEach
     void makeAll() {
-        assertThat(restored()).hasSize(Bootstrap.objects(FlowConfiguration.GROUP).size())
+        assertThat(restored()).hasSize(BootstrapTable.objects(FlowConfiguration.GROUP).size())
                 .allMatch(write -> write.startsWith("create "));
         assertThat(restored()).isEmpty();
     }
@@ -165,6 +165,7 @@ class DefaultObjectsTest {
         try (DefaultObjects defaults = new DefaultObjects(lookup, writer)) {
             defaults.restore();
         }
-        assertThat(objects).hasSize(Bootstrap.objects(FlowConfiguration.GROUP).size() - 1).doesNotContainKey(failing);
+        assertThat(objects).hasSize(BootstrapTable.objects(FlowConfiguration.GROUP).size() - 1)
+                .doesNotContainKey(failing);
     }
 }

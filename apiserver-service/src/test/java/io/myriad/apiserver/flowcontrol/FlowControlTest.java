@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer.Attributes;
-import io.myriad.apiserver.bootstrap.Bootstrap;
+import io.myriad.apiserver.bootstrap.BootstrapTable;
 import io.myriad.apiserver.flowcontrol.Flow.Seats;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -169,7 +169,7 @@ class FlowControlTest {
     }
 
     private static ObjectNode level(String name) {
-        return Bootstrap.object("prioritylevelconfigurations", name);
+        return BootstrapTable.object("prioritylevelconfigurations", name);
     }
 
     private static ObjectNode schema(String name, int precedence, String level) {

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.FieldError;
 import io.myriad.api.value.Names;
-import io.myriad.apiserver.bootstrap.Bootstrap;
+import io.myriad.apiserver.bootstrap.BootstrapTable;
 import io.myriad.apiserver.kind.strategy.DeclaredStrategy;
 import io.myriad.apiserver.kind.strategy.Defaults;
 import io.myriad.apiserver.kind.strategy.Strategy;
@@ -51,7 +51,7 @@ public final class FlowControlStrategies {
     }
 
     private static JsonNode fixed(String resource, String name) {
-        return Bootstrap.object(resource, name).path("spec");
+        return BootstrapTable.object(resource, name).path("spec");
     }
 
     private static void rule(Check rule) {
