@@ -91,7 +91,7 @@ public final class DiskSpace {
             log.error(
                     "Low disk space in {}: {} MiB available, accepting only deletes and small updates until {} MiB are available",
                     directory,
-                    Math.max(0, usable - unsavedBytes) >> 20, RESUME_BYTES >> 20);
+                    Math.max(0, usable - unsavedBytes) >> 20, (exhausted ? RESUME_BYTES : RESERVED_BYTES) >> 20);
         } else if (low && !lacksSpace) {
             low = false;
             log.info("Disk space in {} recovered: {} MiB available, accepting writes", directory, usable >> 20);

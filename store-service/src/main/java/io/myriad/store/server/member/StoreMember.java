@@ -433,6 +433,8 @@ public final class StoreMember implements AutoCloseable {
      */
     public void propose(Command command, byte[] payload, @Nullable Operation decoded, @Nullable Caller caller,
             @Nullable Executor origin, BooleanSupplier abandoned, Consumer<Reply> completion) {
+        long usedBytes = databaseSize().usedBytes();
+        long memoryBytes = memoryBytes();
         if (payload.length > options.requests().bytes()) {
             completion.accept(StoreError.REQUEST_TOO_LARGE);
         } else if (failure != null) {
@@ -441,12 +443,11 @@ public final class StoreMember implements AutoCloseable {
                 && !(disk.takesUpdates() && decoded != null && Updates.isUpdate(decoded, view()))) {
             completion.accept(StoreError.DISK_FULL);
         } else if (decoded != null
-                && quota.isInReserve(databaseSize().usedBytes() + payload.length, memoryBytes() + payload.length)
+                && quota.isInReserve(usedBytes + payload.length, memoryBytes + payload.length)
                 && !Updates.isUpdate(decoded, view())) {
             completion.accept(StoreError.NO_SPACE);
-        } else if (!quota.admits(command, decoded, payload.length, databaseSize().usedBytes(),
-                memoryBytes())) {
-            quota.refuse(memoryBytes(), completion);
+        } else if (!quota.admits(command, decoded, payload.length, usedBytes, memoryBytes)) {
+            quota.refuse(memoryBytes, completion);
         } else if (caller != null && machine.auth().enabled()) {
             if (caller.name().isEmpty()) {
                 completion.accept(StoreError.USER_EMPTY);
