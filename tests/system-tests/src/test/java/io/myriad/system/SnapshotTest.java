@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -109,7 +110,12 @@ final class SnapshotTest {
         assertThat(myriad.run("snapshot", "status", "released.zip", "--output", "json"))
                 .contains("\"version\": \"0.3.0\"");
         try (TestCluster cluster = TestCluster.create(home, "new", "--nodes", "2", "--stores", "3")) {
+            Path replacedKey = Files.copy(cluster.directory().resolve("pki/ca.key"), home.resolve("replaced.key"));
             assertThat(cluster.run("snapshot", "restore", "released.zip")).contains("has the snapshot's keys");
+            try (Stream<Path> saved = Files.list(home.resolve("myriad/replaced-keys"))) {
+                assertThat(saved).singleElement().satisfies(
+                        keys -> assertThat(keys.resolve("ca.key")).hasSameBinaryContentAs(replacedKey));
+            }
 
             assertThat(cluster.status().path("deaths").findValuesAsString("failure")).containsOnly("false");
             try (KubernetesClient client = cluster.client();
