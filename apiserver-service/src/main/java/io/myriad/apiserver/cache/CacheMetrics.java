@@ -15,6 +15,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
 /**
  * Metrics of one resource's cache and of its requests to the store, with the names, labels and buckets of
@@ -42,6 +43,7 @@ final class CacheMetrics {
     final Timer initialization;
     final Timer readWait;
     final DistributionSummary listed;
+    private boolean closed;
 
     CacheMetrics(MeterRegistry registry, String group, String resource) {
         this.registry = registry;
@@ -62,12 +64,21 @@ final class CacheMetrics {
         this.listed = registry.summary("apiserver_cache_list_returned_objects", tags);
     }
 
-    private Timer timer(String name, Tags with, double[] boundsSeconds) {
+    /** A request that outlives its cache must not register series again, since they would never be removed. */
+    private MeterRegistry openRegistry() {
+        return closed ? new CompositeMeterRegistry() : registry;
+    }
+
+    private synchronized Counter counter(String name, Tags with) {
+        return openRegistry().counter(name, with);
+    }
+
+    private synchronized Timer timer(String name, Tags with, double[] boundsSeconds) {
         Duration[] bounds = new Duration[boundsSeconds.length];
         for (int i = 0; i < bounds.length; i++) {
             bounds[i] = Duration.ofNanos((long) (boundsSeconds[i] * 1e9));
         }
-        return Timer.builder(name).tags(with).serviceLevelObjectives(bounds).register(registry);
+        return Timer.builder(name).tags(with).serviceLevelObjectives(bounds).register(openRegistry());
     }
 
     /** Registers a gauge that is removed on {@link #close}. */
@@ -76,22 +87,29 @@ final class CacheMetrics {
     }
 
     /** Unregisters the gauges of this cache. */
-    void close() {
+    synchronized void close() {
+        closed = true;
         gauges.forEach(registry::remove);
     }
 
     /** Counts a list served from the cache, by the index used; {@code index} is empty for a full scan. */
     void list(String index, int returned) {
         counters.computeIfAbsent("list " + index,
-                first -> registry.counter("apiserver_cache_list", tags.and("index", index))).increment();
+                first -> counter("apiserver_cache_list", tags.and("index", index))).increment();
         listed.record(returned);
     }
 
     /** Counts a consistent read, by whether the cache could serve it. */
     void consistentRead(boolean success) {
-        counters.computeIfAbsent("read " + success, first -> registry.counter(
+        counters.computeIfAbsent("read " + success, first -> counter(
                 "apiserver_watch_cache_consistent_read", tags.and("success", Boolean.toString(success), "fallback",
                         "false")))
+                .increment();
+    }
+
+    /** Counts an Event that was deleted to make room. */
+    void evicted(String type) {
+        counters.computeIfAbsent("evicted " + type, first -> counter("myriad_evicted_events", Tags.of("type", type)))
                 .increment();
     }
 
@@ -100,7 +118,7 @@ final class CacheMetrics {
         Timer timer = storeRequests.computeIfAbsent(operation,
                 first -> timer("etcd_request_duration", tags.and("operation", operation), STORE_SECONDS));
         counters.computeIfAbsent("request " + operation,
-                first -> registry.counter("etcd_requests", tags.and("operation", operation))).increment();
+                first -> counter("etcd_requests", tags.and("operation", operation))).increment();
         long start = System.nanoTime();
         boolean answered = false;
         try {
@@ -111,7 +129,7 @@ final class CacheMetrics {
             timer.record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
             if (!answered) {
                 counters.computeIfAbsent("error " + operation,
-                        first -> registry.counter("etcd_request_errors", tags.and("operation", operation)))
+                        first -> counter("etcd_request_errors", tags.and("operation", operation)))
                         .increment();
             }
         }

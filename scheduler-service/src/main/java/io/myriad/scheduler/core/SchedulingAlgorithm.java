@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.cache.Caches;
 import io.myriad.scheduler.device.DeviceRequirements;
 import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.Pod;
@@ -41,8 +42,8 @@ public final class SchedulingAlgorithm {
     private final Extenders extenders;
     private final RandomGenerator random;
     private final Map<PodTemplate, PodClass> classes = new IdentityHashMap<>();
-    /** Not a Caffeine cache: classes grow after insertion, and the one in use must never be evicted. */
-    private final LinkedHashMap<PodClass, Boolean> byUse = new LinkedHashMap<>(16, 0.75f, true);
+    /** The time of each class's last use. Not a Caffeine cache: classes grow after insertion, and the one in use must never be evicted. */
+    private final LinkedHashMap<PodClass, Long> byUse = new LinkedHashMap<>(16, 0.75f, true);
     /** The classes whose candidates have yet to reach the lifetime of a sample, the oldest first. */
     private final LinkedHashSet<PodClass> aging = new LinkedHashSet<>();
     private NodeState[] feasible = new NodeState[64];
@@ -52,6 +53,7 @@ public final class SchedulingAlgorithm {
     private long[] scores = new long[64];
     /** The last sample that expired, whose arrays the next one takes. */
     private @Nullable Candidates spare;
+    private long decisionMillis;
     private int ranked;
     private int nextStart;
     private int keptCandidates;
@@ -78,6 +80,7 @@ public final class SchedulingAlgorithm {
      * @throws ExtenderException if a non-ignorable extender fails
      */
     public Decision decide(Pod pod, long nowMillis) {
+        decisionMillis = nowMillis;
         preparationNanos = 0;
         scoringNanos = 0;
         if (cluster.nodes() == 0) {
@@ -511,8 +514,9 @@ public final class SchedulingAlgorithm {
             known = new PodClass(template, cluster, profile);
             classes.put(template, known);
         }
-        byUse.put(known, true);
-        while (byUse.size() > Limits.CLASSES_MAX || keptCandidates > Limits.CANDIDATES_MAX && byUse.size() > 1) {
+        byUse.put(known, decisionMillis);
+        while (byUse.size() > Limits.CLASSES_MAX || (keptCandidates > Limits.CANDIDATES_MAX && byUse.size() > 1)
+                || decisionMillis - byUse.firstEntry().getValue() > Caches.IDLE_LIMIT.toMillis()) {
             PodClass oldest = byUse.firstEntry().getKey();
             byUse.remove(oldest);
             classes.remove(oldest.template);

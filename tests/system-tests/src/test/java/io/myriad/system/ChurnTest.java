@@ -65,6 +65,7 @@ final class ChurnTest {
         try (TestCluster cluster = TestCluster.create(home, "churn", "--nodes=2", "--store-flag=snapshot-count=1000",
                 "--apiserver-flag=etcd-compaction-interval=5s", "--apiserver-flag=event-ttl=10s");
                 KubernetesClient client = cluster.client()) {
+            shortenCacheExpiry(cluster);
             List<Usage> rounds = new ArrayList<>();
             for (int round = 0; round < ROUNDS; round++) {
                 churn(client, round);
@@ -75,6 +76,15 @@ final class ChurnTest {
             assertLevel("metric series", rounds, Usage::series, 1.01);
             assertLevel("store", rounds, Usage::storeKibibytes, 1.5);
         }
+    }
+
+    private static void shortenCacheExpiry(TestCluster cluster) throws Exception {
+        TestCluster.Service any = cluster.services().getFirst();
+        Path command = cluster.directory().resolve("run").resolve(any.process() + ".command");
+        Files.writeString(command,
+                "export JAVA_TOOL_OPTIONS=-Dmyriad.cache-idle-seconds=30\n" + Files.readString(command));
+        TestCluster.kill(any.pid());
+        cluster.awaitAnother(any);
     }
 
     /** Compares the minima of the last two quarters, since bounded caches fill in the first half. */
@@ -120,9 +130,14 @@ final class ChurnTest {
             }
         }
         Files.write(directory.resolve("metrics-" + round), series);
-        return new Usage(lastNumber(histogram) >> 10, series.size(), lastNumber(series.stream()
-                .filter(line -> line.startsWith("etcd_mvcc_db_total_size_in_bytes")).findFirst()
-                .orElseThrow()) >> 10);
+        // The history of the watch caches has the last 75 s, so its size depends on the speed of the rounds.
+        long history = value(series, "myriad_cache_memory_bytes{part=\"history\"");
+        return new Usage((lastNumber(histogram) - history) >> 10, series.size(),
+                value(series, "etcd_mvcc_db_total_size_in_bytes") >> 10);
+    }
+
+    private static long value(List<String> series, String prefix) {
+        return lastNumber(series.stream().filter(line -> line.startsWith(prefix)).findFirst().orElseThrow());
     }
 
     private static long lastNumber(String text) {

@@ -1,13 +1,13 @@
 package io.myriad.apiserver.admission.plugin;
 
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.cache.Caches;
 import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.ObjectStorage;
@@ -37,12 +37,15 @@ final class QuotaAccessor {
      */
     private record Update(Quota result, long base) {}
 
+    private static final int MAX_UPDATES = 4_096;
+
     private record Key(String namespace, String name) {}
 
     private final ObjectStorage storage;
     private final Function<CachedObject, ObjectNode> decoder;
     private final Function<ObjectNode, byte[]> encoder;
-    private final Map<Key, Update> written = new ConcurrentHashMap<>();
+    /** An update stays here if the watch has delivered it first. Losing one that is still needed only causes a conflict. */
+    private final Map<Key, Update> written = Caches.<Key, Update>withMaximumSize(MAX_UPDATES).asMap();
 
     /**
      * @param storage the storage of ResourceQuotas

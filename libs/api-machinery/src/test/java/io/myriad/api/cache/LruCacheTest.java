@@ -1,5 +1,7 @@
 package io.myriad.api.cache;
 
+import java.util.concurrent.atomic.AtomicLong;
+
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,5 +31,21 @@ class LruCacheTest {
         cache.put("b", 4, 30_000);
         assertThat(cache.get("b")).isNull();
         assertThat(cache.get("a")).isEqualTo(1);
+    }
+
+    @Test
+    void dropsWhatHasNotBeenUsedForLong() {
+        AtomicLong nanos = new AtomicLong();
+        LruCache<String, String> idle = new LruCache<>(1 << 20, nanos::get);
+        idle.put("used", "a", 1);
+        idle.put("unused", "b", 1);
+        nanos.addAndGet(Caches.IDLE_LIMIT.toNanos());
+        assertThat(idle.get("used")).isEqualTo("a");
+        nanos.incrementAndGet();
+
+        idle.put("new", "c", 1);
+
+        assertThat(idle.get("unused")).isNull();
+        assertThat(idle.get("used")).isEqualTo("a");
     }
 }
