@@ -33,7 +33,7 @@ final class CallGate {
 
     /**
      * @param callsMax the maximum number of in-flight requests
-     * @param waitingMax the capacity of the queue, in requests or their {@link Weighted#weight}; further ones are dropped
+     * @param waitingMax the capacity of the queue, in requests or their {@link Weighted#weight}; then the oldest are dropped
      */
     CallGate(int callsMax, long waitingMax) {
         this(callsMax, waitingMax, new Totals(new AtomicInteger(), new AtomicInteger(), new AtomicLong()));

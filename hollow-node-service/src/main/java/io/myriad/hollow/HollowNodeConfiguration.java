@@ -9,6 +9,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
+import io.myriad.control.queue.QueueDelays;
 import io.myriad.metrics.MetricsText;
 import io.myriad.starter.ServiceConfiguration;
 import io.myriad.starter.actuator.Readiness;
@@ -31,11 +32,11 @@ public final class HollowNodeConfiguration {
 
     /** Ready means that all nodes of this process have been registered and have had their Lease. */
     @Bean
-    Readiness nodesHealthIndicator(HollowNodeService service) {
+    Readiness nodesHealthIndicator(HollowNodeService service, MeterRegistry registry) {
         return new Readiness(() -> (service.isLive() && service.hasStarted()
                 ? Health.up()
                 : Health.outOfService()).withDetail("nodes", service.nodes()).withDetail("ready", service.readyNodes())
-                .build());
+                .withDetails(Readiness.warnings(QueueDelays.warnings(registry))).build());
     }
 
     @Bean

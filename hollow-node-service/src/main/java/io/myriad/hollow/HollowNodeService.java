@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.control.queue.QueueDelays;
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
 import io.myriad.hollow.api.NodeInput;
@@ -74,6 +75,7 @@ public final class HollowNodeService implements Service {
         registry.gauge("hollow_pods", loop, NodeLoop::pods);
         registry.gauge("hollow_calls", Tags.of("kind", "pod"), loop, NodeLoop::podCalls);
         registry.gauge("hollow_calls_waiting", Tags.of("kind", "pod"), loop, NodeLoop::podsWaiting);
+        QueueDelays.register(registry, "pod-status", loop::podWriteDelaySeconds);
     }
 
     private static List<NodeRegistration> registrations(HollowNodeOptions options) {

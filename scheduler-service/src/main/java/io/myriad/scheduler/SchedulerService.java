@@ -19,6 +19,7 @@ import io.myriad.api.version.Features;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.component.ReplicatedComponent;
 import io.myriad.control.events.EventRecorder;
+import io.myriad.control.queue.QueueDelays;
 import io.myriad.process.HeapShare;
 import io.myriad.scheduler.config.ExtenderSettings;
 import io.myriad.scheduler.config.Scheduling;
@@ -74,6 +75,7 @@ public final class SchedulerService implements Service, ReplicatedComponent.Work
         this.loop = new SchedulingLoop(cluster, algorithms,
                 new SchedulingQueue(scheduling.firstBackoffMillis(), scheduling.longestBackoffMillis(), metrics),
                 writer, metrics);
+        QueueDelays.register(registry, "scheduling", loop::delaySeconds);
         this.thread = Thread.ofPlatform().name("scheduling")
                 .uncaughtExceptionHandler(
                         (ended, failure) -> component.fail("the scheduling loop has stopped", failure))

@@ -156,6 +156,11 @@ public final class NodeLoop {
         return context.podsWaiting();
     }
 
+    /** Returns for how many seconds the oldest write of a pod has been queued. Thread-safe. */
+    public double podWriteDelaySeconds() {
+        return context.podWriteDelaySeconds();
+    }
+
     /** Returns the number of nodes that this process simulates or is still to register. Thread-safe. */
     public int nodes() {
         return kubelets.nodes();

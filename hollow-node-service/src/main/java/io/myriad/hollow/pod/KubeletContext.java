@@ -16,7 +16,7 @@ public record KubeletContext(NodeProfile profile, PodApi api, TimingWheel wheel,
             RandomGenerator random, int podCallsMax) {
         ReferencedObjects objects = new ReferencedObjects(api, wheel, profile.kubemark());
         return new KubeletContext(profile, api, wheel, clock, random, objects, new VolumeMounts(objects, wheel),
-                new PodWriteQueue(podCallsMax), new CommandResults(api));
+                new PodWriteQueue(podCallsMax, clock), new CommandResults(api));
     }
 
     /** Makes exclusive mounts wait for the pods of the first nodes, which existed when the process started. */
@@ -32,6 +32,11 @@ public record KubeletContext(NodeProfile profile, PodApi api, TimingWheel wheel,
     /** Returns the number of pods with a queued write. Thread-safe. */
     public int podsWaiting() {
         return podWrites.length();
+    }
+
+    /** Returns for how many seconds the oldest write of a pod has been queued. Thread-safe. */
+    public double podWriteDelaySeconds() {
+        return podWrites.delaySeconds();
     }
 
     /** Adds random jitter to a duration, so that nodes do not act in lockstep. */

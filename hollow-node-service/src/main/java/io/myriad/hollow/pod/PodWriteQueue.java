@@ -1,10 +1,11 @@
 package io.myriad.hollow.pod;
 
-import java.util.ArrayDeque;
-import java.util.Queue;
+import java.time.InstantSource;
+
+import io.myriad.control.queue.FairQueue;
 
 /**
- * FIFO queue of pods with a pending write, which limits the number of in-flight writes. A patch is built only when it
+ * The pods with a pending write, whose namespaces take turns. It limits the number of in-flight writes. A patch is built only when it
  * is sent, so hundreds of thousands of pods can wait without holding a status in memory. Confined to the
  * {@code NodeLoop} thread.
  */
@@ -12,21 +13,35 @@ final class PodWriteQueue {
     /** The number of new pods per second whose first status is written without a delay. */
     static final int PROMPT_PODS_PER_SECOND = 100;
 
+    /** Finding the oldest write takes a step for each namespace, so it is done only this often. */
+    private static final long OLDEST_CHECK_MILLIS = 1_000;
+
+    private record Queued(PodWrites writes, long sinceMillis) {}
+
     private final int callsMax;
-    private final Queue<PodWrites> waiting = new ArrayDeque<>();
+    private final InstantSource clock;
+    private final FairQueue<Queued> waiting = new FairQueue<>();
+    /** When the oldest write was queued, as of {@link #oldestCheckedMillis}. */
+    private volatile long oldestMillis;
+    private long oldestCheckedMillis;
     private volatile int calls;
     private volatile int length;
     private long second;
     private int newPods;
     private int newPodsBefore;
 
-    PodWriteQueue(int callsMax) {
+    PodWriteQueue(int callsMax, InstantSource clock) {
+        this.clock = clock;
         this.callsMax = callsMax;
     }
 
     /** Enqueues a pod's write, and sends it immediately if the limit allows. */
-    void add(PodWrites pod) {
-        waiting.add(pod);
+    void add(String namespace, PodWrites pod) {
+        long now = clock.millis();
+        if (waiting.size() == 0) {
+            oldestMillis = now;
+        }
+        waiting.add(namespace, new Queued(pod, now), 0);
         send();
     }
 
@@ -47,12 +62,22 @@ final class PodWriteQueue {
     }
 
     private void send() {
-        while (calls < callsMax && !waiting.isEmpty()) {
-            if (waiting.remove().write()) {
+        Queued next;
+        while (calls < callsMax && (next = waiting.poll()) != null) {
+            if (next.writes.write()) {
                 calls++;
             }
         }
         length = waiting.size();
+        if (length > 0 && Math.abs(clock.millis() - oldestCheckedMillis) >= OLDEST_CHECK_MILLIS) {
+            oldestCheckedMillis = clock.millis();
+            oldestMillis = waiting.heads().mapToLong(Queued::sinceMillis).min().orElseThrow();
+        }
+    }
+
+    /** Returns for how many seconds the oldest write has been queued. Thread-safe. */
+    double delaySeconds() {
+        return length == 0 ? 0 : Math.max(0, clock.millis() - oldestMillis) / 1e3;
     }
 
     /** Returns the number of in-flight writes. Thread-safe. */

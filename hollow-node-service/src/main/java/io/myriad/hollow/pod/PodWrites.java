@@ -106,7 +106,7 @@ final class PodWrites {
     private void send() {
         if (!busy && !pod.node().isSuspended() && (next != null || deletes)) {
             busy = true;
-            pod.node().context.podWrites().add(this);
+            pod.node().context.podWrites().add(pod.pod().namespace(), this);
         }
     }
 

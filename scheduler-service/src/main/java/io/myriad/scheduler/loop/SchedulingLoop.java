@@ -24,6 +24,7 @@ import io.myriad.scheduler.device.DeviceClaim;
 import io.myriad.scheduler.model.Node;
 import io.myriad.scheduler.model.Pod;
 import io.myriad.scheduler.queue.ClusterEvent;
+import io.myriad.scheduler.queue.Overtaking;
 import io.myriad.scheduler.queue.QueuedPod;
 import io.myriad.scheduler.queue.SchedulingQueue;
 
@@ -55,6 +56,7 @@ public final class SchedulingLoop {
     private final ClusterState cluster;
     private final Map<String, ProfileScheduler> algorithms = new HashMap<>();
     private final SchedulingQueue queue;
+    private final Overtaking overtaking;
     private final PodWriter writer;
     private final LoopListener listener;
     private final ArrayBlockingQueue<Input> mailbox = new ArrayBlockingQueue<>(MAILBOX_MAX);
@@ -67,6 +69,7 @@ public final class SchedulingLoop {
     private boolean synced;
     private boolean leading;
     private long flushMillis;
+    private volatile long delayMillis;
 
     /** @param algorithms one per profile; only pods with a matching scheduler name are scheduled */
     public SchedulingLoop(ClusterState cluster, List<ProfileScheduler> algorithms, SchedulingQueue queue,
@@ -75,6 +78,7 @@ public final class SchedulingLoop {
         this.cluster = cluster;
         algorithms.forEach(algorithm -> this.algorithms.put(algorithm.profile().schedulerName(), algorithm));
         this.queue = queue;
+        this.overtaking = new Overtaking(cluster, queue);
         this.writer = writer;
         this.listener = listener;
         this.devices = new DeviceBinding(cluster.devices(), writer, listener);
@@ -131,12 +135,18 @@ public final class SchedulingLoop {
             more = writer.availableBindings() > 0 && tryNext(nowMillis);
             tried++;
         }
+        delayMillis = leading ? queue.delayMillis(nowMillis) : 0;
         listener.stepped(queue, placed.size(), binding.size(), cluster.nodes(),
                 algorithms.values().stream().mapToInt(algorithm -> algorithm.algorithm().classes()).sum());
         if (more || batch.size() == INPUTS_PER_STEP) {
             return 0;
         }
         return Math.clamp(queue.dueMillis() - nowMillis, 1, NAP_MAX_MILLIS);
+    }
+
+    /** Returns for how many seconds the next pod has waited; 0 on a standby. Thread-safe. */
+    public double delaySeconds() {
+        return delayMillis / 1e3;
     }
 
     // ---- inputs
@@ -374,7 +384,8 @@ public final class SchedulingLoop {
     // ---- scheduling
 
     private boolean tryNext(long nowMillis) {
-        QueuedPod queued = queue.next(nowMillis);
+        Overtaking.Turn turn = overtaking.next(nowMillis, pod -> algorithmOf(pod).algorithm().decide(pod, nowMillis));
+        QueuedPod queued = turn != null ? turn.queued() : queue.next(nowMillis);
         if (queued == null) {
             return false;
         }
@@ -384,9 +395,9 @@ public final class SchedulingLoop {
             return true;
         }
         ProfileScheduler algorithm = algorithmOf(pod);
-        long startNanos = System.nanoTime();
+        long startNanos = turn != null ? turn.startNanos() : System.nanoTime();
         try {
-            Decision decision = algorithm.algorithm().decide(pod, nowMillis);
+            Decision decision = turn != null ? turn.place() : algorithm.algorithm().decide(pod, nowMillis);
             decided(algorithm, decision instanceof Decision.Scheduled, System.nanoTime() - startNanos);
             switch (decision) {
                 case Decision.Scheduled place -> assume(queued, place, startNanos, nowMillis);

@@ -1,6 +1,7 @@
 package io.myriad.scheduler.queue;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -22,6 +23,11 @@ final class PodHeap {
     @Nullable
     QueuedPod first() {
         return heap.isEmpty() ? null : heap.getFirst();
+    }
+
+    /** Returns a view of the pods, in no particular order. */
+    List<QueuedPod> all() {
+        return Collections.unmodifiableList(heap);
     }
 
     void add(QueuedPod pod) {

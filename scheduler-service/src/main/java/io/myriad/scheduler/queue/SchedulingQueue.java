@@ -43,7 +43,7 @@ public final class SchedulingQueue {
         void queued(String queue, String event);
     }
 
-    private static final Comparator<QueuedPod> BY_PRIORITY = Comparator
+    static final Comparator<QueuedPod> BY_PRIORITY = Comparator
             .<QueuedPod>comparingInt(queued -> -queued.pod().priority()).thenComparingLong(queued -> queued.sinceMillis)
             .thenComparing(queued -> queued.pod().uid());
     private static final Comparator<QueuedPod> BY_REST = Comparator.comparingLong(queued -> queued.backoffExpiryMillis);
@@ -123,9 +123,28 @@ public final class SchedulingQueue {
                 return null;
             }
         }
+        pop(queued, nowMillis);
+        return queued;
+    }
+
+    void pop(QueuedPod queued, long nowMillis) {
         take(queued);
         queued.attempt(nowMillis);
-        return queued;
+    }
+
+    @Nullable
+    QueuedPod firstActive() {
+        return active.first();
+    }
+
+    List<QueuedPod> activePods() {
+        return active.all();
+    }
+
+    /** Returns how long the next active pod has waited, or 0 if there is none. */
+    public long delayMillis(long nowMillis) {
+        QueuedPod first = active.first();
+        return first == null ? 0 : nowMillis - first.sinceMillis;
     }
 
     /** Marks a pod as unschedulable. It waits for an event that may change that. */

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -34,6 +35,7 @@ import io.myriad.control.events.EventRecorder;
 import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.kubeconfig.ClientConnection;
 import io.myriad.control.kubeconfig.KubeConfig;
+import io.myriad.control.queue.QueueDelays;
 import io.myriad.control.serving.ClientAuthorizer;
 import io.myriad.control.serving.ComponentPages;
 import io.myriad.control.serving.ComponentServer;
@@ -96,6 +98,7 @@ public final class ReplicatedComponent implements AutoCloseable {
     private final KubeConfig kubeConfig;
     private final ApiClient client;
     private final ApiClient electionClient;
+    private final MeterRegistry registry;
     private final InformerFactory informers;
     private final InformerFactory electionInformers;
     /** The random suffix distinguishes replicas on the same host. */
@@ -133,6 +136,7 @@ public final class ReplicatedComponent implements AutoCloseable {
                 .withRoute(options.route().ofHeartbeats()).withConnections(1)
                 .withRequestTimeoutMillis(ELECTION_CALL_TIMEOUT_MILLIS).withRetriesMax(1),
                 registry);
+        this.registry = registry;
         this.informers = new InformerFactory(client, registry);
         this.electionInformers = new InformerFactory(electionClient, registry);
         this.elector = settings.election().enabled() ? elector(settings.election()) : null;
@@ -282,10 +286,11 @@ public final class ReplicatedComponent implements AutoCloseable {
         return Optional.ofNullable(failure).or(() -> synced ? electionProblem() : Optional.of(syncProblem()));
     }
 
-    /** Returns a line for each resource whose initial list the server rejects. */
+    /** Returns a line for each resource whose initial list the server rejects, and for each queue that is behind. */
     public List<String> warnings() {
-        return informers.unsynced().stream().filter(unsynced -> unsynced.rejection() != null)
-                .map(unsynced -> "cannot list " + unsynced.resource() + ": " + unsynced.rejection()).toList();
+        return Stream.concat(informers.unsynced().stream().filter(unsynced -> unsynced.rejection() != null)
+                .map(unsynced -> "cannot list " + unsynced.resource() + ": " + unsynced.rejection()),
+                QueueDelays.warnings(registry).stream()).toList();
     }
 
     private String syncProblem() {

@@ -36,7 +36,7 @@ import io.myriad.process.LogMarkers;
 
 /**
  * Sends Events in the background: {@link #record} only adds them to a bounded queue. Warnings are sent first, and a
- * full queue drops Normal events to make room for them. Dropped events are counted.
+ * full queue drops its oldest Normal events, or else its oldest Warnings. Dropped events are counted.
  */
 public final class EventRecorder implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EventRecorder.class);

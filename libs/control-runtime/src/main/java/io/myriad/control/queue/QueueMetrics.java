@@ -39,6 +39,10 @@ public final class QueueMetrics {
         gauge("workqueue_longest_running_processor_seconds", held -> held.workingSeconds().max().orElse(0), name,
                 registry);
         gauge("workqueue_unfinished_work_seconds", held -> held.workingSeconds().sum(), name, registry);
+        QueueDelays.register(registry, name, () -> {
+            WorkQueue<?> held = queue.get();
+            return held == null ? 0 : held.delaySeconds();
+        });
     }
 
     private static DistributionSummary seconds(String metric, String name, MeterRegistry registry) {

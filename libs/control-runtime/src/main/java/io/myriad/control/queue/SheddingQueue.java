@@ -26,22 +26,22 @@ public final class SheddingQueue<T> {
     }
 
     /**
-     * Adds an element. In a full queue, an important one replaces the newest ordinary ones.
+     * Adds an element. In a full queue it replaces the oldest ordinary ones. If only important ones are left, an important
+     * element replaces the oldest of those, and an ordinary one is dropped.
      *
      * @return the number of dropped elements, which may include this one
      */
     public int add(T element, boolean isImportant) {
         int added = weigher.applyAsInt(element);
-        int dropped = 0;
-        while (isImportant && weight + added > capacity && !ordinary.isEmpty()) {
-            weight -= weigher.applyAsInt(ordinary.removeLast());
-            dropped++;
-        }
-        if (weight + added > capacity) {
-            return dropped + 1;
+        if (added > capacity) {
+            return 1;
         }
         weight += added;
         (isImportant ? important : ordinary).add(element);
+        int dropped = 0;
+        for (; weight > capacity; dropped++) {
+            weight -= weigher.applyAsInt((ordinary.isEmpty() ? important : ordinary).remove());
+        }
         return dropped;
     }
 

@@ -3,7 +3,7 @@ package io.myriad.control.queue;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.PriorityQueue;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -21,6 +21,9 @@ import io.myriad.api.wait.Backoff;
  *
  * <p>A key that is added while it is being processed is queued again after {@link #done}, so no change is lost. Keys
  * can be added with a delay or for a retry; the retry delay doubles with each failure until {@link #forget}.
+ *
+ * <p>The namespaces of {@link Namespaced} keys take turns, in a {@link FairQueue}. One worker is left to the namespaces
+ * without a backlog, since the keys of the others may take long.
  *
  * <p>Low-priority keys wait behind all others, as in controller-runtime's queue, but cannot starve: every tenth key
  * taken is one of them.
@@ -45,6 +48,9 @@ public final class WorkQueue<K> {
     /** Delays are capped at this value, so that due times can be compared by subtraction. */
     private static final long DELAY_NANOS_MAX = Long.MAX_VALUE / 4;
 
+    /** Fewer workers than this all serve backlogs. */
+    private static final int WORKERS_TO_SPARE_ONE = 4;
+
     private enum State {
         WAITING, WAITING_LOW, WORKING, WORKING_DIRTY;
 
@@ -67,11 +73,13 @@ public final class WorkQueue<K> {
     private final Condition room = lock.newCondition();
     private final Map<K, State> states = new HashMap<>();
     private final Map<K, Long> sinceNanos = new HashMap<>();
-    private final ArrayDeque<K> waiting = new ArrayDeque<>();
+    private final FairQueue<K> waiting = new FairQueue<>();
+    /** The number of keys that are being processed, by namespace. */
+    private final Map<String, Integer> workingByNamespace = new HashMap<>();
     /** The low-priority keys. Entries that have since been promoted or taken are skipped. */
     private final ArrayDeque<K> waitingLow = new ArrayDeque<>();
     private final Map<K, Delayed<K>> delayedByKey = new HashMap<>();
-    private final PriorityQueue<Delayed<K>> delayed = new PriorityQueue<>((a, b) -> {
+    private final TreeSet<Delayed<K>> delayed = new TreeSet<>((a, b) -> {
         int byTime = Long.signum(a.dueNanos - b.dueNanos);
         return byTime != 0 ? byTime : Long.compare(a.sequence, b.sequence);
     });
@@ -79,6 +87,8 @@ public final class WorkQueue<K> {
     private long sequence;
     /** The one waiting thread that times the next delayed key; the others wait for a signal. */
     private @Nullable Thread timerThread;
+    private int backlogWorkersMax = Integer.MAX_VALUE;
+    private int working;
     private int lowCount;
     private int turn;
     private boolean closed;
@@ -101,6 +111,16 @@ public final class WorkQueue<K> {
 
     public String name() {
         return name;
+    }
+
+    /** Tells the queue how many workers take its keys. */
+    void setWorkers(int count) {
+        lock.lock();
+        try {
+            backlogWorkersMax = count < WORKERS_TO_SPARE_ONE ? count : count - 1;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Adds a key. Blocks while the queue is full, and does nothing if it is closed. */
@@ -198,14 +218,16 @@ public final class WorkQueue<K> {
                 return null;
             }
             long now = nanoTime.getAsLong();
-            for (Delayed<K> due = delayed.peek(); due != null && due.dueNanos - now <= 0; due = delayed.peek()) {
-                delayed.remove();
+            for (Delayed<K> due = nextDue(); due != null && due.dueNanos - now <= 0; due = nextDue()) {
+                delayed.removeFirst();
                 delayedByKey.remove(due.key);
                 enqueue(due.key, State.WAITING);
             }
             K key = next();
             if (key != null) {
                 states.put(key, State.WORKING);
+                working++;
+                workingByNamespace.merge(namespace(key), 1, Integer::sum);
                 Long since = sinceNanos.put(key, now);
                 metrics.taken(since == null ? 0 : Math.max(0, now - since));
             }
@@ -225,6 +247,8 @@ public final class WorkQueue<K> {
             if (state == null || !state.isWorking()) {
                 throw new IllegalStateException("done without take: " + key);
             }
+            working--;
+            workingByNamespace.computeIfPresent(namespace(key), (_, count) -> count == 1 ? null : count - 1);
             if (state == State.WORKING_DIRTY && !closed) {
                 admit(key, State.WAITING);
             } else {
@@ -240,6 +264,17 @@ public final class WorkQueue<K> {
         lock.lock();
         try {
             return waiting.size() + lowCount;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns for how many seconds the oldest key has waited for a worker, apart from those of low priority. */
+    double delaySeconds() {
+        lock.lock();
+        try {
+            long now = nanoTime.getAsLong();
+            return waiting.heads().mapToLong(key -> now - sinceNanos.getOrDefault(key, now)).max().orElse(0) / 1e9;
         } finally {
             lock.unlock();
         }
@@ -302,7 +337,9 @@ public final class WorkQueue<K> {
         } else if (state == State.WAITING_LOW && priority == State.WAITING) {
             lowCount--;
             states.put(key, State.WAITING);
-            waiting.add(key);
+            sinceNanos.put(key, nanoTime.getAsLong());
+            addWaiting(key);
+            work.signal();
         } else if (state == State.WORKING) {
             states.put(key, State.WORKING_DIRTY);
             metrics.added();
@@ -316,14 +353,27 @@ public final class WorkQueue<K> {
             lowCount++;
             waitingLow.add(key);
         } else {
-            waiting.add(key);
+            addWaiting(key);
         }
         metrics.added();
         work.signal();
     }
 
+    private void addWaiting(K key) {
+        String namespace = namespace(key);
+        waiting.add(namespace, key, workingByNamespace.getOrDefault(namespace, 0));
+    }
+
+    private static String namespace(Object key) {
+        return key instanceof Namespaced namespaced ? namespaced.namespace() : "";
+    }
+
+    private @Nullable Delayed<K> nextDue() {
+        return delayed.isEmpty() ? null : delayed.first();
+    }
+
     private void awaitWork() throws InterruptedException {
-        Delayed<K> next = delayed.peek();
+        Delayed<K> next = nextDue();
         if (next == null || timerThread != null) {
             work.await();
             return;
@@ -340,9 +390,12 @@ public final class WorkQueue<K> {
     }
 
     private @Nullable K next() {
+        if (working >= backlogWorkersMax) {
+            return waiting.pollWithoutBacklog();
+        }
         if (lowCount == 0) {
             waitingLow.clear();
-        } else if (waiting.isEmpty() || ++turn % LOW_PRIORITY_TURN == 0) {
+        } else if (waiting.size() == 0 || ++turn % LOW_PRIORITY_TURN == 0) {
             K key = waitingLow.remove();
             while (states.get(key) != State.WAITING_LOW) {
                 key = waitingLow.remove();
@@ -367,7 +420,7 @@ public final class WorkQueue<K> {
         }
         delayedByKey.put(key, entry);
         delayed.add(entry);
-        if (delayed.peek() == entry) {
+        if (delayed.first() == entry) {
             timerThread = null; // the signalled thread takes over timing this key
             work.signal();
         }

@@ -46,6 +46,7 @@ public final class Workers<K> {
     public static <K> Workers<K> start(WorkQueue<K> queue, int count, Reconciler<K> reconciler,
             BiConsumer<K, Throwable> onDefect) {
         Workers<K> workers = new Workers<>(queue, reconciler, onDefect);
+        queue.setWorkers(count);
         for (int i = 0; i < count; i++) {
             CompletableFuture<Void> exit = new CompletableFuture<>();
             workers.exits.add(exit);

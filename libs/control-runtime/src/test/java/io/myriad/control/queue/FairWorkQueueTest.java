@@ -1,0 +1,90 @@
+package io.myriad.control.queue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.Test;
+
+import io.myriad.control.informer.ObjectKey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+final class FairWorkQueueTest {
+    private final AtomicLong nanos = new AtomicLong();
+    private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    private final QueueMetrics metrics = new QueueMetrics("test", registry);
+    private final WorkQueue<ObjectKey> queue = new WorkQueue<>("test", WorkQueue.KEYS_MAX_DEFAULT,
+            WorkQueue.DEFAULT_BACKOFF, nanos::get, new Random(1), metrics);
+
+    private void add(String namespace, int keys) {
+        IntStream.range(0, keys).forEach(i -> queue.add(new ObjectKey(namespace, Integer.toString(i))));
+    }
+
+    private List<String> process(int keys) {
+        List<String> taken = new ArrayList<>();
+        for (int i = 0; i < keys; i++) {
+            ObjectKey key = queue.poll();
+            taken.add(key.toString());
+            queue.done(key);
+        }
+        return taken;
+    }
+
+    @Test
+    void backlogsTakeTurnsAndKeepTheirOrder() {
+        add("a", 100);
+        add("b", 100);
+        assertThat(process(6)).containsExactly("a/0", "b/0", "a/1", "b/1", "a/2", "b/2");
+    }
+
+    @Test
+    void aSingleKeyDoesNotWaitForARoundOfAllBacklogs() {
+        IntStream.range(0, 1_000).forEach(team -> add("team-" + team, 16));
+        process(10);
+        add("other", 1);
+        assertThat(process(2)).contains("other/0");
+    }
+
+    @Test
+    void singleKeysDoNotStarveABacklog() {
+        add("busy", 10);
+        IntStream.range(0, 1_000).forEach(team -> add("team-" + team, 1));
+        assertThat(process(22)).filteredOn(key -> key.startsWith("busy")).hasSize(10);
+    }
+
+    @Test
+    void aBacklogLeavesOneWorkerToOtherNamespaces() {
+        queue.setWorkers(8);
+        List<ObjectKey> working = new ArrayList<>();
+        // Each key is taken at once, so the backlog consists of keys in progress.
+        for (int i = 0; i < 7; i++) {
+            queue.add(new ObjectKey("busy", "slow-" + i));
+            working.add(queue.poll());
+        }
+        add("busy", 1);
+        assertThat(queue.poll()).isNull();
+
+        add("other", 1);
+        assertThat(process(1)).containsExactly("other/0");
+        queue.done(working.getFirst());
+        assertThat(process(1)).containsExactly("busy/0");
+    }
+
+    @Test
+    void aQueueThatIsBehindIsNamedUntilItHasCaughtUp() {
+        metrics.watch(queue);
+        add("busy", 2);
+        queue.addWithLowPriority(new ObjectKey("resync", "0"));
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(45));
+        add("other", 1);
+        assertThat(QueueDelays.warnings(registry)).containsExactly("the queue test is 45 s behind");
+
+        process(3);
+        assertThat(QueueDelays.warnings(registry)).isEmpty();
+    }
+}
