@@ -30,8 +30,10 @@ final class CacheMemory {
     private static final int RECOVERED_PERCENT = 95;
     /** The share of the limit for objects that expire, which are Events. A burst of them must not displace others. */
     private static final int EXPIRING_PERCENT = 40;
-    /** Objects that expire are rejected while all objects together use more than this percentage of the limit. */
+    /** Objects that expire give way while all objects together use more than this percentage of the limit. */
     private static final int EXPIRING_TOTAL_PERCENT = 95;
+    /** The share that they keep nevertheless, so that the Warnings about a full cluster can be stored. */
+    private static final int EXPIRING_MIN_PERCENT = 1;
 
     private final long objectLimit;
     private final long historyLimit;
@@ -73,30 +75,21 @@ final class CacheMemory {
         return object.size() + OBJECT_BYTES;
     }
 
+    /** Returns the estimated heap size of an object that is about to be stored. */
+    static long sizeOf(byte[] stored) {
+        return stored.length + (long) OBJECT_BYTES;
+    }
+
     /** Returns the encoded size of objects whose {@link #sizeOf} adds up to {@code heapBytes}. */
     static long encodedBytes(long heapBytes, int count) {
         return Math.max(0, heapBytes - (long) count * OBJECT_BYTES);
     }
 
-    /**
-     * Checks that a resource whose objects expire may grow.
-     *
-     * @param used the memory that its objects use
-     * @throws io.myriad.api.StatusException 507 if they exceed their share, or the rest is reserved for others
-     */
-    void requireRoomForExpiring(String groupResource, long used) {
-        long share = objectLimit / 100 * EXPIRING_PERCENT;
-        if (used > share) {
-            rejected.increment();
-            throw StorageStatus.insufficientStorage(groupResource + " use their limit of " + (share >> 20)
-                    + " MiB of the API server's memory: lower --event-ttl or increase the API server's heap");
-        }
-        if (objects.get() > objectLimit / 100 * EXPIRING_TOTAL_PERCENT) {
-            rejected.increment();
-            throw StorageStatus.insufficientStorage("objects use " + (objects.get() >> 20) + " of "
-                    + (objectLimit >> 20) + " MiB of the API server's memory, and the rest is not available to "
-                    + groupResource + ": lower --event-ttl or increase the API server's heap");
-        }
+    /** Returns the memory that a resource whose objects expire may use, given how much it uses now. */
+    long roomForExpiring(long used) {
+        long percent = objectLimit / 100;
+        long leftByOthers = percent * EXPIRING_TOTAL_PERCENT - (objects.get() - used);
+        return Math.clamp(leftByOthers, percent * EXPIRING_MIN_PERCENT, percent * EXPIRING_PERCENT);
     }
 
     /** Adds to the memory used by current objects; {@code bytes} may be negative. */
@@ -134,7 +127,7 @@ final class CacheMemory {
      * @throws io.myriad.api.StatusException 507 if the limit would be exceeded
      */
     long reserve(byte[] stored) {
-        return reserve(stored.length + (long) OBJECT_BYTES);
+        return reserve(sizeOf(stored));
     }
 
     /** Reserves memory for the growth of an object that is about to be updated. */

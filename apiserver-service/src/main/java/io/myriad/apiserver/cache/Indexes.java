@@ -93,7 +93,9 @@ final class Indexes {
             return null;
         }
         List<Term> terms = terms(filter);
-        request(core, terms);
+        if (terms.stream().noneMatch(this::isSelective)) {
+            request(core, terms);
+        }
         CacheState before = core.state();
         boolean current = settled >= target.sequence();
         RoaringBitmap set = candidates(terms, scanSize / 4);
@@ -195,6 +197,13 @@ final class Indexes {
         }
     }
 
+    /** Whether a term has an index that leaves so few objects that indexes for the other terms would gain nothing. */
+    private boolean isSelective(Term term) {
+        ValueIndex index = ready.get(term.key());
+        Collection<String> values = term.values();
+        return index != null && values != null && index.cardinality(values) < SMALL_SCAN;
+    }
+
     /** Requests the missing indexes. If no term has an index yet, waits for one that is being built. */
     private void request(CacheCore core, List<Term> terms) {
         boolean indexed = false;
@@ -235,6 +244,11 @@ final class Indexes {
     /** Builds the index of a field eagerly and in one step, because 10,000 kubelets may list at once. Writer only. */
     void prepare(CacheCore core, String field) {
         build(core, new Key(false, field), Integer.MAX_VALUE);
+    }
+
+    /** Starts building the index of a field without delaying the watches for long. Writer only. */
+    void prepareInSlices(CacheCore core, String field) {
+        build(core, new Key(false, field), BUILD_SLICE);
     }
 
     /** Starts building an index, {@code slice} objects at a time. Writer only. */

@@ -62,6 +62,7 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
     private final CacheMetrics metrics;
     private final ListReader lists;
     private final CacheLoader loader;
+    private final EventEviction eviction;
     private final InitializationPolicy policy;
     private final AtomicBoolean deferred = new AtomicBoolean();
     private final AtomicBoolean started = new AtomicBoolean();
@@ -90,6 +91,7 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
         this.core = new CacheCore(store, watchField, limits, storeWatcher, nanoTime);
         this.lists = new ListReader(store, core);
         this.loader = new CacheLoader(store);
+        this.eviction = new EventEviction(core, storeWatcher.memory());
         metrics.gauge("apiserver_watch_cache_capacity", this, cache -> cache.core.history().capacity());
         metrics.gauge("apiserver_watch_cache_resource_version", this, cache -> cache.core.state().revision());
         metrics.gauge("apiserver_watch_cache_topics", this, cache -> cache.core.topics().size());
@@ -217,6 +219,7 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
         return onWriter(() -> {
             boolean installed = core.install(loaded, storeWatcher.head());
             if (installed) {
+                policy.indexedFields().forEach(field -> core.indexes().prepareInSlices(core, field));
                 slowToInitialize = false;
                 initialized.complete(null);
             }
@@ -467,7 +470,7 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
     public CachedObject create(String namespace, String name, byte[] stored, long ttlSeconds) {
         beforeWrite();
         if (ttlSeconds > 0) {
-            storeWatcher.memory().requireRoomForExpiring(groupResource, core.objectBytes());
+            eviction.makeRoom(stored);
         }
         long admitted = storeWatcher.memory().reserve(stored);
         try {

@@ -42,17 +42,11 @@ class CacheMemoryTest {
     }
 
     @Test
-    void objectsThatExpireLeaveRoomForOthers() {
+    void estimatesTheEncodedSize() {
         try (CacheFixture fixture = new CacheFixture(7, LIMITS)) {
-            WatchCache cache = fixture.cache;
-            int size = cache.create("a", "p0", TestPods.pod("a", "p0", "n1", LARGE, "1"), 3_600).bytes().length;
-            size += cache.create("a", "p1", TestPods.pod("a", "p1", "n1", LARGE, "1"), 3_600).bytes().length;
-            cache.consistent();
-
+            int size = fixture.create("a", "p0", "n1", LARGE).size() + fixture.create("a", "p1", "n1", LARGE).size();
+            fixture.cache.consistent();
             assertThat(fixture.metrics.get("apiserver_resource_size_estimate_bytes").gauge().value()).isEqualTo(size);
-            assertThatThrownBy(() -> cache.create("a", "p2", TestPods.pod("a", "p2", "n1", LARGE, "1"), 3_600))
-                    .hasMessageContaining("lower --event-ttl");
-            assertThat(fixture.create("a", "p2", "n1", LARGE)).isNotNull();
         }
     }
 

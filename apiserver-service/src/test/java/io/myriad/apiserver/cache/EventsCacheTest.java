@@ -1,6 +1,7 @@
 package io.myriad.apiserver.cache;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
@@ -50,7 +51,7 @@ class EventsCacheTest {
         return new WatchCache("events", new ResourceStore(store, keys.builtin(EVENTS),
                 new ProtobufIndexer(EVENTS.type(), Map.of()),
                 new CacheMetrics(new SimpleMeterRegistry(), "", "events")),
-                feed, null, new InitializationPolicy(deferral, Integer.MAX_VALUE), CacheFixture.SMALL,
+                feed, null, new InitializationPolicy(deferral, Integer.MAX_VALUE, List.of()), CacheFixture.SMALL,
                 System::nanoTime);
     }
 

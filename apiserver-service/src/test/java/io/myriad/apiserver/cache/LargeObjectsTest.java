@@ -55,8 +55,7 @@ class LargeObjectsTest {
             assertThat(fixture.cache.remove(fill(fixture.cache).getFirst())).isNotNull();
             fixture.cache.consistent();
 
-            assertThatThrownBy(() -> fixture.cache.storeWatcher().memory().requireRoomForExpiring("events", 0))
-                    .hasMessageContaining("the rest is not available to events");
+            assertThat(fixture.cache.storeWatcher().memory().roomForExpiring(0)).isEqualTo(limits.objectBytes() / 100);
             assertThat(create(fixture.cache, "p99", 0)).isNotNull();
         }
     }
