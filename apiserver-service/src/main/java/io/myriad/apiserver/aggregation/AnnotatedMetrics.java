@@ -101,7 +101,7 @@ public final class AnnotatedMetrics {
     private List<ObjectNode> selected(Described described, Query query) {
         boolean pods = query.groupResource.equals("pods");
         return lookup.select(described.resource, query.namespace, "", "").stream()
-                .filter(object -> query.objects.matches(SimulatedMetrics.labels(object))
+                .filter(object -> query.objects.matches(ObjectLookup.labels(object))
                         && (!pods || SimulatedUsage.isRunning(object)))
                 .toList();
     }

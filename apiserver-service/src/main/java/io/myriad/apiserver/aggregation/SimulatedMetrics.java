@@ -1,21 +1,23 @@
 package io.myriad.apiserver.aggregation;
 
+import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.codec.ObjectView;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.client.SimulatedPods;
 import io.myriad.apiserver.storage.ObjectLookup;
+import io.myriad.model.simulation.SimulatedNodes;
 import io.myriad.model.simulation.SimulatedUsage;
 
 /**
@@ -37,6 +39,10 @@ public final class SimulatedMetrics {
     private final ObjectLookup lookup;
     private final SimulatedPods simulated;
     private final InstantSource clock;
+    private final ObjectLookup.Summaries<PodUsage> pods = new ObjectLookup.Summaries<>(PodUsage::of);
+    /** Whether a node's own status shows that it is simulated and reachable. For other nodes the Lease may decide. */
+    private final ObjectLookup.Summaries<Boolean> runningSimulations = new ObjectLookup.Summaries<>(
+            node -> SimulatedNodes.hasSimulatedStatus(ObjectView.of(node)) && !SimulatedPods.isDown(node));
 
     public SimulatedMetrics(ObjectLookup lookup, InstantSource clock) {
         this.lookup = lookup;
@@ -54,8 +60,15 @@ public final class SimulatedMetrics {
 
     /** Returns the metrics of one object, or null if there are none. */
     public @Nullable ObjectNode get(String resource, String namespace, String name) {
-        ObjectNode object = lookup.cached(resource.equals("nodes") ? NODES : PODS, namespace, name);
-        ObjectNode metrics = object == null ? null : measure(resource, object);
+        Sample sample = new Sample();
+        ObjectNode metrics;
+        if (resource.equals("nodes")) {
+            ObjectNode node = lookup.cached(NODES, namespace, name);
+            metrics = node == null ? null : sample.node(node);
+        } else {
+            PodUsage pod = lookup.summary(PODS, namespace, name, pods);
+            metrics = pod == null ? null : sample.pod(pod);
+        }
         return metrics == null ? null : typed(metrics, resource, "Metrics");
     }
 
@@ -63,13 +76,12 @@ public final class SimulatedMetrics {
     public ObjectNode list(String resource, String namespace, LabelSelector selector) {
         ObjectNode list = typed(JsonNodes.FACTORY.objectNode(), resource, "MetricsList");
         list.putObject("metadata");
-        ArrayNode items = list.putArray("items");
-        for (ObjectNode object : lookup.select(resource.equals("nodes") ? NODES : PODS, namespace, "", "")) {
-            ObjectNode metrics = selector.matches(labels(object)) ? measure(resource, object) : null;
-            if (metrics != null) {
-                items.add(metrics);
-            }
-        }
+        Sample sample = new Sample();
+        Stream<@Nullable ObjectNode> items = resource.equals("nodes")
+                ? lookup.select(NODES, namespace, "", "").stream()
+                        .filter(node -> selector.matches(ObjectLookup.labels(node))).map(sample::node)
+                : lookup.summaries(PODS, namespace, selector, pods).stream().map(sample::pod);
+        items.filter(Objects::nonNull).forEach(list.putArray("items")::add);
         return list;
     }
 
@@ -78,61 +90,53 @@ public final class SimulatedMetrics {
                 GROUP + "/" + VERSION);
     }
 
-    static Map<String, String> labels(ObjectNode object) {
-        Map<String, String> labels = new HashMap<>();
-        object.path("metadata").path("labels")
-                .forEachEntry((key, value) -> labels.put(key, value.asString("")));
-        return labels;
+    private boolean isMeasured(String nodeName) {
+        if (Boolean.TRUE.equals(lookup.summary(NODES, "", nodeName, runningSimulations))) {
+            return true;
+        }
+        ObjectNode node = lookup.cached(NODES, "", nodeName);
+        return node != null && simulated.isReachableAndSimulated(node);
     }
 
-    private @Nullable ObjectNode measure(String resource, ObjectNode object) {
-        return resource.equals("nodes") ? node(object) : pod(object);
-    }
+    /** The metrics at one point in time. */
+    private final class Sample {
+        private final Instant now = clock.instant();
+        private final JsonNode timestamp = JsonNodes.FACTORY.stringNode(Timestamps.format(now));
 
-    private @Nullable ObjectNode node(ObjectNode node) {
-        if (!simulated.isReachableAndSimulated(node)) {
-            return null;
-        }
-        String name = node.path("metadata").path("name").asString("");
-        List<ObjectNode> pods = lookup.select(PODS, "", "spec.nodeName", name);
-        ObjectNode metrics = described(node);
-        ObjectNode usage = metrics.putObject("usage");
-        for (SimulatedUsage one : SimulatedUsage.values()) {
-            usage.put(one.resource(), one.ofNode(node, pods, clock.instant()).canonical());
-        }
-        return metrics;
-    }
-
-    private @Nullable ObjectNode pod(ObjectNode pod) {
-        ObjectNode node = lookup.cached(NODES, "", pod.path("spec").path("nodeName").asString(""));
-        if (node == null || !simulated.isReachableAndSimulated(node) || !SimulatedUsage.isRunning(pod)) {
-            return null;
-        }
-        ObjectNode metrics = described(pod);
-        ArrayNode containers = metrics.putArray("containers");
-        Map<String, ObjectNode> usages = new HashMap<>();
-        for (SimulatedUsage one : SimulatedUsage.values()) {
-            for (SimulatedUsage.Share share : one.ofContainers(pod)) {
-                usages.computeIfAbsent(share.container(),
-                        name -> containers.addObject().put("name", name).putObject("usage"))
-                        .put(one.resource(), share.at(clock.instant()).canonical());
+        @Nullable
+        ObjectNode node(ObjectNode node) {
+            if (!simulated.isReachableAndSimulated(node)) {
+                return null;
             }
+            String name = node.path("metadata").path("name").asString("");
+            List<ObjectNode> running = lookup.select(PODS, "", "spec.nodeName", name);
+            ObjectNode metrics = described("", name, node.path("metadata").path("labels"));
+            ObjectNode usage = metrics.putObject("usage");
+            for (SimulatedUsage one : SimulatedUsage.values()) {
+                usage.put(one.resource(), one.ofNode(node, running, now).canonical());
+            }
+            return metrics;
         }
-        return metrics;
-    }
 
-    private ObjectNode described(ObjectNode object) {
-        ObjectNode metrics = JsonNodes.FACTORY.objectNode();
-        JsonNode from = object.path("metadata");
-        ObjectNode metadata = metrics.putObject("metadata").put("name", from.path("name").asString(""));
-        if (from.has("namespace")) {
-            metadata.put("namespace", from.path("namespace").asString(""));
+        @Nullable
+        ObjectNode pod(PodUsage pod) {
+            return pod.running() && isMeasured(pod.node())
+                    ? described(pod.namespace(), pod.name(), pod.shared().labels()).set("containers",
+                            pod.containers(now))
+                    : null;
         }
-        String now = Timestamps.format(clock.instant());
-        metadata.put("creationTimestamp", now);
-        if (from.has("labels")) {
-            metadata.set("labels", from.get("labels"));
+
+        private ObjectNode described(String namespace, String name, JsonNode labels) {
+            ObjectNode metrics = JsonNodes.FACTORY.objectNode();
+            ObjectNode metadata = metrics.putObject("metadata").put("name", name);
+            if (!namespace.isEmpty()) {
+                metadata.put("namespace", namespace);
+            }
+            metadata.set("creationTimestamp", timestamp);
+            if (!labels.isEmpty()) {
+                metadata.set("labels", labels);
+            }
+            return metrics.set("timestamp", timestamp).put("window", WINDOW);
         }
-        return metrics.put("timestamp", now).put("window", WINDOW);
     }
 }

@@ -52,8 +52,30 @@ public final class CatalogLookup implements ObjectLookup {
             return List.of();
         }
         FieldSelector fields = field.isEmpty() ? FieldSelector.everything() : FieldSelector.parse(field + "=" + value);
-        Selection selection = new Selection(namespace, LabelSelector.everything(), fields);
-        return served.storage().list(new ListQuery(selection, "0", VersionMatch.UNSET, 0, "")).items().stream()
+        return list(served, new Selection(namespace, LabelSelector.everything(), fields)).stream()
                 .map(served.form()::decodeLazily).toList();
+    }
+
+    @Override
+    public <T> @Nullable T summary(GroupVersionResource resource, String namespace, String name,
+            ObjectLookup.Summaries<T> summaries) {
+        ServedResource served = catalog.get().served(resource);
+        CachedObject object = served == null ? null : served.storage().get(namespace, name, "0");
+        return served == null || object == null ? null : summaries.of(object, served.form()::decodeLazily);
+    }
+
+    @Override
+    public <T> List<T> summaries(GroupVersionResource resource, String namespace, LabelSelector selector,
+            ObjectLookup.Summaries<T> summaries) {
+        ServedResource served = catalog.get().served(resource);
+        if (served == null) {
+            return List.of();
+        }
+        return list(served, new Selection(namespace, selector, FieldSelector.everything())).stream()
+                .map(object -> summaries.of(object, served.form()::decodeLazily)).toList();
+    }
+
+    private static List<CachedObject> list(ServedResource served, Selection selection) {
+        return served.storage().list(new ListQuery(selection, "0", VersionMatch.UNSET, 0, "")).items();
     }
 }

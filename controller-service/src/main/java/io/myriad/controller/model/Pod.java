@@ -27,13 +27,22 @@ import io.myriad.model.taint.Toleration;
  * @param job the fields that the Job controller uses, or null if no Job tracks it
  * @param claims the PersistentVolumeClaims that its volumes use
  * @param devices its resource claims, or null if it has none
+ * @param startup when it started, and the state of its Ready condition
+ * @param containerNames the names of the containers of {@code quotaSpec}, followed by those of its init containers
  * @param quotaSpec the part of its spec that decides its quota usage and scopes; must not be modified
  */
 public record Pod(ObjectMeta meta, String nodeName, String targetNode, String phase, @Nullable Instant readySince,
         int restarts,
         int sidecarRestarts, int deletionCost, List<String> addresses, Network network, List<Toleration> tolerations,
         long gracePeriodSeconds, boolean disrupted, boolean evicted, @Nullable JobPod job, List<ClaimUse> claims,
-        @Nullable ClaimingPod devices, JsonNode quotaSpec) {
+        @Nullable ClaimingPod devices, Startup startup, List<String> containerNames, JsonNode quotaSpec) {
+    /**
+     * The times of a pod's status, in seconds since the epoch, and 0 if they are not set.
+     *
+     * @param readyStatus the status of its Ready condition, or null if it has none
+     */
+    public record Startup(long startSeconds, @Nullable String readyStatus, long readyChangedSeconds) {}
+
     /** The fields of a pod's spec that the endpoint controllers use. */
     public record Network(String hostname, String subdomain, boolean hostNetwork, List<Port> ports) {}
 

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -28,12 +29,14 @@ public final class PodReader implements Extractor<Pod> {
     /** The fields from which {@link Template} is read. */
     private static final FieldMask TEMPLATE = new FieldMask(POD,
             Stream.concat(QuotaSpecs.FIELDS.stream(), Stream.of("spec.tolerations", "spec.containers.ports",
-                    "spec.containers.restartPolicy", "spec.initContainers.ports", "spec.initContainers.restartPolicy"))
+                    "spec.containers.name", "spec.initContainers.name", "spec.containers.restartPolicy",
+                    "spec.initContainers.ports", "spec.initContainers.restartPolicy"))
                     .toList(),
             Map.of());
 
     /** The fields that the pods of one controller share. */
-    private record Template(List<Pod.Port> ports, List<Toleration> tolerations, JsonNode quotaSpec) {}
+    private record Template(List<Pod.Port> ports, List<Toleration> tolerations, List<String> containerNames,
+            JsonNode quotaSpec) {}
 
     private final MetaReader metadata;
     private final Interner<Pod.Network> networks = new Interner<>();
@@ -53,13 +56,16 @@ public final class PodReader implements Extractor<Pod> {
         ObjectView spec = pod.at("spec");
         ObjectView status = pod.at("status");
         Instant readySince = null;
+        String readyStatus = null;
+        Instant readyChanged = null;
         boolean disrupted = false;
         for (ObjectView condition : status.at("conditions")) {
             boolean isTrue = condition.at("status").text().equals("True");
             String type = condition.at("type").text();
-            if (type.equals("Ready") && isTrue) {
-                Instant since = time(condition.at("lastTransitionTime"));
-                readySince = since == null ? Instant.EPOCH : since;
+            if (type.equals("Ready")) {
+                readyStatus = isTrue ? "True" : names.intern(condition.at("status").text());
+                readyChanged = Objects.requireNonNullElse(time(condition.at("lastTransitionTime")), Instant.EPOCH);
+                readySince = isTrue ? readyChanged : readySince;
             } else if (type.equals("DisruptionTarget") && isTrue) {
                 disrupted = true;
             }
@@ -73,12 +79,22 @@ public final class PodReader implements Extractor<Pod> {
                 networks.intern(network(spec, template.ports)), template.tolerations,
                 Timestamps.boundedSeconds(meta.at("deletionGracePeriodSeconds").integer()), disrupted,
                 status.at("reason").text().equals("Evicted"), jobs.read(pod), claims(object.name(), spec),
-                ClaimingPod.of(pod), template.quotaSpec);
+                ClaimingPod.of(pod),
+                new Pod.Startup(seconds(time(status.at("startTime"))), readyStatus, seconds(readyChanged)),
+                template.containerNames, template.quotaSpec);
+    }
+
+    private static long seconds(@Nullable Instant time) {
+        return time == null ? 0 : time.getEpochSecond();
     }
 
     private Template template(JsonNode pod) {
         ObjectView spec = ObjectView.of(pod).at("spec");
-        return distinctTemplates.intern(new Template(ports(spec), tolerations(spec), QuotaSpecs.of(pod.path("spec"))));
+        List<String> containerNames = Stream.of("containers", "initContainers")
+                .flatMap(list -> pod.path("spec").path(list).valueStream())
+                .map(container -> container.path("name").asString("")).toList();
+        return distinctTemplates
+                .intern(new Template(ports(spec), tolerations(spec), containerNames, QuotaSpecs.of(pod.path("spec"))));
     }
 
     private static List<ClaimUse> claims(String pod, ObjectView spec) {

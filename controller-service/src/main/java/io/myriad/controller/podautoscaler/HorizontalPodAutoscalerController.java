@@ -41,7 +41,7 @@ public final class HorizontalPodAutoscalerController implements LoopController {
         this.autoscalers = context.informers().horizontalPodAutoscalers();
         this.tools = new AutoscalerSync.Dependencies(context.client(), discovery,
                 new MetricsClient(context.client(), discovery),
-                new TargetPods(context.client()), context.recorder("horizontal-pod-autoscaler"), options,
+                new TargetPods(context.informers().pods()), context.recorder("horizontal-pod-autoscaler"), options,
                 new AutoscalerMetrics(context.registry()));
         this.loop = ControlLoop.over(autoscalers, context, workers, this::reconcile);
         autoscalers.addHandler(new InformerHandler<>() {

@@ -1,42 +1,35 @@
 package io.myriad.controller.podautoscaler;
 
 import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.value.Quantity;
-import io.myriad.api.value.Timestamps;
-import io.myriad.controller.model.Conditions;
+import io.myriad.controller.model.Pod;
 
 /**
  * A pod of the scale target.
  *
  * @param startTime its {@code status.startTime}, or null
  * @param readiness its Ready condition, or null
+ * @param containerNames the names of the containers of {@code spec}, followed by those of its init containers
  */
 record ScaledPod(String name, String phase, boolean terminating, @Nullable Instant startTime,
-        @Nullable Readiness readiness, JsonNode spec) {
+        @Nullable Readiness readiness, List<String> containerNames, JsonNode spec) {
     /** The status and last transition time of a Ready condition. */
     record Readiness(String status, Instant since) {}
 
-    static ScaledPod of(JsonNode pod) {
-        JsonNode status = pod.path("status");
-        ObjectNode condition = Conditions.find(status, "Ready");
-        return new ScaledPod(pod.path("metadata").path("name").asString(""), status.path("phase").asString("Pending"),
-                pod.path("metadata").has("deletionTimestamp"), time(status.path("startTime")),
-                condition == null ? null : readiness(condition), pod.path("spec"));
-    }
-
-    private static Readiness readiness(ObjectNode condition) {
-        Instant since = time(condition.path("lastTransitionTime"));
-        return new Readiness(condition.path("status").asString(""),
-                since == null ? Instant.EPOCH : since);
-    }
-
-    private static @Nullable Instant time(JsonNode text) {
-        return text.isString() ? Timestamps.parse(text.asString()) : null;
+    static ScaledPod of(Pod pod) {
+        Pod.Startup startup = pod.startup();
+        String ready = startup.readyStatus();
+        return new ScaledPod(pod.meta().name(), pod.phase().isEmpty() ? "Pending" : pod.phase(),
+                pod.meta().terminating(),
+                startup.startSeconds() == 0 ? null : Instant.ofEpochSecond(startup.startSeconds()),
+                ready == null ? null : new Readiness(ready, Instant.ofEpochSecond(startup.readyChangedSeconds())),
+                pod.containerNames(), pod.quotaSpec());
     }
 
     boolean isReady() { return phase.equals("Running") && readiness != null && readiness.status.equals("True"); }
@@ -56,9 +49,10 @@ record ScaledPod(String name, String phase, boolean terminating, @Nullable Insta
         }
         long sum = 0;
         boolean found = false;
+        Iterator<String> names = containerNames.iterator();
         for (String list : new String[]{"containers", "initContainers"}) {
             for (JsonNode one : spec.path(list)) {
-                String its = one.path("name").asString("");
+                String its = names.next();
                 boolean runs = list.equals("containers") || one.path("restartPolicy").asString("").equals("Always");
                 if (runs && (container.isEmpty() || container.equals(its))) {
                     JsonNode request = one.path("resources").path("requests").path(resource);

@@ -1,7 +1,9 @@
 package io.myriad.controller.podautoscaler;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,13 +12,11 @@ import java.util.Set;
 import io.myriad.api.StatusException;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.selector.SelectorIndex;
-import io.myriad.control.client.ApiClient;
-import io.myriad.control.client.ApiObject;
-import io.myriad.control.client.ApiPath;
-import io.myriad.control.client.Resources;
-import io.myriad.control.client.Selection;
 import io.myriad.control.events.ObjectReference;
+import io.myriad.control.informer.Informer;
 import io.myriad.control.informer.ObjectKey;
+import io.myriad.controller.model.ClusterInformers;
+import io.myriad.controller.model.Pod;
 
 /** Lists the pods of scale targets, and detects autoscalers with ambiguous selectors. */
 final class TargetPods {
@@ -35,13 +35,13 @@ final class TargetPods {
         }
     }
 
-    private final ApiClient client;
+    private final Informer<Pod> cached;
     /** The selector of each autoscaler's target, as last read. Guarded by this, as is the index. */
     private final Map<ObjectKey, LabelSelector> selectors = new HashMap<>();
     private final SelectorIndex<ObjectKey> index = new SelectorIndex<>();
 
-    TargetPods(ApiClient client) {
-        this.client = client;
+    TargetPods(Informer<Pod> cached) {
+        this.cached = cached;
     }
 
     /** Returns the pods of an autoscaler's target, given the selector from its scale subresource. */
@@ -51,8 +51,10 @@ final class TargetPods {
                     "the HPA target's scale is missing a selector");
         }
         ObjectKey key = new ObjectKey(autoscaler.namespace(), autoscaler.name());
+        LabelSelector parsed;
         try {
-            remember(key, LabelSelector.parse(selector));
+            parsed = LabelSelector.parse(selector);
+            remember(key, parsed);
         } catch (IllegalArgumentException | StatusException e) {
             String message = "couldn't convert selector into a corresponding internal selector object: "
                     + e.getMessage();
@@ -60,11 +62,14 @@ final class TargetPods {
         }
         List<ScaledPod> pods = new ArrayList<>();
         Set<ObjectKey> selecting = new LinkedHashSet<>();
-        for (ApiObject pod : client.list(ApiPath.of(Resources.PODS).in(key.namespace()), Selection.labels(selector), 0,
-                "").items()) {
-            pods.add(ScaledPod.of(pod.content()));
-            selecting.addAll(selecting(key.namespace(), pod.labels()));
+        Set<Map<String, String>> examined = new HashSet<>();
+        for (Pod pod : cached.selectedBy(ClusterInformers.PODS_BY_LABELS, key.namespace(), parsed)) {
+            pods.add(ScaledPod.of(pod));
+            if (examined.add(pod.meta().labels())) {
+                selecting.addAll(selecting(key.namespace(), pod.meta().labels()));
+            }
         }
+        pods.sort(Comparator.comparing(ScaledPod::name)); // Errors name the first pod, and must not change between syncs.
         if (selecting.size() > 1) {
             List<String> examples = selecting.stream().limit(2).map(one -> one.namespace() + "/" + one.name()).toList();
             String message = "pods by selector " + selector + " are controlled by more than one HPA (e.g. ["

@@ -37,7 +37,7 @@ import io.myriad.process.LogMarkers;
 
 /**
  * Recalculates the usage in a ResourceQuota's status: when the quota changes, when a counted object is
- * deleted, and periodically. Pods are counted from the informer, and other objects are listed from
+ * deleted, and a period after any other change of its usage. Pods are counted from the informer, and other objects are listed from
  * the API server. The update uses the quota's resource version from before the count, so usage that admission charges
  * meanwhile is not lost.
  */
@@ -51,13 +51,17 @@ public final class ResourceQuotaController implements LoopController {
     private static final long GATHER_MILLIS = 200;
     private static final long PERIOD_MILLIS = 30_000;
 
-    /** The parts of a quota whose change causes a recalculation. Admission changes its status with every charge. */
-    private record Wanted(ObjectKey key, JsonNode spec, Map<String, String> annotations) {}
+    /** The parts of a quota whose change causes a recalculation at once, and its version, which changes with every charge. */
+    private record Wanted(ObjectKey key, String uid, JsonNode spec, Map<String, String> annotations,
+            String resourceVersion) {}
+
+    /** A calculated status, and whether it can become outdated without a watch event. */
+    private record Count(ObjectNode status, boolean needsPolling) {}
 
     private final ControllerContext context;
     private final Discovery discovery;
     private final Informer<Wanted> quotas;
-    private final DeletionWatches deletions;
+    private final UsageWatches watches;
     private final PodTally tally = new PodTally();
     private final ControlLoop<ObjectKey> loop;
 
@@ -66,19 +70,45 @@ public final class ResourceQuotaController implements LoopController {
         this.discovery = discovery;
         this.quotas = context.informers().own(InformerSpec
                 .of(Resources.RESOURCE_QUOTAS,
-                        quota -> new Wanted(new ObjectKey(quota.namespace(), quota.name()), quota.tree().path("spec"),
-                                quota.annotations()))
+                        quota -> new Wanted(new ObjectKey(quota.namespace(), quota.name()), quota.uid(),
+                                quota.tree().path("spec"),
+                                quota.annotations(), quota.resourceVersion()))
                 .indexed(BY_NAMESPACE));
         this.loop = ControlLoop.over(quotas, context, WORKERS, this::reconcile);
-        this.deletions = new DeletionWatches(context.informers(), this::recount);
-        quotas.addHandler(ControlLoop.enqueueing(loop));
+        this.watches = new UsageWatches(context.informers(), this::recount, this::recountLater);
+        quotas.addHandler(new InformerHandler<>() {
+            @Override
+            public void added(ObjectKey key, Wanted now, boolean initial) {
+                loop.enqueue(key);
+            }
+
+            @Override
+            public void updated(ObjectKey key, Wanted before, Wanted now) {
+                // A charge stays in the status even if the creation of its object fails.
+                boolean onlyCharged = before.spec.equals(now.spec) && before.annotations.equals(now.annotations)
+                        && before.uid.equals(now.uid);
+                loop.enqueueAfter(key, onlyCharged ? PERIOD_MILLIS : 0);
+            }
+
+            @Override
+            public void deleted(ObjectKey key, Wanted last) {
+                loop.enqueue(key);
+            }
+        });
         context.informers().pods().addHandler(tally).addHandler(new InformerHandler<>() {
+            @Override
+            public void added(ObjectKey key, Pod now, boolean initial) {
+                recountLater(key.namespace());
+            }
+
             @Override
             public void updated(ObjectKey key, Pod before, Pod now) {
                 // A finished pod uses no quota, and a changed spec may use less or have left a scope.
                 if (now.finished() && !before.finished() || now.meta().generation() != before.meta().generation()
                         || !now.meta().uid().equals(before.meta().uid())) {
                     recount(key.namespace());
+                } else if (now.meta().terminating()) {
+                    recountLater(key.namespace());
                 }
             }
 
@@ -88,6 +118,11 @@ public final class ResourceQuotaController implements LoopController {
             }
         });
         context.informers().services().addHandler(new InformerHandler<Service>() {
+            @Override
+            public void added(ObjectKey key, Service now, boolean initial) {
+                recountLater(key.namespace());
+            }
+
             @Override
             public void updated(ObjectKey key, Service before, Service now) {
                 recount(key.namespace());
@@ -101,8 +136,19 @@ public final class ResourceQuotaController implements LoopController {
     }
 
     private void recount(String namespace) {
+        recountAfter(namespace, GATHER_MILLIS);
+    }
+
+    /** Checks a change that admission should have charged. A standby need not remember it, since it is not urgent. */
+    private void recountLater(String namespace) {
+        if (loop.isRunning()) {
+            recountAfter(namespace, PERIOD_MILLIS);
+        }
+    }
+
+    private void recountAfter(String namespace, long delayMillis) {
         for (Wanted quota : quotas.byIndex(BY_NAMESPACE, namespace)) {
-            loop.enqueueAfter(quota.key, GATHER_MILLIS);
+            loop.enqueueAfter(quota.key, delayMillis);
         }
     }
 
@@ -113,7 +159,7 @@ public final class ResourceQuotaController implements LoopController {
 
     private Requeue reconcile(ObjectKey key) {
         if (quotas.get(key) == null) {
-            deletions.set(key, List.of());
+            watches.set(key, List.of());
             return Requeue.NONE;
         }
         ApiPath path = ApiPath.of(Resources.RESOURCE_QUOTAS).in(key.namespace()).named(key.name());
@@ -125,19 +171,18 @@ public final class ResourceQuotaController implements LoopController {
                 return Requeue.NONE;
             }
             ObjectNode quota = found.getFirst().copy();
-            deletions.set(key, Usage.counted(quota.path("spec")).stream().map(this::resource)
+            watches.set(key, Usage.counted(quota.path("spec")).stream().map(this::resource)
                     .filter(Objects::nonNull).toList());
-            ObjectNode status = count(key.namespace(), quota);
-            if (status == null) {
+            Count count = count(key.namespace(), quota);
+            if (count == null) {
                 return Requeue.after(GATHER_MILLIS);
             }
-            if (Usage.same(quota.path("status"), status)) {
-                return Requeue.after(PERIOD_MILLIS);
+            if (!Usage.same(quota.path("status"), count.status)) {
+                // The resource version from before the count turns a concurrent charge by admission into a conflict.
+                quota.set("status", count.status);
+                context.client().update(path.sub("status"), quota);
             }
-            // The resource version from before the count turns a concurrent charge by admission into a conflict.
-            quota.set("status", status);
-            context.client().update(path.sub("status"), quota);
-            return Requeue.after(PERIOD_MILLIS);
+            return count.needsPolling ? Requeue.after(PERIOD_MILLIS) : Requeue.NONE;
         } catch (StatusException e) {
             if (e.status().reason() == StatusReason.NOT_FOUND) {
                 return Requeue.NONE;
@@ -149,22 +194,27 @@ public final class ResourceQuotaController implements LoopController {
         }
     }
 
-    /** Returns the status, or null if the informer lacks pods. */
-    private @Nullable ObjectNode count(String namespace, ObjectNode quota) {
+    /** Returns null if the informer lacks pods. */
+    private @Nullable Count count(String namespace, ObjectNode quota) {
         Usage usage = new Usage(quota.path("spec"), context.clock().instant());
+        boolean needsPolling = false;
         for (String counted : Usage.counted(quota.path("spec"))) {
             if (counted.equals("pods")) {
                 if (!countPods(namespace, usage)) {
                     return null;
                 }
+                // A terminating pod stops counting when its grace period ends.
+                needsPolling |= tally.of(namespace).keySet().stream().anyMatch(group -> group.deleted() != null);
                 continue;
             }
             GroupVersionResource resource = resource(counted);
+            needsPolling |= resource == null || !watches.reportsChanges(resource);
             if (resource != null && !tryCount(namespace, counted, resource, usage)) {
                 usage.keep(counted, quota.path("status").path("used"));
+                needsPolling = true;
             }
         }
-        return usage.status();
+        return new Count(usage.status(), needsPolling);
     }
 
     /**

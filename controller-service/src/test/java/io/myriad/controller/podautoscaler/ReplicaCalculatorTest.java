@@ -65,6 +65,7 @@ class ReplicaCalculatorTest {
         String phase = written.endsWith("x") ? "Failed" : written.endsWith("p") ? "Pending" : "Running";
         return new ScaledPod(name, phase, false, start,
                 new Readiness(written.endsWith("!") ? "False" : written.endsWith("?") ? "Unknown" : "True", since),
+                List.of("c"),
                 JsonMapper.shared().readTree("""
                         {"containers": [{"name": "c", "resources": {"requests": {"cpu": "1"}}}]}"""));
     }
