@@ -19,6 +19,7 @@ public enum LoadOption {
     PADDING(0, 1 << 20, "bytes of padding in each pod and ConfigMap"),
     DEPLOYMENTS(1, 10_000, "number of Deployments to create"),
     REPLICAS(1, 100_000, "number of pods of each Deployment"),
+    TEAMS(2, 5_000, "number of teams, each with a namespace and 200 pods"),
     LISTS(1, 10_000, "number of list requests in each format, or of runs of kubectl"),
     ROUNDS(1, 1_000, "number of rounds of all loads"),
     RATE(1, 20_000, "operations per second"),
@@ -28,7 +29,7 @@ public enum LoadOption {
     TIMEOUT(1, Duration.ofHours(24).toMillis(), "time limit for each phase, such as for all pods to become ready"),
     SETTLE(1, Duration.ofHours(24).toMillis(), "time limit for the number of Events to stop growing"),
     LINGER(1, Duration.ofHours(24).toMillis(),
-            "how long the clients go on after the last process is ready, since nodes become NotReady late"),
+            "how long to wait for late effects: after the last process is ready, a zone is NotReady, or a deletion"),
     COMPACTION(1, Duration.ofHours(24).toMillis(),
             "with --shape production: time limit for compacting and defragmenting a local store");
 

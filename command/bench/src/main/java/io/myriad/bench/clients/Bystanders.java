@@ -70,6 +70,10 @@ public final class Bystanders implements AutoCloseable {
         return pods;
     }
 
+    public NodeReadiness nodes() {
+        return nodes;
+    }
+
     private double takeLists() {
         double before = lists;
         lists = metrics.get("informer_lists").functionCounters().stream().mapToDouble(FunctionCounter::count).sum();

@@ -67,6 +67,7 @@ public final class PodProbes implements AutoCloseable {
     private final Thread thread = Thread.ofVirtual().unstarted(this::run);
     private volatile BooleanSupplier hurried = () -> false;
     private volatile boolean suspended;
+    private volatile Map<String, String> nodeSelector = Map.of();
 
     PodProbes(StrictRequests requests, Workspace workspace, InformerFactory informers) {
         this.requests = requests;
@@ -123,6 +124,11 @@ public final class PodProbes implements AutoCloseable {
         suspended = false;
     }
 
+    /** Restricts further pods to the nodes with these labels. */
+    public void selectNodes(Map<String, String> labels) {
+        nodeSelector = labels;
+    }
+
     private void run() {
         try {
             for (int tick = 0; !stopped.await(TICK_MILLIS, TimeUnit.MILLISECONDS); tick++) {
@@ -138,6 +144,7 @@ public final class PodProbes implements AutoCloseable {
 
     private void create(int number) {
         ObjectNode replicaSet = workspace.objects().deployment(number, 1).put("kind", "ReplicaSet");
+        nodeSelector.forEach((key, value) -> replicaSet.withObject("/spec/template/spec/nodeSelector").put(key, value));
         pending.put(StoredObjects.deploymentName(number), System.nanoTime());
         if (requests.send(0, workspace.creation(Resources.REPLICA_SETS, replicaSet)).isEmpty()) {
             pending.remove(StoredObjects.deploymentName(number));

@@ -16,6 +16,7 @@ import io.myriad.bench.Report;
 import io.myriad.bench.Settings;
 import io.myriad.bench.Target;
 import io.myriad.bench.Workspace;
+import io.myriad.bench.day.DayLoad;
 import io.myriad.bench.rollout.ProductionNodes;
 import io.myriad.bench.rollout.RolloutLoad;
 import io.myriad.bench.rollout.RolloutResult;
@@ -91,6 +92,7 @@ public final class Bench {
                 }
                 case ROLLOUT -> rollout(target);
                 case UPGRADE -> new UpgradeLoad(settings, terminal, consent).run(target);
+                case DAY -> new DayLoad(target, settings, progress).run();
                 case COMPARE -> compare(target);
                 default -> Report.of(target.server().toString(), load,
                         progress.step(load.key() + ": " + target.server(),

@@ -29,7 +29,8 @@ final class LoadGenerators {
             case CHURN -> new ChurnLoad();
             case IDLE -> new IdleLoad();
             case SOAK -> new SoakLoad();
-            case ROLLOUT, UPGRADE, COMPARE, CLEAN -> throw new IllegalArgumentException(load + " has no generator");
+            case ROLLOUT, UPGRADE, DAY, COMPARE, CLEAN ->
+                throw new IllegalArgumentException(load + " has no generator");
         };
     }
 }

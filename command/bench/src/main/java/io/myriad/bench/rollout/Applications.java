@@ -20,7 +20,7 @@ import io.myriad.terminal.UserError;
 final class Applications implements AutoCloseable {
     static final int AT_A_TIME = 32;
     /** As long as the API server's own limit, because these requests compete with the pods that they cause. */
-    private static final Duration REQUEST_LIMIT = Duration.ofMinutes(1);
+    static final Duration REQUEST_LIMIT = Duration.ofMinutes(1);
 
     private final ApiClient client;
     private final Workspace workspace;

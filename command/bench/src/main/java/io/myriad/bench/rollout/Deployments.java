@@ -21,8 +21,8 @@ import io.myriad.control.informer.InformerSpec;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
 
-/** The applications of a rollout, for a load that needs a full or busy cluster but measures something else. */
-public final class Deployments implements AutoCloseable {
+/** The applications of a rollout: Deployments of equal size in one namespace. */
+final class Deployments implements Workloads {
     private static final int MAX_REPLICAS = 100;
 
     private final ApiClient client;
@@ -35,7 +35,7 @@ public final class Deployments implements AutoCloseable {
     private int updates;
 
     /** Rounds the number of pods up, so that all Deployments have the same size. */
-    public Deployments(ApiClient client, Workspace workspace, Shape shape, int pods) {
+    Deployments(ApiClient client, Workspace workspace, Shape shape, int pods) {
         this.client = client;
         this.workspace = workspace;
         this.shape = shape;
@@ -45,14 +45,14 @@ public final class Deployments implements AutoCloseable {
         this.informers = new InformerFactory(client, new CompositeMeterRegistry());
     }
 
-    /** Gives the nodes what the shape needs. */
+    @Override
     public void prepareNodes() throws InterruptedException {
         if (shape == Shape.PRODUCTION && count > 0) {
             ProductionNodes.prepare(client, count);
         }
     }
 
-    /** Creates the applications, and returns the seconds until all pods were ready. */
+    @Override
     public double fill(Duration limit, Progress progress) throws InterruptedException {
         informers.informer(InformerSpec
                 .of(Resources.DEPLOYMENTS, deployment -> RolloutProgress.Status.of(deployment.content()))
@@ -78,7 +78,7 @@ public final class Deployments implements AutoCloseable {
         return rollout.seconds();
     }
 
-    /** Starts a rolling update of all Deployments, unless one is in progress. */
+    @Override
     public void keepUpdating() throws InterruptedException {
         if (updates > 0 && !isUpdated()) {
             return;
@@ -95,10 +95,8 @@ public final class Deployments implements AutoCloseable {
         writes.requireSuccess("updating a Deployment");
     }
 
-    /** Whether the last rolling update is complete. */
-    public boolean isUpdated() {
-        return rollout.updatedDeployments() == count;
-    }
+    @Override
+    public boolean isUpdated() { return rollout.updatedDeployments() == count; }
 
     @Override
     public void close() {

@@ -14,7 +14,7 @@ import io.myriad.bench.local.StoreMaintenance;
 import io.myriad.control.client.ApiClient;
 
 /** Follows the size of a local cluster's data directory, which has the page file and the log of each store member. */
-final class DiskUsage implements AutoCloseable {
+public final class DiskUsage implements AutoCloseable {
     private static final long SAMPLE_SECONDS = 1;
 
     private final LocalCluster local;
@@ -23,13 +23,13 @@ final class DiskUsage implements AutoCloseable {
             .newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("disk").factory());
 
     @SuppressWarnings("FutureReturnValueIgnored") // Sampling ignores the files that it cannot read.
-    DiskUsage(LocalCluster local) {
+    public DiskUsage(LocalCluster local) {
         this.local = local;
         this.files = new StoreFiles(local.cluster().directory().data());
         sampler.scheduleWithFixedDelay(files::bytes, 0, SAMPLE_SECONDS, TimeUnit.SECONDS);
     }
 
-    Figure peak() {
+    public Figure peak() {
         files.bytes();
         return figure("disk space, peak", (double) files.peakBytes());
     }

@@ -30,6 +30,7 @@ public final class NodeReadiness implements InformerHandler<NodeReadiness.State>
     }
 
     private final Set<ObjectKey> failed = new HashSet<>();
+    private Set<String> failing = Set.of();
     private int ready;
     private int notReady;
     private int mostNotReady;
@@ -41,7 +42,7 @@ public final class NodeReadiness implements InformerHandler<NodeReadiness.State>
 
     @Override
     public synchronized void updated(ObjectKey key, State before, State now) {
-        if (before != State.NOT_READY && now == State.NOT_READY) {
+        if (before != State.NOT_READY && now == State.NOT_READY && !failing.contains(key.name())) {
             failed.add(key);
         }
         count(before, -1);
@@ -57,6 +58,15 @@ public final class NodeReadiness implements InformerHandler<NodeReadiness.State>
         ready += state == State.READY ? change : 0;
         notReady += state == State.NOT_READY ? change : 0;
         mostNotReady = Math.max(mostNotReady, notReady);
+    }
+
+    /** Sets the nodes that fail on purpose, which {@link #takeFailed} does not count. */
+    public synchronized void expectFailures(Set<String> names) {
+        failing = Set.copyOf(names);
+    }
+
+    public synchronized int notReady() {
+        return notReady;
     }
 
     /** Forgets the nodes that were NotReady before now. */

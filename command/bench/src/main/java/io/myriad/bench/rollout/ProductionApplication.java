@@ -95,6 +95,37 @@ final class ProductionApplication {
         return deployment;
     }
 
+    /** Returns the application as a StatefulSet, each of whose pods has a claim. */
+    ObjectNode statefulSet(int replicas) {
+        ObjectNode set = deployment(replicas).put("kind", "StatefulSet");
+        ObjectNode spec = set.withObject("spec").put("serviceName", name);
+        ObjectNode claim = spec.putArray("volumeClaimTemplates").addObject();
+        claim.putObject("metadata").put("name", "data");
+        claim.putObject("spec").putArray("accessModes").add("ReadWriteOnce");
+        claim.withObject("spec").putObject("resources").putObject("requests").put("storage", "1Gi");
+        spec.withObject("/template/spec/containers/0").withArray("volumeMounts").addObject().put("name", "data")
+                .put("mountPath", "/var/lib/data");
+        return set;
+    }
+
+    /** Returns the application as a DaemonSet. Its pods need no spreading. */
+    ObjectNode daemonSet() {
+        ObjectNode set = deployment(0).put("kind", "DaemonSet");
+        set.withObject("spec").remove("replicas");
+        set.withObject("/spec/template/spec").remove(List.of("topologySpreadConstraints", "affinity"));
+        return set;
+    }
+
+    /** Returns an autoscaler that keeps the Deployment at this size while its pods use half of their requests. */
+    ObjectNode autoscaler(int replicas) {
+        ObjectNode autoscaler = objects.object("autoscaling/v2", "HorizontalPodAutoscaler", name);
+        ObjectNode spec = autoscaler.putObject("spec").put("minReplicas", replicas).put("maxReplicas", 2 * replicas);
+        spec.putObject("scaleTargetRef").put("apiVersion", "apps/v1").put("kind", "Deployment").put("name", name);
+        spec.putArray("metrics").addObject().put("type", "Resource").putObject("resource").put("name", "cpu")
+                .putObject("target").put("type", "Utilization").put("averageUtilization", 70);
+        return autoscaler;
+    }
+
     private void describe(ObjectNode metadata) {
         metadata.putObject("labels").put("app", name).put("app.kubernetes.io/name", name)
                 .put("app.kubernetes.io/instance", name + "-production")

@@ -26,7 +26,7 @@ import io.myriad.model.simulation.SimulatedNodes;
  * which a Node has about 15 kB. Nodes with a real kubelet are not changed, nor are existing zones and images.
  */
 public final class ProductionNodes {
-    static final String ZONE_LABEL = "topology.kubernetes.io/zone";
+    public static final String ZONE_LABEL = "topology.kubernetes.io/zone";
     /** Marks a changed Node. Its value names what was added: {@value #IMAGES}, {@value #ZONE}, or both. */
     private static final String ADDED_LABEL = "myriad.io/bench-added";
     private static final String IMAGES = "images";

@@ -15,7 +15,9 @@ public enum Shape {
     /** Deployments whose pods have one container with nothing but resource requests. */
     BARE,
     /** {@link ProductionApplication}s, on {@link ProductionNodes}. */
-    PRODUCTION;
+    PRODUCTION,
+    /** Many {@link Team}s with such applications. It has no single kind of Deployment, so a rollout cannot use it. */
+    COMPANY;
 
     /** The flag that selects a shape. */
     public static final String FLAG = "--shape";
@@ -43,6 +45,6 @@ public enum Shape {
      */
     public static Shape parse(String text) {
         return Stream.of(values()).filter(shape -> shape.key().equals(text)).findFirst()
-                .orElseThrow(() -> new UserError(FLAG + ": '" + text + "' is neither bare nor production"));
+                .orElseThrow(() -> new UserError(FLAG + ": '" + text + "' is not bare, production or company"));
     }
 }

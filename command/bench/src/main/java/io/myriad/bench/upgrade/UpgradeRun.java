@@ -20,9 +20,9 @@ import io.myriad.bench.Waiting;
 import io.myriad.bench.Workspace;
 import io.myriad.bench.clients.Bystanders;
 import io.myriad.bench.clients.LeaderTerms;
-import io.myriad.bench.rollout.Deployments;
-import io.myriad.bench.rollout.ProductionNodes;
+import io.myriad.bench.rollout.Cleanup;
 import io.myriad.bench.rollout.Shape;
+import io.myriad.bench.rollout.Workloads;
 import io.myriad.control.client.TransportException;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.terminal.Progress;
@@ -59,52 +59,39 @@ final class UpgradeRun {
         try {
             workspaces.add(target.workspace());
             workspaces.add(target.workspace());
-            try (Deployments deployments = new Deployments(target.client(), workspaces.getFirst(), shape, pods);
+            try (Workloads workloads = Workloads.of(target.client(), workspaces.getFirst(), shape, pods);
                     Bystanders clients = new Bystanders(target, workspaces.getLast(), settings.count(LoadOption.RATE),
                             runsPods, progress)) {
                 progress.step("Preparing the nodes and the clients", _ -> {
-                    deployments.prepareNodes();
+                    workloads.prepareNodes();
                     clients.start(limit);
                     return true;
                 });
-                if (pods == 0 || new Phase(clients, deployments, false).run("fill")) {
-                    new Phase(clients, deployments, true).run(kill ? "kills" : "upgrade");
+                if (pods == 0 || new Phase(clients, workloads, false).run("fill")) {
+                    new Phase(clients, workloads, true).run(kill ? "kills" : "upgrade");
                 }
             }
         } finally {
             if (!settings.isSet(Settings.KEEP)) {
-                remove(workspaces, shape == Shape.PRODUCTION && pods > 0);
+                Cleanup.of(target.client(), workspaces, shape != Shape.BARE && pods > 0).ifPresent(report::add);
             }
         }
         return report;
     }
 
-    private void remove(List<Workspace> workspaces, boolean restoreNodes) throws InterruptedException {
-        try {
-            for (Workspace workspace : workspaces) {
-                workspace.close();
-            }
-            if (restoreNodes) {
-                ProductionNodes.restore(target.client());
-            }
-        } catch (UserError | StatusException | TransportException e) {
-            report.add(Figure.failure("removing the objects", e));
-        }
-    }
-
     /** The fill, or the replacement of the processes. */
     private final class Phase implements Replacer.Observer {
         private final Bystanders clients;
-        private final Deployments deployments;
+        private final Workloads workloads;
         private final boolean replaces;
         private final List<Figure> figures = new ArrayList<>();
         private final Map<ServiceKind, Long> planned = new EnumMap<>(ServiceKind.class);
         /** The store's term before its leader was killed. Electing the next one may take several terms. */
         private OptionalLong termBeforeKill = OptionalLong.empty();
 
-        Phase(Bystanders clients, Deployments deployments, boolean replaces) {
+        Phase(Bystanders clients, Workloads workloads, boolean replaces) {
             this.clients = clients;
-            this.deployments = deployments;
+            this.workloads = workloads;
             this.replaces = replaces;
         }
 
@@ -146,7 +133,7 @@ final class UpgradeRun {
 
         private void fill() throws IOException, InterruptedException {
             if (runsPods) {
-                figures.add(Figure.of("all pods ready", deployments.fill(limit, progress), Figure.Unit.SECONDS));
+                figures.add(Figure.of("all pods ready", workloads.fill(limit, progress), Figure.Unit.SECONDS));
             } else {
                 figures.addAll(progress.step("Storing the objects",
                         step -> new FillLoad().run(target, settings.of(Load.FILL), step)));
@@ -166,7 +153,7 @@ final class UpgradeRun {
                 return true;
             });
             if (kill && !progress.step("Waiting for the rolling update",
-                    _ -> Waiting.until(limit, deployments::isUpdated))) {
+                    _ -> Waiting.until(limit, workloads::isUpdated))) {
                 throw new UserError("the rolling update is not complete; --timeout raises the time limit");
             }
         }
@@ -177,7 +164,7 @@ final class UpgradeRun {
                 clients.pods().suspend(); // no pod can start while all kubelets are down
             }
             if (kill) {
-                deployments.keepUpdating();
+                workloads.keepUpdating();
             }
             if (leads && kill && kind == ServiceKind.STORE) {
                 termBeforeKill = replacer.storeTerm();

@@ -67,12 +67,20 @@ final class BenchCommand implements Action {
                 settings.put(option.key(), value);
             }
         }
+        if (shape(arguments) == Shape.COMPANY && load != Load.UPGRADE) {
+            throw new UserError("a rollout cannot have the shape company; use: myriad bench day");
+        }
         settings.put(Settings.SHAPE, shape(arguments).key());
         settings.put(Settings.YES, Boolean.toString(Arguments.isSet(arguments, BenchCommands.YES)));
         settings.put(Settings.KEEP, Boolean.toString(Arguments.isSet(arguments, BenchCommands.KEEP)));
         settings.put(Settings.SKIP_UPDATE, Boolean.toString(Arguments.isSet(arguments, BenchCommands.SKIP_UPDATE)));
         settings.put(Settings.JSON, Boolean.toString(Arguments.output(arguments) == Arguments.OutputFormat.json));
         return settings;
+    }
+
+    /** Returns the value of an option, or the load's default. */
+    static long value(Load load, ParseResult arguments, LoadOption option) {
+        return option.parse(arguments.matchedOptionValue(option.flag(), load.defaults().getOrDefault(option, "")));
     }
 
     static Shape shape(ParseResult arguments) {

@@ -43,6 +43,7 @@ public final class BenchCommands {
             CommandSpec spec = command(switch (load) {
                 case COMPARE -> new BenchCompareCommand(myriad);
                 case UPGRADE -> new BenchUpgradeCommand(myriad);
+                case DAY -> new BenchDayCommand(myriad);
                 default -> new BenchCommand(load);
             }, load.description());
             addLoadOptions(spec, load, "");
@@ -52,6 +53,8 @@ public final class BenchCommands {
                 case ROLLOUT -> addRolloutOptions(spec, "").addOption(program(KUBECTL))
                         .addOption(flag(KEEP, "keep the Deployments in the cluster"));
                 case UPGRADE -> addUpgradeOptions(spec);
+                case DAY -> spec.addOption(program(KUBECTL))
+                        .addOption(flag(KEEP, "keep the objects in the cluster of --kubeconfig"));
                 case COMPARE -> addCompareOptions(spec);
                 default -> {
                     // The other loads have only the common options.
@@ -60,7 +63,7 @@ public final class BenchCommands {
             bench.addSubcommand(load.key(), spec
                     .addOption(OptionSpec.builder(Arguments.KUBECONFIG).type(Path.class).paramLabel("FILE")
                             .description("kubeconfig file whose current context is the cluster under test ("
-                                    + (load == Load.COMPARE || load == Load.UPGRADE
+                                    + (load == Load.COMPARE || load == Load.UPGRADE || load == Load.DAY
                                             ? "a new cluster"
                                             : "the files of $KUBECONFIG, merged, or ~/.kube/config")
                                     + ")")
@@ -90,7 +93,8 @@ public final class BenchCommands {
     }
 
     private static void addUpgradeOptions(CommandSpec spec) {
-        spec.addOption(shape(""))
+        spec.addOption(text(Shape.FLAG, "bare|production|company", "pods with one small container, whole applications "
+                + "with large pods, or teams of 200 such pods in namespaces of their own (bare)"))
                 .addOption(flag(BenchUpgradeCommand.KILL,
                         "kill each process during a rolling update of the pods, then delete one store member's data"))
                 .addOption(text(BenchUpgradeCommand.COMMAND, "COMMAND", "shell command that replaces the processes, "
