@@ -1,7 +1,6 @@
 package io.myriad.whatif;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,17 +11,16 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.version.KubernetesVersion;
-import io.myriad.files.TextFile;
 import io.myriad.importer.launch.ImportReport;
 import io.myriad.importer.launch.ImportSource;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.terminal.Progress;
 import io.myriad.throwaway.Helm;
 import io.myriad.throwaway.Place;
-import io.myriad.whatif.check.Acceptance;
+import io.myriad.throwaway.findings.Acceptance;
+import io.myriad.whatif.check.Code;
 import io.myriad.whatif.check.Report;
 import io.myriad.whatif.check.format.Formats;
-import io.myriad.whatif.input.AcceptFile;
 import io.myriad.whatif.input.Content;
 import io.myriad.whatif.input.Revisions;
 import io.myriad.whatif.input.Target;
@@ -53,9 +51,7 @@ final class ManifestCheck {
     }
 
     WhatIfResponse answer() throws IOException, InterruptedException {
-        List<Acceptance> acceptances = request.accept().isEmpty()
-                ? List.of()
-                : AcceptFile.parse(request.accept(), TextFile.read(Path.of(request.accept())));
+        List<Acceptance> acceptances = Code.acceptFile().read(request.accept());
         Optional<KubernetesVersion> chosen = KubernetesVersion.find(request.kubernetesVersion());
         Revisions revisions = new Revisions(request, helm, chosen.orElse(KubernetesVersion.LATEST));
         List<Variant> variants = progress.step("Reading the manifests", _ -> revisions.variants());

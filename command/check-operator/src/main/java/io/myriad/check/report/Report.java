@@ -10,6 +10,7 @@ import io.myriad.check.launch.Unknown;
 import io.myriad.check.model.Fault;
 import io.myriad.terminal.Json;
 import io.myriad.terminal.Verdict;
+import io.myriad.throwaway.findings.JunitXml;
 
 /**
  * The results of the selected checks.
@@ -44,7 +45,7 @@ public record Report(List<Result> results, String tried, List<String> notes,
     public String format(String output) {
         return switch (output) {
             case "json" -> Json.of(asJson()) + "\n";
-            case "junit" -> JunitXml.of(this);
+            case "junit" -> JunitXml.of("myriad check operator", TestCases.of(this));
             default -> ReportText.of(this);
         };
     }

@@ -8,9 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import picocli.CommandLine.Model.CommandSpec;
@@ -20,6 +18,7 @@ import picocli.CommandLine.ParseResult;
 
 import io.myriad.api.value.Names;
 import io.myriad.api.version.KubernetesVersion;
+import io.myriad.cli.command.AcceptOption;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.command.CommandSpecs;
@@ -43,9 +42,7 @@ public final class CheckManifestsCommand implements Action {
     private static final String NAMESPACE = "--namespace";
     private static final String VALUES = "--values";
     private static final String SET = "--set";
-    private static final String ACCEPT = "--accept";
     private static final String STANDARD_INPUT = "-";
-    private static final String ACCEPT_FILE = ".myriad-accept.yaml";
     private static final int SMALL_TARGET_BYTES = 1 << 20;
     private static final List<String> FORMATS = Stream.of(ManifestCheckRequest.Format.values())
             .map(format -> format.name().toLowerCase(Locale.ROOT)).toList();
@@ -71,8 +68,7 @@ public final class CheckManifestsCommand implements Action {
                         .paramLabel("FILE")
                         .description("values for a chart (each of its ci/*-values.yaml in turn)").build())
                 .addOption(repeated(SET, "KEY=VALUE", "a value for a chart"))
-                .addOption(text(ACCEPT, "FILE",
-                        "accepted findings (" + ACCEPT_FILE + " here or above, within the repository)"))
+                .addOption(AcceptOption.spec())
                 .addOption(text(Setting.WAIT.flag(), Setting.WAIT.placeholder(),
                         "the time limit of each step (" + Simulation.DEFAULT_WAIT + ")"))
                 .addOption(CommandSpecs.sourceKubeconfig())
@@ -125,7 +121,7 @@ public final class CheckManifestsCommand implements Action {
                 namespace,
                 values.apply(VALUES), values.apply(SET), targets(arguments, session),
                 Arguments.kubernetesVersion(arguments).map(KubernetesVersion::toString).orElse(""),
-                arguments.matchedOptionValue(ACCEPT, acceptFile()), Simulation.limit(arguments).toMillis(),
+                AcceptOption.file(arguments), Simulation.limit(arguments).toMillis(),
                 format(arguments));
     }
 
@@ -143,17 +139,5 @@ public final class CheckManifestsCommand implements Action {
             throw new UserError(Arguments.OUTPUT + ": '" + output + "' must be one of " + String.join(", ", FORMATS));
         }
         return ManifestCheckRequest.Format.valueOf(output.toUpperCase(Locale.ROOT));
-    }
-
-    /** Returns the nearest file of accepted findings between the working directory and the root of its repository. */
-    private static String acceptFile() {
-        List<Path> directories = Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
-                .toList();
-        int root = IntStream.range(0, directories.size())
-                .filter(index -> Files.exists(directories.get(index).resolve(".git")))
-                .findFirst().orElse(0);
-        return directories.subList(0, root + 1).stream().map(directory -> directory.resolve(ACCEPT_FILE))
-                .filter(Files::exists)
-                .findFirst().map(Path::toString).orElse("");
     }
 }

@@ -1,10 +1,12 @@
 package io.myriad.whatif.check;
 
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+
+import io.myriad.throwaway.findings.AcceptFile;
 
 /** The kinds of findings. Their names are stable, and those of problems and unknowns are the same in {@code what-if}. */
 public enum Code {
@@ -72,9 +74,10 @@ public enum Code {
         return valueOf(kind.name());
     }
 
-    /** Returns the code with this text. */
-    public static Optional<Code> find(String text) {
-        return Stream.of(values()).filter(code -> code.text().equals(text)).findFirst();
+    /** Returns the reader of accepted findings. Accepting an unfinished check would hide all that it has not reached. */
+    public static AcceptFile acceptFile() {
+        return new AcceptFile(Stream.of(values()).map(Code::text).toList(),
+                Set.of(UNSETTLED.text(), INCOMPLETE.text()));
     }
 
     @JsonValue

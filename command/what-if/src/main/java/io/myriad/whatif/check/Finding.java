@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 import io.myriad.throwaway.Place;
+import io.myriad.throwaway.findings.Acceptance;
 
 /**
  * One thing that is wrong or unknown. Its components are the fields of the JSON output.
@@ -36,6 +37,10 @@ public record Finding(Severity severity, Code code, String object, Place place, 
     /** Returns what is equal in two findings of the same fault. */
     List<Object> identity() {
         return List.of(code, object, signature);
+    }
+
+    Acceptance.Subject subject() {
+        return new Acceptance.Subject(code.text(), object, cause);
     }
 
     Finding signed(String newSignature) {

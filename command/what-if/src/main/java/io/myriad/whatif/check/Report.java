@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 
 import io.myriad.terminal.Verdict;
+import io.myriad.throwaway.findings.Acceptance;
 import io.myriad.whatif.manifest.ObjectChange;
 
 /**
@@ -18,8 +19,10 @@ import io.myriad.whatif.manifest.ObjectChange;
  *
  * @param findings the heaviest first
  * @param assumed the objects that are taken to exist elsewhere
+ * @param unusedAcceptances describes the entries of the file of accepted findings that match no finding
  */
-public record Report(Verdict verdict, List<Finding> findings, List<Run> runs, List<String> assumed, String notChecked) {
+public record Report(Verdict verdict, List<Finding> findings, List<Run> runs, List<String> assumed, String notChecked,
+        List<String> unusedAcceptances) {
     private static final String NOT_CHECKED = "images, the programs in them, and webhooks, none of which run";
 
     /**
@@ -39,7 +42,8 @@ public record Report(Verdict verdict, List<Finding> findings, List<Run> runs, Li
                                 .in(Stream.concat(first.runs().stream(), next.runs().stream()).distinct().toList()))));
         List<Finding> findings = new ArrayList<>();
         merged.values()
-                .forEach(finding -> findings.add(acceptances.stream().filter(one -> one.covers(finding)).findFirst()
+                .forEach(finding -> findings.add(acceptances.stream().filter(one -> one.covers(finding.subject()))
+                        .findFirst()
                         .map(one -> finding.as(Finding.Severity.ACCEPTED).explained(finding.cause(), one.reason()))
                         .orElse(finding)));
         boolean problems = has(findings, Finding.Severity.PROBLEM);
@@ -50,7 +54,8 @@ public record Report(Verdict verdict, List<Finding> findings, List<Run> runs, Li
                 problems
                         ? Verdict.PROBLEMS
                         : has(findings, Finding.Severity.UNKNOWN) ? Verdict.INCONCLUSIVE : Verdict.SAFE,
-                findings, runs, assumed.stream().distinct().sorted().toList(), NOT_CHECKED);
+                findings, runs, assumed.stream().distinct().sorted().toList(), NOT_CHECKED,
+                Acceptance.unused(acceptances, findings.stream().map(Finding::subject).toList()));
     }
 
     private static boolean has(List<Finding> findings, Finding.Severity severity) {

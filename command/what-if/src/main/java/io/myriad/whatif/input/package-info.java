@@ -1,4 +1,4 @@
-/** What {@code check manifests} reads: both revisions, the target, and the accepted findings. */
+/** What {@code check manifests} reads: both revisions and the target. */
 @NullMarked
 package io.myriad.whatif.input;
 

@@ -1,6 +1,7 @@
 package io.myriad.whatif.check.format;
 
 import io.myriad.terminal.Json;
+import io.myriad.throwaway.findings.JunitXml;
 import io.myriad.whatif.check.Report;
 import io.myriad.whatif.launch.ManifestCheckRequest;
 
@@ -12,7 +13,7 @@ public final class Formats {
         return switch (format) {
             case TEXT -> PlainText.of(report);
             case JSON -> Json.of(report) + "\n";
-            case JUNIT -> JunitXml.of(report);
+            case JUNIT -> JunitXml.of("myriad check manifests", TestCases.of(report));
             case SARIF -> Sarif.of(report);
             case MARKDOWN -> Markdown.of(report);
         };

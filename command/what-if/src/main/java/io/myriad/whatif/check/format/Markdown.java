@@ -34,6 +34,7 @@ final class Markdown {
             text.append("Assumed to exist:\n\n");
             list(text, report.assumed(), Markdown::code);
         }
+        list(text, report.unusedAcceptances(), entry -> "Unused: " + code(entry));
         return text + Sentences.notChecked(report) + "\n";
     }
 

@@ -25,6 +25,8 @@ final class PlainText {
         parts.add((report.assumed().isEmpty()
                 ? ""
                 : "Assumed to exist: " + ControlCharacters.escape(String.join(", ", report.assumed())) + ".\n")
+                + report.unusedAcceptances().stream().map(entry -> "Unused: " + ControlCharacters.escape(entry) + ".\n")
+                        .collect(Collectors.joining())
                 + Sentences.notChecked(report) + "\n" + Sentences.verdict(report) + "\n");
         return String.join("\n", parts);
     }

@@ -6,13 +6,15 @@ import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.w3c.dom.Element;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.analysis.Workload;
 import io.myriad.throwaway.Place;
-import io.myriad.whatif.check.Acceptance;
+import io.myriad.throwaway.findings.Acceptance;
 import io.myriad.whatif.check.Code;
 import io.myriad.whatif.check.Finding;
 import io.myriad.whatif.check.Report;
@@ -31,7 +33,9 @@ final class FormatsTest {
             List.of(new Finding(Finding.Severity.PROBLEM, Code.REFUSED, "Service shop/" + HOSTILE, PLACE, HOSTILE),
                     new Finding(Finding.Severity.UNKNOWN, Code.TARGET, "Deployment shop/arm", PLACE, "no node"),
                     new Finding(Finding.Severity.PROBLEM, Code.PENDING, "Deployment shop/web", PLACE, "no room")))),
-            List.of(HOSTILE), List.of(new Acceptance(Code.PENDING, "Deployment web", HOSTILE)));
+            List.of(HOSTILE),
+            List.of(new Acceptance("a.yaml: finding 1", "pending", "Deployment web", "", "", "", HOSTILE),
+                    new Acceptance(HOSTILE, "down", "", "Job", "", "", "")));
 
     private static String as(ManifestCheckRequest.Format format) {
         return Formats.of(REPORT, format);
@@ -42,6 +46,12 @@ final class FormatsTest {
         assertThat(as(ManifestCheckRequest.Format.TEXT)).doesNotContain("\u001b", "\n# title")
                 .contains("Place:  my dir/#1.yaml:7", "Not checked: images")
                 .endsWith("Verdict: problems. 1 problem, 1 unknown, 1 accepted.\n");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TEXT", "JSON", "JUNIT", "MARKDOWN"})
+    void anUnusedAcceptanceIsListed(ManifestCheckRequest.Format format) {
+        assertThat(as(format)).contains("(down) matches nothing").doesNotContain("(pending) matches nothing");
     }
 
     @Test
