@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.springframework.util.function.SingletonSupplier;
 
@@ -25,10 +26,12 @@ import io.myriad.check.launch.CheckRequest;
 import io.myriad.check.launch.CheckResponse;
 import io.myriad.check.model.Fault;
 import io.myriad.check.model.Listing;
+import io.myriad.check.report.Finding;
 import io.myriad.check.report.Report;
 import io.myriad.check.report.Result;
 import io.myriad.check.run.Bubblewrap;
 import io.myriad.check.run.ClusterRunner;
+import io.myriad.check.run.SavingRunner;
 import io.myriad.check.run.Traffic;
 import io.myriad.control.client.TransportException;
 import io.myriad.files.FileErrors;
@@ -45,6 +48,8 @@ import io.myriad.throwaway.ClusterOptions;
 import io.myriad.throwaway.ControlPlane;
 import io.myriad.throwaway.Helm;
 import io.myriad.throwaway.Manifest;
+import io.myriad.throwaway.findings.AcceptFile;
+import io.myriad.throwaway.findings.Acceptance;
 
 /** Usage: {@code CheckOperator DIRECTORY}. Answers the request in that directory, with a cluster in this process. */
 public final class CheckOperator {
@@ -96,6 +101,8 @@ public final class CheckOperator {
         Set<Check> selected = replay.equals(Fault.NONE)
                 ? request.checks()
                 : Set.of(replay.kills() ? Check.SURVIVES_CRASHES : Check.SURVIVES_STALE_CACHE);
+        List<Acceptance> acceptances = new AcceptFile(Stream.of(Check.values()).map(Finding::code).toList(), Set.of())
+                .read(request.accept());
         Path scratch = directory.root().resolve("input");
         if (request.program().inCluster()) {
             Bubblewrap.requireUsable(scratch);
@@ -117,7 +124,9 @@ public final class CheckOperator {
                     started.install(documents);
                     return started;
                 });
-        Checks checks = new Checks(new Runs(runner, samples, request.limits(), request.assumptions(), progress),
+        Checks checks = new Checks(new Runs(
+                request.saveRuns().isEmpty() ? runner : new SavingRunner(runner, Path.of(request.saveRuns())), samples,
+                request.limits(), request.assumptions(), acceptances, progress),
                 installation);
         List<String> notes = new ArrayList<>(runner.notes());
         if (!files.hooks().isEmpty()) {
@@ -127,7 +136,8 @@ public final class CheckOperator {
         try {
             List<Result> results = checks.run(selected, replay);
             notes.addAll(checks.notes());
-            report = new Report(results, checks.tried(), notes,
+            report = new Report(results, checks.tried(), checks.work().orElse(null), notes,
+                    replay.equals(Fault.NONE) ? checks.unusedAcceptances(results) : List.of(),
                     request.replayCommands().masking(request.release(), traffic.get().secrets::mask));
         } catch (UserError e) {
             throw new UserError(StartAdvice.addTo(String.valueOf(e.getMessage()), request.program(),

@@ -55,19 +55,24 @@ final class CleansUp {
             if (Remains.usesFinalizers(clean)) {
                 deleteNamespace(clean);
             }
+        } else if (evidence.findings.isEmpty() && !obstacles.any()) {
+            evidence.unknowns.add(Unknown.Kind.UNTRIED.about("orders",
+                    "a finalizer stays, so leftovers and the other orders of deletion were not checked"));
         }
         runs.tried.add(Listing.count(orders.size(), "order") + " of deletion");
         return evidence.result("The samples were deleted " + String.join(", ", orders) + ".");
     }
 
-    /** What remains after a run that has not settled may yet be deleted, so it is no finding. */
+    /** What remains is no finding if its run has not settled, or has lacked a permission or a server. */
     private void report(Evidence.Search search, Obstacles ofRun) throws IOException, InterruptedException {
         List<Finding> confirmed = evidence.repeated(
                 repetition -> search.in(repetition).stream().filter(finding -> !reported.contains(finding.subject()))
                         .toList());
-        confirmed.forEach(finding -> reported.add(finding.subject()));
+        confirmed.stream().filter(finding -> !evidence.accept(finding))
+                .forEach(finding -> reported.add(finding.subject()));
         evidence.add(confirmed,
-                obstacles.blocked() || obstacles.has(Unknown.Kind.UNSETTLED) || ofRun.has(Unknown.Kind.UNSETTLED));
+                obstacles.blocked() || obstacles.has(Unknown.Kind.UNSETTLED) || ofRun.lacksAccess()
+                        || ofRun.has(Unknown.Kind.UNSETTLED));
     }
 
     private void deleteInFileOrder(Run clean) throws IOException, InterruptedException {
@@ -88,7 +93,8 @@ final class CleansUp {
             if (!Remains.usesFinalizers(run)) {
                 evidence.unknowns.add(Unknown.Kind.UNTRIED.about("namespace",
                         "the deletion of a namespace was not tested: that of the samples cannot be deleted or holds"
-                                + " the operator, which adds no finalizer in another one"));
+                                + " the operator, which adds no finalizer in another one")
+                        .with(Excerpts.ofRun(run)));
             } else if (run.endsWithDeletion() || !run.exit().isEmpty()) {
                 orders.add("with their namespace");
                 reportDeletion(plan, run);

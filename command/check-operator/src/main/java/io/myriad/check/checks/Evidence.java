@@ -3,8 +3,11 @@ package io.myriad.check.checks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,9 +15,11 @@ import java.util.stream.Stream;
 import io.myriad.check.launch.Assumptions;
 import io.myriad.check.launch.Check;
 import io.myriad.check.launch.Unknown;
+import io.myriad.check.model.Excerpt;
 import io.myriad.check.model.Listing;
 import io.myriad.check.report.Finding;
 import io.myriad.check.report.Result;
+import io.myriad.throwaway.findings.Acceptance;
 
 /** Collects the result of one check. A suspicion becomes a finding only if a second run shows it too. */
 final class Evidence {
@@ -22,17 +27,20 @@ final class Evidence {
     private static final int MAX_FINDINGS = 10;
 
     final List<Finding> findings = new ArrayList<>();
-    final Set<Unknown> unknowns = new LinkedHashSet<>();
+    final List<Unknown> unknowns = new ArrayList<>();
     final Set<String> notes = new LinkedHashSet<>();
     private final Check check;
     private final Assumptions assumptions;
+    private final List<Acceptance> acceptances;
+    private final Map<String, Result.Accepted> acceptedByMessage = new LinkedHashMap<>();
 
     /** Looks for bugs in a run or in its repetition. */
     interface Search {
         List<Finding> in(boolean repetition) throws IOException, InterruptedException;
     }
 
-    Evidence(Check check, Assumptions assumptions) {
+    Evidence(Check check, Assumptions assumptions, List<Acceptance> acceptances) {
+        this.acceptances = acceptances;
         this.check = check;
         this.assumptions = assumptions;
     }
@@ -47,8 +55,8 @@ final class Evidence {
         Set<String> inBoth = new HashSet<>(subjects(suspected));
         inBoth.retainAll(subjects(again));
         Stream.concat(suspected.stream(), again.stream()).filter(finding -> !inBoth.contains(finding.subject()))
-                .forEach(finding -> unknowns
-                        .add(Unknown.Kind.UNREPEATED.of("seen in one of two runs: " + finding.message())));
+                .filter(finding -> !accept(finding)).forEach(finding -> unknowns.add(Unknown.Kind.UNREPEATED
+                        .of("seen in one of two runs: " + finding.message()).with(finding.excerpt())));
         return suspected.stream().filter(finding -> inBoth.contains(finding.subject())).toList();
     }
 
@@ -58,16 +66,30 @@ final class Evidence {
 
     /** Adds findings, or records them as unknown if something that the cluster lacks would explain them. */
     void add(List<Finding> confirmed, boolean explainable) {
-        if (explainable) {
-            confirmed.forEach(
-                    finding -> unknowns.add(Unknown.Kind.NO_RESULT.of("possibly a consequence: " + finding.message())));
-        } else {
-            findings.addAll(confirmed);
+        for (Finding finding : confirmed) {
+            if (accept(finding)) {
+                continue;
+            }
+            if (explainable) {
+                unknowns.add(Unknown.Kind.NO_RESULT.of("possibly a consequence: " + finding.message())
+                        .with(finding.excerpt()));
+            } else {
+                findings.add(finding);
+            }
         }
     }
 
-    Result notRun(String reason) {
-        unknowns.add(Unknown.Kind.NO_RESULT.of(reason));
+    /** Records a finding as accepted if an entry of the user's file covers it, and returns whether one does. */
+    boolean accept(Finding finding) {
+        Optional<Acceptance> entry = acceptances.stream().filter(each -> each.covers(finding.asSubjectOf(check)))
+                .findFirst();
+        entry.ifPresent(
+                each -> acceptedByMessage.putIfAbsent(finding.message(), new Result.Accepted(finding, each.reason())));
+        return entry.isPresent();
+    }
+
+    Result notRun(String reason, Excerpt excerpt) {
+        unknowns.add(Unknown.Kind.NO_RESULT.of(reason).with(excerpt));
         return result("Not run.");
     }
 
@@ -80,9 +102,12 @@ final class Evidence {
         if (findings.size() > MAX_FINDINGS) {
             notes.add(Listing.count(findings.size() - MAX_FINDINGS, "further finding") + " not shown");
         }
+        Set<String> seen = new HashSet<>();
+        List<Unknown> distinct = unknowns.stream().filter(unknown -> seen.add(unknown.message())).toList();
         return new Result(check, covered, findings.stream().limit(MAX_FINDINGS).toList(),
-                unknowns.stream().filter(unknown -> !assumptions.accepts(unknown)).toList(),
-                unknowns.stream().filter(assumptions::accepts).toList(),
+                List.copyOf(acceptedByMessage.values()),
+                distinct.stream().filter(unknown -> !assumptions.accepts(unknown)).toList(),
+                distinct.stream().filter(assumptions::accepts).toList(),
                 List.copyOf(notes));
     }
 }

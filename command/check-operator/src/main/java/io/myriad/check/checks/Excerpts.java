@@ -5,15 +5,18 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.check.model.ApiCall;
+import io.myriad.check.model.Excerpt;
 import io.myriad.check.model.Fault;
 import io.myriad.check.model.LogLine;
 import io.myriad.check.model.ObjectKey;
@@ -30,19 +33,48 @@ final class Excerpts {
     private static final int SHOWN_REPETITIONS = 3;
     /** An operator logs a request shortly before or after its response. */
     private static final long LOG_MARGIN_MILLIS = 1000;
-    private static final Pattern ERROR = Pattern.compile("(?i)error|fail|exception|panic|forbidden|warn|^[EWF]\\d{4} ");
-    private static final Pattern STACK_FRAME = Pattern.compile("\\s.*|\\S+");
     private static final Pattern NUMBER = Pattern.compile("\\p{XDigit}{4,}|\\d+");
 
     private Excerpts() {}
 
-    /** Returns a suspicion with the last of the given requests, and the log of their time. */
+    /** Returns a suspicion about the object or collection of some requests. */
     static Finding suspicion(Run run, String subject, String message, List<String> details, List<ApiCall> requests) {
+        return new Finding(subject, commonObject(requests), message, ofRequests(run, details, requests));
+    }
+
+    private static @Nullable ObjectKey commonObject(List<ApiCall> requests) {
+        Set<ObjectKey> objects = requests.stream().map(ApiCall::object).collect(Collectors.toSet());
+        Set<ObjectKey> common = objects.size() == 1
+                ? objects
+                : objects.stream().map(object -> object.named("")).collect(Collectors.toSet());
+        return common.size() == 1 ? common.iterator().next() : null;
+    }
+
+    /** Returns the last of the given requests, and the log of their time. */
+    static Excerpt ofRequests(Run run, List<String> details, List<ApiCall> requests) {
         List<ApiCall> shown = last(requests, SHOWN_REQUESTS);
-        return new Finding(subject, message, details, requests(run, shown), shown.isEmpty()
-                ? log(run, run.startMillis(run.steps().size() - 1), Long.MAX_VALUE)
+        return new Excerpt(details, requests(run, shown), shown.isEmpty()
+                ? log(run, run.startMillis(Math.max(0, run.steps().size() - 1)), Long.MAX_VALUE)
                 : log(run, shown.getFirst().millis() - LOG_MARGIN_MILLIS, shown.getLast().millis() + LOG_MARGIN_MILLIS),
                 Fault.NONE);
+    }
+
+    /** Returns the last writes and failed requests of a step, and its log. The step may be one that has not ended. */
+    static Excerpt ofStep(Run run, int step) {
+        long endMillis = step < run.steps().size() ? run.steps().get(step).endMillis() : Long.MAX_VALUE;
+        return new Excerpt(List.of(), requests(run, telling(run.callsIn(step).toList())),
+                log(run, run.startMillis(step), endMillis), Fault.NONE);
+    }
+
+    /** Returns the last writes and failed requests of a whole run, and its log. */
+    static Excerpt ofRun(Run run) {
+        return new Excerpt(List.of(), requests(run, telling(run.calls())), log(run, 0, Long.MAX_VALUE), Fault.NONE);
+    }
+
+    /** Without any write or failure, the reads show what the operator has looked at. */
+    private static List<ApiCall> telling(List<ApiCall> calls) {
+        List<ApiCall> notable = calls.stream().filter(call -> call.isWrite() || call.code() >= 400).toList();
+        return last(notable.isEmpty() ? calls : notable, SHOWN_REQUESTS);
     }
 
     /** Returns a suspicion that a step has left work on an object undone, with the failures and the log of that step. */
@@ -53,8 +85,8 @@ final class Excerpts {
                 last(run.callsIn(step).filter(call -> call.code() >= 400 && !call.isRedundant()).toList(),
                         SHOWN_REQUESTS / 2).stream())
                 .distinct().sorted(Comparator.comparingLong(ApiCall::millis)).toList();
-        return new Finding(subject, message, details, requests(run, requests),
-                log(run, run.startMillis(step), run.steps().get(step).endMillis()), Fault.NONE);
+        return new Finding(subject, object.unnumbered(), message, new Excerpt(details, requests(run, requests),
+                log(run, run.startMillis(step), run.steps().get(step).endMillis()), Fault.NONE));
     }
 
     /** Returns a finding with the requests around a fault, and the log from then until {@code endMillis}. */
@@ -63,7 +95,9 @@ final class Excerpts {
         List<String> lines = new ArrayList<>(requests(run,
                 last(run.calls().stream().filter(call -> call.isWrite() && call.millis() <= millis).toList(),
                         WRITES_BEFORE_FAULT)));
-        lines.add(timed(millis, "[" + fault + "]"));
+        if (run.injection().tookEffect()) {
+            lines.add(LogLine.timed(millis, "[" + fault + "]"));
+        }
         Predicate<ApiCall> relevant = call -> call.isWrite()
                 || (fault.kind() == Fault.Kind.EXPIRE && call.resource().equals(fault.resource()));
         Map<String, Integer> seen = new HashMap<>();
@@ -73,8 +107,8 @@ final class Excerpts {
                         .filter(call -> seen.merge(call.request() + call.code(), 1,
                                 Integer::sum) <= (call.isEffective() ? SHOWN_REPETITIONS : 1))
                         .limit(3 * SHOWN_REQUESTS).toList()));
-        return new Finding(fault.toString(), problem + " " + fault.description(), details, lines,
-                log(run, millis, endMillis), fault);
+        return new Finding(fault.toString(), null, problem + " " + fault.description(),
+                new Excerpt(details, lines, log(run, millis, endMillis), fault));
     }
 
     /** Shows each of the server's messages once. */
@@ -85,23 +119,26 @@ final class Excerpts {
                 : "")).toList();
     }
 
-    /** Returns a few lines of a period. Errors are preferred, and lines that differ only in numbers count once. */
+    /** Returns a few lines of a period. Errors are preferred, and then later lines. */
     static List<String> log(Run run, long fromMillis, long toMillis) {
+        List<LogLine> lines = distinct(
+                run.log().stream().filter(line -> line.millis() >= fromMillis && line.millis() <= toMillis).toList());
+        Set<LogLine> chosen = lines.reversed().stream()
+                .collect(Collectors.groupingBy(LogLine::level, TreeMap::new, Collectors.toList())).values().stream()
+                .flatMap(List::stream).limit(SHOWN_LINES).collect(Collectors.toSet());
+        return firstLines(run, lines.stream().filter(chosen::contains).toList());
+    }
+
+    /** Quotes the first few of some lines. */
+    static List<String> firstLines(Run run, List<LogLine> lines) {
+        return distinct(lines).stream().limit(SHOWN_LINES)
+                .map(line -> LogLine.timed(line.millis(), run.secrets().quote(line.text(), SHOWN_CHARACTERS))).toList();
+    }
+
+    /** Lines that differ only in numbers count once. */
+    private static List<LogLine> distinct(List<LogLine> lines) {
         Set<String> seen = new HashSet<>();
-        List<LogLine> lines = run.log().stream().filter(line -> line.millis() >= fromMillis && line.millis() <= toMillis
-                && seen.add(NUMBER.matcher(line.text()).replaceAll(""))).toList();
-        Set<LogLine> chosen = lines.reversed().stream().sorted(Comparator.comparingInt(Excerpts::rank))
-                .limit(SHOWN_LINES).collect(Collectors.toSet());
-        return lines.stream().filter(chosen::contains)
-                .map(line -> timed(line.millis(), run.secrets().quote(line.text(), SHOWN_CHARACTERS))).toList();
-    }
-
-    private static int rank(LogLine line) {
-        return STACK_FRAME.matcher(line.text()).matches() ? 2 : ERROR.matcher(line.text()).find() ? 0 : 1;
-    }
-
-    private static String timed(long millis, String text) {
-        return String.format(Locale.ROOT, "%6.2fs %s", millis / 1000.0, text);
+        return lines.stream().filter(line -> seen.add(NUMBER.matcher(line.text()).replaceAll(""))).toList();
     }
 
     static List<ApiCall> last(List<ApiCall> calls, int count) {

@@ -1,7 +1,10 @@
 package io.myriad.check.checks;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
@@ -9,7 +12,10 @@ import io.myriad.check.launch.Assumptions;
 import io.myriad.check.launch.Unknown;
 import io.myriad.check.model.ApiCall;
 import io.myriad.check.model.Contact;
+import io.myriad.check.model.Excerpt;
+import io.myriad.check.model.Fault;
 import io.myriad.check.model.Listing;
+import io.myriad.check.model.LogLine;
 import io.myriad.check.model.Run;
 
 /**
@@ -21,37 +27,63 @@ record Obstacles(List<Unknown> unknowns, List<String> optional, boolean exited, 
     private static final int SHOWN = 3;
 
     static Obstacles of(Run run, Assumptions assumptions) {
-        Set<Unknown> unknowns = new LinkedHashSet<>();
+        List<Unknown> unknowns = new ArrayList<>();
         Set<String> optional = new LinkedHashSet<>();
+        Set<String> needed = new HashSet<>();
         IntPredicate completed = completedSteps(run);
         for (Contact contact : run.contacts()) {
             String description = run.secrets().mask(contact.description());
             if (completed.test(contact.step())) {
                 optional.add(description);
-            } else {
+            } else if (needed.add(description)) {
                 unknowns.add(Unknown.Kind.SERVERS.about(description.equals(contact.description()) ? contact.host() : "",
-                        "the operator may need a server that does not run here: " + description));
+                        "the operator may need a server that does not run here: " + description)
+                        .with(Excerpts.ofStep(run, contact.step())));
             }
         }
         for (ApiCall call : run.denied().stream().filter(each -> !each.object().resource().equals("events")).toList()) {
             if (completed.test(call.step())) {
                 optional.add(call.action());
-            } else {
-                unknowns.add(Unknown.Kind.FORBIDDEN.about(call.resource(),
-                        "the operator lacks a permission: " + call.action()));
+            } else if (needed.add(call.action())) {
+                unknowns.add(Unknown.Kind.FORBIDDEN
+                        .about(call.resource(), "the operator lacks a permission: " + call.action())
+                        .with(Excerpts.ofRequests(run, List.of(), List.of(call))));
             }
         }
-        run.gaps().stream().map(Unknown.Kind.UNSETTLED::of).forEach(unknowns::add);
-        run.applied().stream().filter(step -> !step.unready().isEmpty()).findFirst().ifPresent(step -> unknowns.add(
-                Unknown.Kind.UNREADY
-                        .of("after " + step.title() + ", " + run.secrets().mask(Listing.of(step.unready(), SHOWN)))));
-        if (!run.exit().isEmpty()) {
-            unknowns.add(Unknown.Kind.NO_RESULT.of(run.exit()));
-        } else if (run.calls().stream().noneMatch(call -> call.step() > 0 && call.isWrite())) {
-            unknowns.add(Unknown.Kind.NO_RESULT
-                    .of("the operator wrote nothing for the samples; check that it watches their kind and namespace"));
-        }
+        run.gaps().forEach(gap -> unknowns.add(Unknown.Kind.UNSETTLED.of(gap).with(Excerpts.ofRun(run))));
+        unready(run).ifPresent(unknowns::add);
+        missingWork(run).ifPresent(unknowns::add);
         return new Obstacles(List.copyOf(unknowns), List.copyOf(optional), !run.exit().isEmpty(), assumptions);
+    }
+
+    private static Optional<Unknown> unready(Run run) {
+        return run.applied().stream().filter(step -> !step.unready().isEmpty()).findFirst()
+                .map(step -> Unknown.Kind.UNREADY
+                        .of("after " + step.title() + ", " + run.secrets().mask(Listing.of(step.unready(), SHOWN)))
+                        .with(Excerpts.ofStep(run, run.steps().indexOf(step))));
+    }
+
+    private static Optional<Unknown> missingWork(Run run) {
+        if (!run.exit().isEmpty()) {
+            // The message has the last lines of the log.
+            return Optional.of(Unknown.Kind.NO_RESULT.of(run.exit())
+                    .with(new Excerpt(List.of(), Excerpts.ofRun(run).requests(), List.of(), Fault.NONE)));
+        }
+        if (!WorkDone.any(run)) {
+            boolean tried = run.calls().stream().anyMatch(call -> call.step() > 0 && call.isWrite());
+            return Optional.of(Unknown.Kind.NO_RESULT.of(tried
+                    ? "none of the operator's writes for the samples has changed anything"
+                    : "the operator wrote nothing for the samples; check that it watches their kind and namespace."
+                            + " If it polls, raise --quiet-period above its interval")
+                    .with(Excerpts.ofRun(run)));
+        }
+        List<LogLine> errors = WorkDone.errorsInItsPlace(run);
+        return errors.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Unknown.Kind.ERRORS
+                        .of("the operator has logged errors, has created nothing for the samples, and reports none as ready")
+                        .with(new Excerpt(List.of(), Excerpts.ofStep(run, 1).requests(),
+                                Excerpts.firstLines(run, errors), Fault.NONE)));
     }
 
     /** Readiness proves nothing about the deletion, which has to be complete itself. */
@@ -68,8 +100,12 @@ record Obstacles(List<Unknown> unknowns, List<String> optional, boolean exited, 
     }
 
     /** Whether the operator may need something that the cluster does not provide: a permission, or a server. */
+    boolean lacksAccess() {
+        return has(Unknown.Kind.SERVERS) || has(Unknown.Kind.FORBIDDEN);
+    }
+
     boolean blocked() {
-        return exited || has(Unknown.Kind.SERVERS) || has(Unknown.Kind.FORBIDDEN);
+        return exited || lacksAccess();
     }
 
     /** Whether it is blocked, and has visibly not done its work. */

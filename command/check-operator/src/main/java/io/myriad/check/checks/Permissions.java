@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
+import io.myriad.check.input.Installation;
 import io.myriad.check.launch.Check;
 import io.myriad.check.launch.Unknown;
 import io.myriad.check.model.ApiCall;
@@ -23,24 +24,25 @@ import io.myriad.check.report.Result;
 /** Finds denied requests, and notes the grants that no request has used. */
 final class Permissions {
     private static final int SHOWN_RESOURCES = 12;
+    private static final String LEASE_GROUP = "coordination.k8s.io";
+    private static final String LEASES = "leases";
+    private static final List<String> LEADER_ELECTION_VERBS = List.of("get", "create", "update");
 
     private Permissions() {}
 
     /** Call it after the other checks, whose runs may use further permissions. */
-    static Result check(Runs runs, List<Grant> granted) throws IOException, InterruptedException {
+    static Result check(Runs runs, Installation installation) throws IOException, InterruptedException {
         Evidence evidence = runs.evidence(Check.PERMISSIONS);
         // For this check, a denial is a finding.
         evidence.unknowns.removeIf(unknown -> unknown.kind() == Unknown.Kind.FORBIDDEN);
-        Run first = runs.clean(false);
+        installation.doubt().ifPresent(doubt -> evidence.unknowns.add(Unknown.Kind.UNTRIED.about("account", doubt)));
         evidence.add(evidence.repeated(repetition -> denials(runs.clean(repetition))), false);
 
-        Set<String> inCleanRun = first.denied().stream().map(ApiCall::action).collect(Collectors.toSet());
-        runs.denied().stream().filter(call -> !inCleanRun.contains(call.action()))
-                .forEach(call -> evidence.unknowns.add(Unknown.Kind.FORBIDDEN.about(call.resource(),
-                        "denied only in a later run: " + call.request())));
-        Set<Grant> used = needed(runs);
+        evidence.unknowns.addAll(runs.laterDenials());
+        Set<Grant> used = needed(runs, installation);
         // A rule that is used through another role is left out, since the note names no roles.
-        Map<String, String> unused = granted.stream()
+        Map<String, String> unused = installation.grants().stream()
+                .filter(grant -> !(isLease(grant) && skipsLeaderElection(runs, installation)))
                 .filter(grant -> used.stream().noneMatch(grant.everywhere()::covers))
                 .collect(Collectors.groupingBy(Grant::groupResource, TreeMap::new, Collectors.collectingAndThen(
                         Collectors.mapping(Grant::verb, Collectors.toCollection(TreeSet::new)),
@@ -51,7 +53,23 @@ final class Permissions {
                     unused.entrySet().stream().map(entry -> entry.getKey() + " (" + entry.getValue() + ")").toList(),
                     SHOWN_RESOURCES));
         }
-        return evidence.result("The operator ran with the roles of its ServiceAccount.");
+        return evidence.result("The operator ran with the roles of the ServiceAccount " + installation.namespace() + "/"
+                + installation.serviceAccount() + ".");
+    }
+
+    private static boolean isLease(Grant grant) {
+        return grant.group().equals(LEASE_GROUP) && grant.resource().equals(LEASES);
+    }
+
+    private static boolean skipsLeaderElection(Runs runs, Installation installation) {
+        return installation.electsLeader() && runs.used().stream().noneMatch(Permissions::isLease);
+    }
+
+    /** Explains that the container has a leader election that no run has seen; empty otherwise. */
+    static Optional<String> leaderElectionNote(Runs runs, Installation installation) {
+        return Optional.of("the container's arguments enable leader election, but the operator has used no Lease, so"
+                + " those permissions were not checked; --deployment-args adds the arguments")
+                .filter(_ -> skipsLeaderElection(runs, installation));
     }
 
     /** Explains the permissions that owner references need on some clusters; empty if none is missing. */
@@ -72,21 +90,21 @@ final class Permissions {
     private static List<Finding> denials(Run run) {
         Map<String, Finding> findings = new LinkedHashMap<>();
         for (ApiCall call : run.denied()) {
-            findings.computeIfAbsent(call.action(), action -> Excerpts.suspicion(run, action,
-                    "the operator may not " + action
+            findings.computeIfAbsent(call.action() + " " + call.object().namespace(), _ -> Excerpts.suspicion(run,
+                    call.action(), "the operator may not " + call.action()
                             + (call.object().namespace().isEmpty()
                                     ? " in the whole cluster"
                                     : " in " + call.object().namespace()),
                     call.has(ApiCall.Trait.DENIED)
                             ? List.of()
                             : List.of("it tries to grant permissions that it does not have"),
-                    List.of(call)));
+                    List.of(call)).about(call.object().named("")));
         }
         return List.copyOf(findings.values());
     }
 
-    /** Returns the permissions of the operator's requests, and those that its writes imply. */
-    static Set<Grant> needed(Runs runs) throws IOException, InterruptedException {
+    /** Returns the permissions of the operator's requests, those that its writes imply, and those of a skipped leader election. */
+    static Set<Grant> needed(Runs runs, Installation installation) throws IOException, InterruptedException {
         Set<Grant> needed = new HashSet<>(runs.used());
         // Every user may ask about their own identity and permissions.
         needed.removeIf(grant -> grant.resource().startsWith("selfsubject"));
@@ -94,6 +112,10 @@ final class Permissions {
         needed.addAll(needed.stream().filter(grant -> grant.verb().equals("watch"))
                 .map(grant -> new Grant(grant.group(), grant.resource(), "list", grant.namespace())).toList());
         runs.clean(false).steps().forEach(step -> needed.addAll(step.implied()));
+        if (skipsLeaderElection(runs, installation)) {
+            LEADER_ELECTION_VERBS
+                    .forEach(verb -> needed.add(new Grant(LEASE_GROUP, LEASES, verb, installation.namespace())));
+        }
         return needed;
     }
 }

@@ -61,14 +61,14 @@ final class Rejections {
         return attempts.getLast().millis() - attempts.getFirst().millis() >= PERSISTENT_MILLIS;
     }
 
-    /** Returns one suspicion for each verb and resource. */
+    /** Returns one suspicion for each verb and object. */
     static List<Finding> in(Run run) {
         Map<String, Finding> findings = new LinkedHashMap<>();
         for (int index = 1; index < run.steps().size(); index++) {
             Run.Step step = run.steps().get(index);
             for (List<ApiCall> attempts : standing(run, index)) {
                 ApiCall last = attempts.getLast();
-                findings.computeIfAbsent(last.action(), action -> Excerpts.suspicion(run, action,
+                findings.computeIfAbsent(last.request(), _ -> Excerpts.suspicion(run, last.action(),
                         "after " + step.title() + ", the server rejects a write for good: " + last.request(),
                         List.of(Listing.count(attempts.size(), "attempt") + " in "
                                 + (step.endMillis() - attempts.getFirst().millis()) / 1000

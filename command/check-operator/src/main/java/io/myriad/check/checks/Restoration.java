@@ -6,6 +6,7 @@ import java.util.List;
 
 import io.myriad.api.StatusException;
 import io.myriad.check.launch.Unknown;
+import io.myriad.check.model.Excerpt;
 import io.myriad.check.model.Fault;
 import io.myriad.check.model.Run;
 import io.myriad.check.model.Snapshot;
@@ -35,7 +36,7 @@ final class Restoration {
         try {
             evidence.add(evidence.repeated(this::search), false);
         } catch (StatusException e) {
-            untried(runs.clean(false).secrets().mask(e.status().message()));
+            untried(runs.clean(false).secrets().mask(e.status().message()), Excerpt.NONE);
         }
         return tookEffect;
     }
@@ -67,20 +68,21 @@ final class Restoration {
 
     private boolean isComplete(Run run) {
         if (!run.endsWithDeletion()) {
-            untried(run.exit().isEmpty() ? "a run has deviated before their deletion" : run.exit());
+            untried(run.exit().isEmpty() ? "a run has deviated before their deletion" : run.exit(),
+                    Excerpts.ofRun(run));
         } else if (run.children().isEmpty()) {
-            untried("the samples have no children");
+            untried("the samples have no children", Excerpts.ofRun(run));
         } else if (!run.gaps().isEmpty()) {
-            untried(run.gaps().getFirst());
+            untried(run.gaps().getFirst(), Excerpts.ofRun(run));
         } else {
             return true;
         }
         return false;
     }
 
-    private void untried(String cause) {
+    private void untried(String cause, Excerpt excerpt) {
         evidence.unknowns.add(Unknown.Kind.UNTRIED.about(FAULT.toString(),
-                "the deletion of the samples' children has no result: " + cause));
+                "the deletion of the samples' children has no result: " + cause).with(excerpt.with(FAULT)));
     }
 
     /** Describes the children that only the first run has recreated. They are counted, since their names may be random. */

@@ -3,14 +3,14 @@ package io.myriad.check.checks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +18,7 @@ import io.myriad.check.input.Samples;
 import io.myriad.check.launch.Assumptions;
 import io.myriad.check.launch.Check;
 import io.myriad.check.launch.CheckRequest;
+import io.myriad.check.launch.Unknown;
 import io.myriad.check.model.ApiCall;
 import io.myriad.check.model.Grant;
 import io.myriad.check.model.Run;
@@ -25,19 +26,22 @@ import io.myriad.check.run.Plan;
 import io.myriad.check.run.Runner;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
+import io.myriad.throwaway.findings.Acceptance;
 
 /** The runs that several checks share. Each is made when it is first needed. */
 public final class Runs {
     final Samples samples;
     final CheckRequest.Limits limits;
     final Assumptions assumptions;
+    final List<Acceptance> acceptances;
     final Runner runner;
     final Progress progress;
     /** Phrases for the summary, such as "12 crashes". */
     final List<String> tried = new ArrayList<>();
     private final List<Run> clean = new ArrayList<>();
     private final Set<Grant> used = new HashSet<>();
-    private final Map<String, ApiCall> denied = new HashMap<>();
+    private final Map<String, Unknown> denials = new TreeMap<>();
+    private @Nullable Obstacles obstacles;
 
     private final Map<Check, Evidence> evidenceByCheck = new EnumMap<>(Check.class);
     private final Set<Grant> ownerGrants = new HashSet<>();
@@ -48,7 +52,8 @@ public final class Runs {
     record Peak(Plan plan, Run run) {}
 
     public Runs(Runner runner, Samples samples, CheckRequest.Limits limits, Assumptions assumptions,
-            Progress progress) {
+            List<Acceptance> acceptances, Progress progress) {
+        this.acceptances = acceptances;
         this.assumptions = assumptions;
         this.runner = runner;
         this.samples = samples;
@@ -65,6 +70,11 @@ public final class Runs {
         return clean.get(repetition ? 1 : 0);
     }
 
+    /** Returns the first run, unless it has not finished. */
+    Optional<Run> first() {
+        return clean.stream().findFirst();
+    }
+
     /** Returns a plan that creates, revises and deletes the samples. */
     Plan plan(Duration quietPeriod, Plan.Goal goal) {
         return Plan.of(samples.revisions(), Plan.Deletion.REVERSE, quietPeriod, goal);
@@ -72,13 +82,20 @@ public final class Runs {
 
     /** Returns the obstacles of the first run. */
     Obstacles obstacles() throws IOException, InterruptedException {
-        return Obstacles.of(clean(false), assumptions);
+        if (obstacles == null) {
+            obstacles = Obstacles.of(clean(false), assumptions);
+        }
+        return obstacles;
     }
 
-    /** Returns the evidence of a check, with the obstacles as its first unknowns. */
+    /** Returns the evidence of a check, with the obstacles of a finished first run as its first unknowns. */
     Evidence evidence(Check check) throws IOException, InterruptedException {
-        Evidence evidence = evidenceByCheck.computeIfAbsent(check, _ -> new Evidence(check, assumptions));
-        evidence.unknowns.addAll(obstacles().unknowns());
+        Evidence evidence = evidenceByCheck.get(check);
+        if (evidence == null) {
+            evidence = new Evidence(check, assumptions, acceptances);
+            evidence.unknowns.addAll(clean.isEmpty() ? List.of() : obstacles().unknowns());
+            evidenceByCheck.put(check, evidence);
+        }
         return evidence;
     }
 
@@ -103,7 +120,9 @@ public final class Runs {
         if (plan.deletion() != Plan.Deletion.NAMESPACE) {
             run.calls().stream().filter(call -> !call.has(ApiCall.Trait.OTHER_USER)).flatMap(Grant::of)
                     .forEach(used::add);
-            run.denied().forEach(call -> denied.putIfAbsent(call.action(), call));
+            run.denied().forEach(call -> denials.computeIfAbsent(call.action(),
+                    _ -> Unknown.Kind.FORBIDDEN.about(call.resource(), "denied only in a later run: " + call.request())
+                            .with(Excerpts.ofRequests(run, List.of(), List.of(call)).with(plan.fault()))));
             ownerGrants.addAll(run.ownerGrants());
         }
         return run;
@@ -128,8 +147,10 @@ public final class Runs {
         return Set.copyOf(used);
     }
 
-    /** Returns a denied request for each action, from all runs so far. */
-    Collection<ApiCall> denied() {
-        return List.copyOf(denied.values());
+    /** Returns an unknown for each action that any run so far was denied, but not the first. */
+    List<Unknown> laterDenials() throws IOException, InterruptedException {
+        Map<String, Unknown> later = new TreeMap<>(denials);
+        clean(false).denied().forEach(call -> later.remove(call.action()));
+        return List.copyOf(later.values());
     }
 }

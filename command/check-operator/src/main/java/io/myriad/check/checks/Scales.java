@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.myriad.check.launch.Check;
 import io.myriad.check.launch.Unknown;
 import io.myriad.check.model.ApiCall;
+import io.myriad.check.model.Excerpt;
 import io.myriad.check.model.Fault;
 import io.myriad.check.model.Listing;
 import io.myriad.check.model.Run;
@@ -48,7 +49,7 @@ final class Scales {
         Run clean = runs.clean(false);
         return clean.exit().isEmpty()
                 ? new Scales(runs, limitBytes).check(clean)
-                : runs.evidence(Check.SCALES).notRun(clean.exit());
+                : runs.evidence(Check.SCALES).notRun(clean.exit(), Excerpt.NONE);
     }
 
     private Result check(Run small) throws IOException, InterruptedException {
@@ -60,7 +61,7 @@ final class Scales {
         if (steady) {
             evidence.add(evidence.repeated(_ -> withSamples()), obstacles.blocked());
         } else {
-            copiesNotMeasured("the operator does not finish one");
+            copiesNotMeasured("the operator does not finish one", Excerpts.ofRun(small));
         }
         Runs.Peak peak = runs.peak();
         List<Finding> aboveLimit = evidence.repeated(repetition -> growth.aboveLimit(repetition
@@ -100,11 +101,12 @@ final class Scales {
         }), false);
         if (steady && !large.getFirst().settled()) {
             evidence.unknowns.add(Unknown.Kind.UNSETTLED
-                    .of("in the large cluster: the operator keeps writing; it may need a longer --wait"));
+                    .of("in the large cluster: the operator keeps writing; it may need a longer --wait")
+                    .with(Excerpts.ofRun(large.getFirst())));
         }
         if (!obstacles.any()) {
             // The first revision alone may need no write.
-            boolean writes = small.callsIn(1).anyMatch(ApiCall::isWrite) || !large.getFirst().exit().isEmpty();
+            boolean writes = small.callsIn(1).anyMatch(ApiCall::isEffective) || !large.getFirst().exit().isEmpty();
             Obstacles.of(large.getFirst(), runs.assumptions).unknowns().stream()
                     .filter(unknown -> writes || unknown.kind() != Unknown.Kind.NO_RESULT)
                     .forEach(unknown -> evidence.unknowns.add(unknown.in("in the large cluster")));
@@ -114,9 +116,9 @@ final class Scales {
                 + Growth.mebibytes(runs.peak().run().peakBytes()) + ".");
     }
 
-    private void copiesNotMeasured(String cause) {
+    private void copiesNotMeasured(String cause, Excerpt excerpt) {
         evidence.unknowns.add(Unknown.Kind.UNTRIED.about("copies",
-                "the growth with the number of samples was not measured: " + cause));
+                "the growth with the number of samples was not measured: " + cause).with(excerpt));
     }
 
     private List<Finding> withSamples() throws IOException, InterruptedException {
@@ -127,16 +129,16 @@ final class Scales {
                         Plan.measuring(runs.samples.withCopies(count), Plan.Deletion.NONE, quietPeriod)));
             } catch (UserError e) {
                 copiesNotMeasured("with " + count + " copies of the last sample, "
-                        + runs.clean(false).secrets().mask(String.valueOf(e.getMessage())));
+                        + runs.clean(false).secrets().mask(String.valueOf(e.getMessage())), Excerpt.NONE);
                 return List.of();
             }
         }
-        copies.stream().flatMap(run -> run.gaps().stream())
-                .forEach(gap -> evidence.unknowns
-                        .add(Unknown.Kind.UNSETTLED.of("with copies of the last sample: " + gap)));
+        copies.forEach(run -> run.gaps().forEach(gap -> evidence.unknowns
+                .add(Unknown.Kind.UNSETTLED.of("with copies of the last sample: " + gap).with(Excerpts.ofRun(run)))));
         if (!copies.stream().allMatch(Run::settled)) {
             copiesNotMeasured(
-                    "the operator did not finish the copies of the last sample; they may conflict, or need a longer --wait");
+                    "the operator did not finish the copies of the last sample; they may conflict, or need a longer --wait",
+                    Excerpts.ofRun(copies.getLast()));
             return List.of();
         }
         return Stream.concat(growth.withSamples(copies.getFirst(), copies.getLast(), FEW, MANY).stream(),

@@ -1,6 +1,7 @@
 package io.myriad.check.checks;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -8,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.myriad.check.launch.Check;
 import io.myriad.check.model.ApiCall;
@@ -28,20 +28,21 @@ final class Settles {
     static Result check(Runs runs) throws IOException, InterruptedException {
         Evidence evidence = runs.evidence(Check.SETTLES);
         Obstacles obstacles = runs.obstacles();
-        // A rejection explains why a sample is not ready, not the other way round.
+        // A rejection or a hot loop explains why a sample is not ready, not the other way round.
         evidence.add(evidence.repeated(repetition -> Rejections.in(runs.clean(repetition))), obstacles.blocked());
-        evidence.add(evidence.repeated(repetition -> {
-            Run run = runs.clean(repetition);
-            return Stream
-                    .concat(endlessWrites(run).stream(),
-                            Repetition.in(run, runs.limits.quietPeriod(), ApiCall::isRedundant)
-                                    .stream()
-                                    .map(write -> write.asSuspicion(
-                                            "the operator keeps sending a write that changes nothing: ", run)))
-                    .toList();
-        }), obstacles.any());
+        evidence.add(evidence.repeated(repetition -> endlessWrites(runs.clean(repetition))), obstacles.blocked());
+        // An operator may poll with such writes while it waits for something.
+        evidence.add(
+                evidence.repeated(repetition -> redundantWrites(runs.clean(repetition), runs.limits.quietPeriod())),
+                obstacles.any());
         return evidence
                 .result("Each step had to end with " + runs.limits.quietPeriod().toSeconds() + " s without writes.");
+    }
+
+    private static List<Finding> redundantWrites(Run run, Duration quietPeriod) {
+        return Repetition.in(run, quietPeriod, ApiCall::isRedundant).stream()
+                .map(write -> write.asSuspicion("the operator keeps sending a write that changes nothing: ", run))
+                .toList();
     }
 
     /** Returns the objects that were still written repeatedly in the second half of a step that did not settle. */

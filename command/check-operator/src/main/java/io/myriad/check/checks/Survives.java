@@ -16,17 +16,17 @@ import io.myriad.check.model.Fault;
 import io.myriad.check.model.Listing;
 import io.myriad.check.model.Reference;
 import io.myriad.check.model.Run;
+import io.myriad.check.report.Finding;
 import io.myriad.check.report.Result;
 import io.myriad.check.run.Plan;
 import io.myriad.terminal.Progress;
 
 /** Injects faults, and finds the runs that then deviate from the {@link Baseline}. */
 final class Survives {
-    /** A deviation takes a long wait to confirm, and further ones tend to have the same cause. */
-    private static final int MAX_DEVIATIONS = 3;
     /** The runs in which one fault may fail to take effect. */
     private static final int MAX_ATTEMPTS = 4;
     private static final int SHOWN_DIFFERENCES = 6;
+    private static final int SHOWN_FAULTS = 10;
 
     private final Runs runs;
     private final List<Run> clean = new ArrayList<>();
@@ -48,8 +48,10 @@ final class Survives {
     Result check(Check check, Fault only) throws IOException, InterruptedException {
         Run first = runs.clean(false);
         Evidence evidence = runs.evidence(check);
-        if (runs.obstacles().stuck() || !isComparable(first) || !isComparable(runs.clean(true))) {
-            return evidence.notRun("the operator does not finish without faults, so there is no state to compare with");
+        boolean firstFails = runs.obstacles().stuck() || !isComparable(first);
+        if (firstFails || !isComparable(runs.clean(true))) {
+            return evidence.notRun("the operator does not finish without faults, so there is no state to compare with",
+                    Excerpts.ofRun(runs.clean(!firstFails)));
         }
         if (clean.isEmpty()) {
             clean.addAll(List.of(first, runs.clean(true)));
@@ -62,15 +64,31 @@ final class Survives {
             evidence.unknowns.add(Unknown.Kind.UNTRIED.about("max-faults",
                     "only " + chosen.size() + " of " + all.size() + " faults were chosen; raise --max-faults"));
         }
+        FaultQueue queue = new FaultQueue(chosen);
         int injected = runs.progress.step("Injecting " + Listing.count(chosen.size(), "fault") + " for " + check.text(),
-                step -> inject(chosen, only.equals(Fault.NONE), evidence, step));
+                step -> inject(queue, only.equals(Fault.NONE), evidence, step));
         if (injected == 0) {
             evidence.unknowns.add(Unknown.Kind.NO_RESULT.of("no fault took effect"));
         }
         runs.tried.add(Listing.count(injected, check == Check.SURVIVES_CRASHES ? "restart" : "API fault"));
-        return evidence
-                .result((injected < chosen.size() ? injected + " of " : "") + Listing.count(chosen.size(), "fault")
-                        + " took effect, each in a run of its own.");
+        int untried = queue.pending().size();
+        int tried = chosen.size() - untried;
+        if (untried > 0) {
+            recordStop(queue, evidence);
+        }
+        return evidence.result((injected < tried ? injected + " of " : "") + Listing.count(tried, "fault")
+                + " took effect, each in a run of its own"
+                + (untried == 0 ? "." : "; " + untried + " more not tried."));
+    }
+
+    private static void recordStop(FaultQueue queue, Evidence evidence) {
+        String stopped = "stopped after " + queue.deviations() + " deviations; --replay injects one of the rest: "
+                + Listing.of(queue.pending(), SHOWN_FAULTS);
+        if (evidence.findings.isEmpty()) {
+            evidence.unknowns.add(Unknown.Kind.UNTRIED.of(stopped));
+        } else {
+            evidence.notes.add(stopped);
+        }
     }
 
     private static boolean isComparable(Run run) {
@@ -78,24 +96,14 @@ final class Survives {
     }
 
     /** Returns the number of faults that took effect. */
-    private int inject(List<Fault> faults, boolean movable, Evidence evidence, Progress.Step progress)
+    private int inject(FaultQueue queue, boolean movable, Evidence evidence, Progress.Step progress)
             throws IOException, InterruptedException {
         Set<String> reported = new HashSet<>();
         int injected = 0;
-        int deviations = 0;
-        for (int i = 0; i < faults.size(); i++) {
-            if (deviations == MAX_DEVIATIONS) {
-                String stopped = "stopped after " + deviations + " deviations; "
-                        + Listing.count(faults.size() - i, "fault") + " not tried";
-                if (evidence.findings.isEmpty()) {
-                    evidence.unknowns.add(Unknown.Kind.UNTRIED.of(stopped));
-                } else {
-                    evidence.notes.add(stopped);
-                }
-                break;
-            }
-            Fault fault = faults.get(i);
-            progress.detail("(" + (i + 1) + " of " + faults.size() + ": " + fault + ")");
+        int total = queue.pending().size();
+        while (queue.hasNext()) {
+            Fault fault = queue.next();
+            progress.detail("(" + (total - queue.pending().size()) + " of " + total + ": " + fault + ")");
             if (fault.equals(Fault.DOWN_CHILDREN)) {
                 injected += new Restoration(runs, baseline, evidence).check() ? 1 : 0;
                 continue;
@@ -104,9 +112,15 @@ final class Survives {
             recordInjection(fault, trial, evidence);
             injected += trial.run.injection().tookEffect() ? 1 : 0;
             Optional<Baseline.Deviation> deviation = baseline.deviation(trial.run, trial.fault);
-            if (deviation.isPresent()) {
-                deviations++;
+            if (deviation.isEmpty()) {
+                continue;
+            }
+            if (reported.containsAll(deviation.get().subjects())) {
+                evidence.notes.add("the same happens " + trial.fault.description());
+                queue.deviated(fault, true);
+            } else if (!evidence.accept(finding(trial, deviation.get(), deviation.get().differences()))) {
                 confirm(trial, deviation.get(), reported, evidence);
+                queue.deviated(fault, false);
             }
         }
         return injected;
@@ -130,13 +144,15 @@ final class Survives {
                     "the fault " + chosen + " did not take effect: "
                             + (injection.failure().isEmpty()
                                     ? "no run has reached its request or step"
-                                    : trial.run.secrets().quote(injection.failure(), Excerpts.SHOWN_CHARACTERS))));
+                                    : trial.run.secrets().quote(injection.failure(), Excerpts.SHOWN_CHARACTERS)))
+                    .with(Excerpts.ofRun(trial.run).with(chosen)));
         } else if (!trial.fault.equals(chosen)) {
             evidence.notes.add(chosen + " was injected as " + trial.fault
                     + ", since the operator needed fewer updates for the same result");
         }
         trial.run.gaps()
-                .forEach(gap -> evidence.unknowns.add(Unknown.Kind.UNSETTLED.of(gap).in(trial.fault.description())));
+                .forEach(gap -> evidence.unknowns.add(Unknown.Kind.UNSETTLED.of(gap).in(trial.fault.description())
+                        .with(Excerpts.ofRun(trial.run).with(trial.fault))));
     }
 
     private Plan plan(Fault fault) {
@@ -160,28 +176,29 @@ final class Survives {
     private void confirm(Trial trial, Baseline.Deviation deviation, Set<String> reported, Evidence evidence)
             throws IOException, InterruptedException {
         Fault fault = trial.fault;
-        if (reported.containsAll(deviation.subjects())) {
-            evidence.notes.add("the same happens " + fault.description());
-            return;
-        }
         // A deviation that follows a late retry shows only if the repetition waits for that too.
         Plan repetition = Baseline.longestPause(trial.run).compareTo(quietPeriod) < 0
                 ? plan(fault).impatient()
                 : plan(fault);
         Set<String> again = baseline.deviation(runs.run(repetition), fault).map(Baseline.Deviation::subjects)
                 .orElse(Set.of());
-        List<String> differences = deviation.differences().stream()
-                .filter(difference -> again.contains(difference.subject()))
-                .map(Reference.Difference::text).toList();
+        List<Reference.Difference> differences = deviation.differences().stream()
+                .filter(difference -> again.contains(difference.subject())).toList();
         if (differences.isEmpty() || !trial.run.injection().tookEffect() || !trial.run.gaps().isEmpty()) {
             evidence.unknowns.add(Unknown.Kind.UNREPEATED.about(fault.toString(),
                     "a deviation that could not be confirmed "
                             + fault.description() + ": " + deviation.differences().getFirst().text() + " (fault "
-                            + fault + ")"));
+                            + fault + ")")
+                    .with(finding(trial, deviation, deviation.differences()).excerpt()));
             return;
         }
         reported.addAll(deviation.subjects());
-        List<String> details = new ArrayList<>(differences.subList(0, Math.min(differences.size(), SHOWN_DIFFERENCES)));
+        evidence.findings.add(finding(trial, deviation, differences));
+    }
+
+    private static Finding finding(Trial trial, Baseline.Deviation deviation, List<Reference.Difference> differences) {
+        List<String> details = new ArrayList<>(
+                differences.stream().limit(SHOWN_DIFFERENCES).map(Reference.Difference::text).toList());
         if (details.size() < differences.size()) {
             details.add("and " + Listing.count(differences.size() - details.size(), "more difference"));
         }
@@ -189,7 +206,6 @@ final class Survives {
             details.add("waited " + trial.run.lastStepSeconds()
                     + " s; raise --wait if the operator retries later than that");
         }
-        evidence.findings
-                .add(Excerpts.aroundFault(trial.run, fault, deviation.endMillis(), deviation.summary(), details));
+        return Excerpts.aroundFault(trial.run, trial.fault, deviation.endMillis(), deviation.summary(), details);
     }
 }

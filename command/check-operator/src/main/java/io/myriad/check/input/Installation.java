@@ -2,10 +2,12 @@ package io.myriad.check.input;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,26 +24,43 @@ import io.myriad.throwaway.WebhookManifests;
  * The operator's manifests, and what they say about its process.
  *
  * @param container the operator's container; a missing node if the manifests have no workload for it
+ * @param doubt why the ServiceAccount may not be the operator's
+ * @param notes remarks on the ServiceAccount
  */
 public record Installation(List<Manifest> manifests, String defaultNamespace, String namespace, String serviceAccount,
-        JsonNode container) {
+        JsonNode container, Optional<String> doubt, List<String> notes) {
     private static final Set<String> WORKLOADS = Set.of("Deployment", "StatefulSet");
     /** The default of controller-runtime. */
     private static final int WEBHOOK_PORT = 9443;
+    private static final Pattern LEADER_ELECTION = Pattern.compile("--?(enable-)?leader-?elect(ion)?(=true)?");
 
-    private record Account(String namespace, String name) {}
+    private record Account(String namespace, String name) {
+        @Override
+        public String toString() {
+            return namespace + "/" + name;
+        }
+    }
 
     /**
-     * Finds the operator's ServiceAccount: the only one that a binding names, or the only such one with a workload.
+     * Finds the operator's ServiceAccount: the only one that a binding names, or the only such one with a workload. If a
+     * binding has the name of a workload's account but another namespace, the operator runs as that workload would.
      *
      * @param chosen the name that the user gave, or empty
      */
     public static Installation of(List<Manifest> originals, String defaultNamespace, String chosen) {
         List<Manifest> manifests = originals.stream().map(Manifest::copy).toList();
-        List<Account> accounts = manifests.stream().flatMap(manifest -> subjects(manifest, defaultNamespace)).distinct()
+        List<Account> bound = manifests.stream().flatMap(manifest -> subjects(manifest, defaultNamespace)).distinct()
                 .toList();
-        List<Account> candidates = accounts.stream().filter(account -> chosen.isEmpty() || account.name.equals(chosen))
-                .toList();
+        List<Account> unbound = workloads(manifests).map(workload -> accountOf(workload, defaultNamespace))
+                .filter(account -> !bound.contains(account)).distinct().toList();
+        List<Account> accounts = bound.stream()
+                .map(account -> workload(manifests, account, defaultNamespace).isPresent()
+                        ? account
+                        : named(unbound, account.name).findFirst().orElse(account))
+                .distinct().toList();
+        List<Account> candidates = chosen.isEmpty()
+                ? accounts
+                : named(named(accounts, chosen).findAny().isPresent() ? accounts : unbound, chosen).toList();
         if (candidates.size() > 1) {
             candidates = candidates.stream()
                     .filter(account -> workload(manifests, account, defaultNamespace).isPresent()).toList();
@@ -56,22 +75,34 @@ public record Installation(List<Manifest> manifests, String defaultNamespace, St
         Optional<Manifest> workload = workload(manifests, account, defaultNamespace);
         // The local process takes the place of its pods.
         workload.ifPresent(manifest -> manifest.object().withObjectProperty("spec").put("replicas", 0));
+        Optional<String> doubt = unbound.stream().filter(_ -> chosen.isEmpty() && workload.isEmpty()).findFirst()
+                .map(other -> "no workload runs as the bound ServiceAccount " + account + ", but one runs as " + other
+                        + ", which no binding names; choose the operator's with --service-account");
         return new Installation(manifests, defaultNamespace, account.namespace, account.name,
-                workload.map(Installation::mainContainer).orElse(JsonNodes.FACTORY.missingNode()));
+                workload.map(Installation::mainContainer).orElse(JsonNodes.FACTORY.missingNode()), doubt,
+                bound.contains(account) ? List.of() : List.of(describeUnbound(account, bound)));
     }
 
-    /** Returns the ServiceAccounts of a binding, and completes those that name no namespace. */
+    private static Stream<Account> named(List<Account> accounts, String name) {
+        return accounts.stream().filter(account -> account.name.equals(name));
+    }
+
+    private static String describeUnbound(Account account, List<Account> bound) {
+        return "the operator's workload runs as the ServiceAccount " + account + ", which no binding names"
+                + named(bound, account.name).findFirst().map(other -> "; one names " + other
+                        + ". Correct the binding, or pass --namespace " + other.namespace
+                        + " if the operator is installed there").orElse("");
+    }
+
+    /** Returns the ServiceAccounts of a binding. The API server rejects a ClusterRoleBinding that omits their namespace. */
     private static Stream<Account> subjects(Manifest binding, String defaultNamespace) {
-        List<Account> accounts = new ArrayList<>();
-        for (JsonNode subject : binding.object().path("subjects")) {
-            if (binding.kind().endsWith("RoleBinding")
-                    && subject.path("kind").stringValue("").equals("ServiceAccount")) {
-                String namespace = subject.path("namespace").stringValue(namespaceOf(binding, defaultNamespace));
-                subject.asObject().put("namespace", namespace);
-                accounts.add(new Account(namespace, subject.path("name").stringValue("")));
-            }
-        }
-        return accounts.stream();
+        return binding.object().path("subjects").valueStream()
+                .filter(subject -> binding.kind().endsWith("RoleBinding")
+                        && subject.path("kind").stringValue("").equals("ServiceAccount"))
+                .map(subject -> new Account(
+                        Optional.of(subject.path("namespace").stringValue("")).filter(name -> !name.isEmpty())
+                                .orElse(namespaceOf(binding, defaultNamespace)),
+                        subject.path("name").stringValue("")));
     }
 
     private static String namespaceOf(Manifest manifest, String defaultNamespace) {
@@ -79,10 +110,19 @@ public record Installation(List<Manifest> manifests, String defaultNamespace, St
     }
 
     private static Optional<Manifest> workload(List<Manifest> manifests, Account account, String defaultNamespace) {
-        return manifests.stream().filter(manifest -> WORKLOADS.contains(manifest.kind())
-                && account.equals(new Account(namespaceOf(manifest, defaultNamespace), manifest.object().path("spec")
-                        .path("template").path("spec").path("serviceAccountName").stringValue("default"))))
+        return workloads(manifests).filter(workload -> accountOf(workload, defaultNamespace).equals(account))
                 .findFirst();
+    }
+
+    private static Stream<Manifest> workloads(List<Manifest> manifests) {
+        return manifests.stream().filter(manifest -> WORKLOADS.contains(manifest.kind()));
+    }
+
+    private static Account accountOf(Manifest workload, String defaultNamespace) {
+        JsonNode pod = workload.object().path("spec").path("template").path("spec");
+        return new Account(namespaceOf(workload, defaultNamespace),
+                Stream.of(pod.path("serviceAccountName"), pod.path("serviceAccount")).map(name -> name.stringValue(""))
+                        .filter(name -> !name.isEmpty()).findFirst().orElse("default"));
     }
 
     private static JsonNode mainContainer(Manifest workload) {
@@ -94,6 +134,12 @@ public record Installation(List<Manifest> manifests, String defaultNamespace, St
     /** Returns the user name of the ServiceAccount. */
     public String user() {
         return "system:serviceaccount:" + namespace + ":" + serviceAccount;
+    }
+
+    /** Whether the container's arguments enable leader election. */
+    public boolean electsLeader() {
+        return Stream.of("command", "args").flatMap(field -> container.path(field).valueStream())
+                .anyMatch(word -> LEADER_ELECTION.matcher(word.stringValue("")).matches());
     }
 
     /** Returns the container's memory limit. */
@@ -132,6 +178,30 @@ public record Installation(List<Manifest> manifests, String defaultNamespace, St
     public OptionalInt webhookPort() {
         return manifests.stream().flatMap(WebhookManifests::webhooks)
                 .mapToInt(webhook -> targetPort(webhook.path("clientConfig").path("service"))).findFirst();
+    }
+
+    /**
+     * Whether the cluster cannot handle the samples without the operator's webhooks. A conversion webhook is not called
+     * while a definition's stored version is that of its samples, and also the preferred one, which controllers read.
+     *
+     * @param preferredVersions the preferred version in discovery, by the name of the definition
+     */
+    public boolean needsWebhooks(List<Manifest> samples, Map<String, String> preferredVersions) {
+        return manifests.stream().filter(manifest -> WebhookManifests.webhooks(manifest).findAny().isPresent())
+                .anyMatch(manifest -> WebhookManifests.isConfiguration(manifest)
+                        || needsConversion(manifest, samples, preferredVersions.getOrDefault(manifest.name(), "")));
+    }
+
+    private static boolean needsConversion(Manifest definition, List<Manifest> samples, String preferred) {
+        JsonNode spec = definition.object().path("spec");
+        Stream<String> stored = spec.path("versions").valueStream()
+                .filter(version -> version.path("storage").asBoolean(false))
+                .map(version -> version.path("name").stringValue(""));
+        Stream<String> written = samples.stream()
+                .filter(sample -> sample.type().group().equals(spec.path("group").stringValue(""))
+                        && sample.kind().equals(spec.path("names").path("kind").stringValue("")))
+                .map(sample -> sample.type().version());
+        return !Stream.concat(stored, written).allMatch(preferred::equals);
     }
 
     private int targetPort(JsonNode reference) {

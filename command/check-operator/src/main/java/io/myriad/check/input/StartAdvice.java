@@ -14,6 +14,7 @@ public final class StartAdvice {
     private static final Pattern NEEDS_POD = Pattern.compile("(?i)in[-_ ]?cluster|KUBERNETES_SERVICE_(HOST|PORT)"
             + "|secrets/kubernetes\\.io|Service (host/port|token file)|kubernetes\\.default\\.svc");
     private static final Pattern FAILED = Pattern.compile("the operator (exited|sent no request|did not serve)");
+    private static final Pattern WEBHOOK = Pattern.compile("(?i)webhook|admission");
 
     private StartAdvice() {}
 
@@ -35,7 +36,9 @@ public final class StartAdvice {
             lines.add("Hint: the operator seems to expect a pod; --in-cluster gives it the in-cluster configuration"
                     + " and its volumes.");
         }
-        if (!program.deploymentArgs() && !container.path("args").isEmpty()) {
+        boolean lacksWebhooks = error.contains("did not serve");
+        if (!program.deploymentArgs() && container.path("args").valueStream()
+                .anyMatch(argument -> !lacksWebhooks || WEBHOOK.matcher(argument.stringValue("")).find())) {
             lines.add("Hint: its container has arguments, which --deployment-args adds.");
         }
         return String.join("\n", lines);

@@ -21,12 +21,14 @@ import io.myriad.terminal.UserError;
  * @param version the version of Kubernetes
  * @param webhookPort the port of the operator's webhook server, or 0 for the one in the manifests
  * @param replay the only fault to inject
+ * @param accept the file of accepted findings
+ * @param saveRuns the directory for the log and the requests of each run
  * @param output {@code text}, {@code json} or {@code junit}
  */
 public record CheckRequest(List<String> manifests, Release release, List<String> samples, Program program,
         String serviceAccount,
         String namespace, KubernetesVersion version, int webhookPort, Set<Check> checks, String replay, Limits limits,
-        Assumptions assumptions,
+        Assumptions assumptions, String accept, String saveRuns,
         String output,
         ReplayCommands replayCommands) {
     public static final String DEFAULT_NAMESPACE = "default";
@@ -102,7 +104,8 @@ public record CheckRequest(List<String> manifests, Release release, List<String>
                 new Limits(Duration.parse(form.text("quietPeriod", defaults.quietPeriod.toString())),
                         Duration.parse(form.text("wait", defaults.step.toString())),
                         Integer.parseInt(form.text("maxFaults", Integer.toString(defaults.faults)))),
-                new Assumptions(form.all("assume")), form.text("output", "text"),
+                new Assumptions(form.all("assume")), form.text("accept", ""), form.text("saveRuns", ""),
+                form.text("output", "text"),
                 new ReplayCommands(form.text("replayCheck", ""), form.text("replayFault", "")));
     }
 
@@ -115,7 +118,8 @@ public record CheckRequest(List<String> manifests, Release release, List<String>
                 .with("webhookPort", webhookPort)
                 .withAll("only", checks.stream().map(Check::text).toList()).with("replay", replay)
                 .with("quietPeriod", limits.quietPeriod).with("wait", limits.step).with("maxFaults", limits.faults)
-                .withAll("assume", assumptions.values()).with("output", output)
+                .withAll("assume", assumptions.values()).with("accept", accept).with("saveRuns", saveRuns)
+                .with("output", output)
                 .with("replayCheck", replayCommands.check)
                 .with("replayFault", replayCommands.fault).write(file(cluster));
     }

@@ -13,7 +13,7 @@ import io.myriad.local.cluster.ClusterDirectory;
  *
  * @param exitCode that of the verdict, or {@link #ERROR}
  * @param output the report, or the message of the error
- * @param rbac the manifests of the roles that the operator's requests need
+ * @param rbac the manifests of the roles that the operator's requests need; empty if no run has finished
  * @param verdicts the verdict of each check, as {@code CHECK=VERDICT}
  */
 public record CheckResponse(int exitCode, String output, String rbac, List<String> verdicts) {

@@ -3,12 +3,15 @@ package io.myriad.check.launch;
 import java.util.Locale;
 import java.util.Optional;
 
+import io.myriad.check.model.Excerpt;
+
 /**
  * What keeps a check from passing, although it is no certain bug.
  *
  * @param name the host, resource, object or fault that it is about; empty if there is none
+ * @param excerpt the part of a run that shows it
  */
-public record Unknown(Kind kind, String name, String message) {
+public record Unknown(Kind kind, String name, String message, Excerpt excerpt) {
     public enum Kind {
         /** The operator has tried to reach a server. */
         SERVERS,
@@ -16,6 +19,8 @@ public record Unknown(Kind kind, String name, String message) {
         FORBIDDEN,
         /** A sample or pod has not become ready. */
         UNREADY,
+        /** The operator has logged errors, and nothing shows that it has done its work. */
+        ERRORS,
         /** A step has reached a limit. */
         UNSETTLED,
         /** A suspicion has not been confirmed by a second run. */
@@ -30,7 +35,7 @@ public record Unknown(Kind kind, String name, String message) {
         }
 
         public Unknown about(String name, String message) {
-            return new Unknown(this, name, message);
+            return new Unknown(this, name, message, Excerpt.NONE);
         }
 
         String text() {
@@ -40,7 +45,11 @@ public record Unknown(Kind kind, String name, String message) {
 
     /** Returns this unknown with a phrase before its message, such as "in the large cluster". */
     public Unknown in(String context) {
-        return new Unknown(kind, name, context + ": " + message);
+        return new Unknown(kind, name, context + ": " + message, excerpt);
+    }
+
+    public Unknown with(Excerpt newExcerpt) {
+        return new Unknown(kind, name, message, newExcerpt);
     }
 
     /** Returns the narrowest value of {@code --assume} that accepts it. */

@@ -1,7 +1,6 @@
 package io.myriad.check.model;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -60,6 +59,11 @@ public record ApiCall(long millis, int step, String verb, ObjectKey object, Stri
         return isWrite() && code / 100 == 2 && (change == null || !change.fields.isEmpty());
     }
 
+    /** Whether it has created an object. */
+    public boolean isCreation() {
+        return code == 201 && subresource.isEmpty() && isEffective();
+    }
+
     /** Whether it has deleted a single object. */
     public boolean isDeletion() {
         return verb.equals("delete") && isEffective();
@@ -108,6 +112,6 @@ public record ApiCall(long millis, int step, String verb, ObjectKey object, Stri
         String effect = change == null
                 ? ""
                 : change.fields.isEmpty() ? ", no change" : ", changed " + Listing.of(change.fields, SHOWN_FIELDS);
-        return String.format(Locale.ROOT, "%6.2fs %s: %d%s", millis / 1000.0, request(), code, effect);
+        return LogLine.timed(millis, request() + ": " + code + effect);
     }
 }

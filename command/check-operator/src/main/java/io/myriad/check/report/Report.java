@@ -2,11 +2,15 @@ package io.myriad.check.report;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.myriad.check.launch.Check;
 import io.myriad.check.launch.CheckRequest;
 import io.myriad.check.launch.Unknown;
+import io.myriad.check.model.Excerpt;
 import io.myriad.check.model.Fault;
 import io.myriad.terminal.Json;
 import io.myriad.terminal.Verdict;
@@ -16,9 +20,12 @@ import io.myriad.throwaway.findings.JunitXml;
  * The results of the selected checks.
  *
  * @param tried what the runs have covered, as a phrase
+ * @param cleanRun null if the first run has not finished
  * @param notes remarks on the installation
+ * @param unusedAcceptances describes the entries of the file of accepted findings that match no finding
  */
-public record Report(List<Result> results, String tried, List<String> notes,
+public record Report(List<Result> results, String tried, @Nullable Work cleanRun, List<String> notes,
+        List<String> unusedAcceptances,
         CheckRequest.ReplayCommands replayCommands) {
     /** Returns one line with what was tried, and what no check can see. */
     String scope() {
@@ -35,10 +42,10 @@ public record Report(List<Result> results, String tried, List<String> notes,
                 .toList();
     }
 
-    String replay(Result result, Finding finding) {
-        return finding.fault().equals(Fault.NONE)
+    String replay(Result result, Excerpt excerpt) {
+        return excerpt.fault().equals(Fault.NONE)
                 ? replayCommands.check().replace(CheckRequest.ReplayCommands.NAME, result.check().text())
-                : replayCommands.fault().replace(CheckRequest.ReplayCommands.NAME, finding.fault().toString());
+                : replayCommands.fault().replace(CheckRequest.ReplayCommands.NAME, excerpt.fault().toString());
     }
 
     /** Returns the report as {@code text}, {@code json} or {@code junit}. */
@@ -53,21 +60,36 @@ public record Report(List<Result> results, String tried, List<String> notes,
     private record FindingJson(String message, List<String> details, List<String> requests, List<String> log,
             String replay) {}
 
+    private record AcceptedJson(FindingJson finding, String reason) {}
+
+    /** @param unknownDetails the evidence of each of {@code unknowns}, in the same order */
     private record CheckJson(Check name, Verdict verdict, String covered, List<FindingJson> findings,
-            List<String> unknowns, List<String> assumable, List<String> assumed,
-            List<String> notes) {}
+            List<AcceptedJson> accepted, List<String> unknowns, List<FindingJson> unknownDetails,
+            List<String> assumable, List<String> assumed, List<String> notes) {}
 
     private record ReportJson(Verdict verdict, String scope, List<CheckJson> checks, List<Check> skipped,
-            List<String> notes) {}
+            @Nullable Work cleanRun, List<String> notes, List<String> unusedAcceptances) {}
 
     private ReportJson asJson() {
-        return new ReportJson(verdict(), scope(), results.stream().map(result -> new CheckJson(result.check(),
-                result.verdict(),
-                result.covered(), result.findings().stream().map(finding -> new FindingJson(finding.message(),
-                        finding.details(), finding.requests(), finding.log(), replay(result, finding))).toList(),
+        return new ReportJson(verdict(), scope(), results.stream().map(this::asJson).toList(), skipped(), cleanRun,
+                notes, unusedAcceptances);
+    }
+
+    private CheckJson asJson(Result result) {
+        Function<Finding, FindingJson> json = finding -> asJson(result, finding.message(), finding.excerpt());
+        return new CheckJson(result.check(), result.verdict(), result.covered(),
+                result.findings().stream().map(json).toList(),
+                result.accepted().stream().map(each -> new AcceptedJson(json.apply(each.finding()), each.reason()))
+                        .toList(),
                 messages(result.unknowns()),
+                result.unknowns().stream().map(unknown -> asJson(result, unknown.message(), unknown.excerpt()))
+                        .toList(),
                 result.unknowns().stream().flatMap(unknown -> unknown.assumption().stream()).distinct().toList(),
-                messages(result.assumed()), result.notes())).toList(), skipped(), notes);
+                messages(result.assumed()), result.notes());
+    }
+
+    private FindingJson asJson(Result result, String message, Excerpt excerpt) {
+        return new FindingJson(message, excerpt.details(), excerpt.requests(), excerpt.log(), replay(result, excerpt));
     }
 
     private static List<String> messages(List<Unknown> unknowns) {

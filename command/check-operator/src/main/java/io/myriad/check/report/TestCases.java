@@ -1,5 +1,6 @@
 package io.myriad.check.report;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,8 +21,8 @@ final class TestCases {
     private static JunitXml.Case of(Report report, Result result) {
         String name = result.check().text();
         String type = result.verdict().text();
-        List<String> lines = Stream.concat(Stream.of(result.covered()), ReportText.body(report, result).stream())
-                .toList();
+        List<String> lines = Stream.of(List.of(result.covered()), ReportText.body(report, result, new HashSet<>()),
+                ReportText.common(report)).flatMap(List::stream).toList();
         return switch (result.verdict()) {
             case SAFE -> JunitXml.Case.passed(GROUP, name, lines);
             case PROBLEMS -> new JunitXml.Case(GROUP, name, JunitXml.Outcome.FAILURE, type,

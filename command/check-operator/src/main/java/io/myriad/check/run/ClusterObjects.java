@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -90,6 +91,22 @@ final class ClusterObjects {
                 .collect(Collectors.toMap(GroupVersionResource::groupResource,
                         name -> new GroupVersionResource(name.group(),
                                 storageVersions.getOrDefault(name.groupResource(), name.version()), name.resource())));
+    }
+
+    /** Returns the version that discovery prefers for each resource. */
+    Map<String, String> preferredVersions() {
+        return new Discovery(client, System::nanoTime).known().preferred().stream().map(Discovery.ApiResource::name)
+                .collect(Collectors.toMap(GroupVersionResource::groupResource, GroupVersionResource::version,
+                        (first, _) -> first));
+    }
+
+    /** Returns the message of the latest Event of type Warning about a pod. */
+    Optional<String> lastWarning(ObjectNode pod) {
+        ApiObject object = ApiObject.of(pod);
+        return client.list(ApiPath.of(Resources.EVENTS).in(object.namespace()),
+                Selection.fields("type=Warning,involvedObject.uid=" + object.uid()), 0, "").items().stream()
+                .map(ApiObject::tree).max(Comparator.comparing(event -> event.path("lastTimestamp").stringValue("")))
+                .map(event -> event.path("message").stringValue(""));
     }
 
     private Stream<Stored> list(String resource) {

@@ -21,6 +21,7 @@ import io.myriad.check.input.Samples;
 import io.myriad.check.launch.CheckRequest;
 import io.myriad.check.model.ObjectKey;
 import io.myriad.check.model.Run;
+import io.myriad.control.client.TransportException;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
@@ -47,6 +48,7 @@ public final class ClusterRunner implements Runner {
     private final Supplier<OperatorContainer> container;
     private final List<String> skipped = new ArrayList<>();
     private List<Manifest> admissionWebhooks = List.of();
+    private boolean needsWebhooks;
     private List<String> namespaces = List.of();
     private List<Manifest> installed = List.of();
     private Set<ObjectKey> written = Set.of();
@@ -109,6 +111,7 @@ public final class ClusterRunner implements Runner {
                 name -> manifests.addFirst(new Manifest("its name", Manifest.newObject("v1", "Namespace", name))));
         installed = manifests;
         applyAsBaseline(manifests);
+        needsWebhooks = installation.needsWebhooks(sampleDocuments, objects.preferredVersions());
     }
 
     private void applyAsBaseline(List<Manifest> manifests) {
@@ -119,7 +122,8 @@ public final class ClusterRunner implements Runner {
 
     /** Returns what the installation and the operator's process lack. */
     public List<String> notes() throws IOException {
-        List<String> notes = new ArrayList<>(container.get().notes());
+        List<String> notes = new ArrayList<>(installation.notes());
+        notes.addAll(container.get().notes());
         if (!skipped.isEmpty()) {
             notes.addFirst("not installed: " + String.join(", ", skipped));
         }
@@ -130,6 +134,11 @@ public final class ClusterRunner implements Runner {
         Await.until("the manifests' own workloads keep changing",
                 () -> traffic.clusterQuiet().compareTo(BASELINE_QUIET) > 0);
         objects.takeBaseline();
+    }
+
+    /** Whether the operator has started only when it serves its webhooks. */
+    boolean needsWebhooks() {
+        return needsWebhooks;
     }
 
     boolean isWebhookPortOpen() {
@@ -151,7 +160,6 @@ public final class ClusterRunner implements Runner {
         Set<String> deleted = written.stream().filter(key -> key.groupResource().equals("namespaces"))
                 .map(ObjectKey::name)
                 .filter(namespaces::contains).collect(Collectors.toSet());
-        written = Set.of();
         if (!deleted.isEmpty()) {
             Installer installer = new Installer(cluster.client());
             applyAsBaseline(installed.stream()
@@ -159,10 +167,19 @@ public final class ClusterRunner implements Runner {
                             .contains(installer.path(manifest, installation.defaultNamespace()).namespace()))
                     .toList());
         }
+        written = Set.of();
     }
 
     @Override
     public Run run(Plan plan) throws IOException, InterruptedException {
+        try {
+            return revertAndRun(plan);
+        } catch (TransportException e) {
+            throw new NoResponse(e);
+        }
+    }
+
+    private Run revertAndRun(Plan plan) throws IOException, InterruptedException {
         revert();
         if (!admissionWebhooks.isEmpty()) {
             new Installer(cluster.client()).apply(admissionWebhooks, "");
@@ -177,8 +194,12 @@ public final class ClusterRunner implements Runner {
 
     @Override
     public void addUnrelatedObjects(Progress.Step progress) throws IOException, InterruptedException {
-        revert();
-        UnrelatedObjects.create(cluster, progress);
-        takeBaseline();
+        try {
+            revert();
+            UnrelatedObjects.create(cluster, progress);
+            takeBaseline();
+        } catch (TransportException e) {
+            throw new NoResponse(e);
+        }
     }
 }

@@ -16,6 +16,7 @@ import io.myriad.check.model.Fault;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;
+import io.myriad.control.client.TransportException;
 import io.myriad.throwaway.Undo;
 
 /** Injects the fault of one run. */
@@ -113,6 +114,9 @@ final class Injector implements Recording.Listener {
             if (e.status().reason() != StatusReason.NOT_FOUND) {
                 failure = e.status().message();
             }
+        } catch (TransportException e) {
+            conditionalWrites.decrementAndGet();
+            failure = String.valueOf(e.getMessage());
         }
     }
 

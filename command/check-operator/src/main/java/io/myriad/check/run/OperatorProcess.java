@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,6 +25,7 @@ final class OperatorProcess {
     private static final int MAX_LINE_CHARACTERS = 64 << 10;
     private static final int SHOWN_CHARACTERS = 1000;
     private static final int SHOWN_LINES = 20;
+    private static final Pattern COLOR = Pattern.compile("\\e\\[[\\d;:]*[mK]");
     private static final Duration EXIT_LIMIT = Duration.ofSeconds(10);
     /** Finding descendants reads every process of the machine, so measurements do that at growing intervals up to this one. */
     private static final Duration MAX_SCAN_INTERVAL = Duration.ofSeconds(4);
@@ -92,7 +94,8 @@ final class OperatorProcess {
             }
             return Optional.empty();
         }
-        Optional<String> line = Optional.of(incompleteLine.toString().stripTrailing()).filter(text -> !text.isEmpty());
+        Optional<String> line = Optional.of(withoutColors(incompleteLine).stripTrailing())
+                .filter(text -> !text.isEmpty());
         incompleteLine.setLength(0);
         line.ifPresent(lastLines::add);
         if (lastLines.size() > SHOWN_LINES) {
@@ -101,11 +104,15 @@ final class OperatorProcess {
         return line;
     }
 
+    private static String withoutColors(CharSequence text) {
+        return COLOR.matcher(text).replaceAll("");
+    }
+
     boolean isAlive() { return process.isAlive(); }
 
     /** Returns a sentence that introduces the last lines of the output, and those lines. */
     synchronized String describeOutput(SecretValues secrets) {
-        List<String> lines = Stream.concat(lastLines.stream(), incompleteLine.toString().lines()).toList();
+        List<String> lines = Stream.concat(lastLines.stream(), withoutColors(incompleteLine).lines()).toList();
         return lines.isEmpty()
                 ? "It printed nothing."
                 : lines.stream().map(line -> secrets.quote(line, SHOWN_CHARACTERS))

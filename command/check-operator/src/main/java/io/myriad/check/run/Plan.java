@@ -27,7 +27,7 @@ public record Plan(List<List<Manifest>> revisions, Deletion deletion, Duration q
         REVERSE("the samples were deleted"),
         /** One by one, so that an object is gone before those that depend on it. */
         FILE_ORDER("the samples were deleted in the order of their files"),
-        /** With their namespaces. Samples are created elsewhere if their namespace cannot be deleted. */
+        /** With their namespaces. Samples are created elsewhere if none of their namespaces can be deleted. */
         NAMESPACE("the samples' namespace was deleted"),
         /** Not the samples, but the objects that the operator has created for them. */
         CHILDREN("the samples' children were deleted");

@@ -1,5 +1,6 @@
 package io.myriad.check.run;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +20,9 @@ import io.myriad.check.model.Snapshot;
 
 /** Reads the cluster and the recording of one run, and describes them as a {@link Run}. */
 final class RunObserver {
+    /** Each costs a request, and the report names no more. */
+    private static final int EXPLAINED_PODS = 3;
+
     final SupervisedOperator operator;
     /** The samples, and the namespaces that are deleted with them. */
     final Set<ObjectKey> samples = new HashSet<>();
@@ -49,8 +53,8 @@ final class RunObserver {
         List<Snapshot.Item> custom = items.stream().filter(item -> item.custom() && samples.contains(item.key()))
                 .toList();
         List<String> unready = Stream
-                .concat(custom.stream().map(Readiness::ofSample), pods.stream().map(Readiness::ofPod))
-                .flatMap(Optional::stream).toList();
+                .concat(custom.stream().map(Readiness::ofSample).flatMap(Optional::stream), unready(pods).stream())
+                .toList();
         Set<ObjectKey> written = recording.log.written();
         Stream<Grant> delegated = items.stream()
                 .filter(item -> item.key().group().equals(Grant.RBAC_GROUP) && written.contains(item.key()))
@@ -59,6 +63,17 @@ final class RunObserver {
                 custom.stream().anyMatch(Readiness::reportsReady), unready,
                 Stream.concat(delegated, recording.requiredGrants().stream()).toList(),
                 recording.transfers.watchedResources(), operator.peakBytes());
+    }
+
+    /** Describes the pods that are not ready. Only an Event says why a pod waits, as for a missing ConfigMap. */
+    private List<String> unready(List<ObjectNode> pods) {
+        List<String> causes = new ArrayList<>();
+        for (ObjectNode pod : pods) {
+            Readiness.ofPod(pod).ifPresent(cause -> causes.add(causes.size() < EXPLAINED_PODS
+                    ? cause + objects.lastWarning(pod).map(warning -> " (" + warning + ")").orElse("")
+                    : cause));
+        }
+        return causes;
     }
 
     Run run(List<Run.Step> steps, String exit) {

@@ -30,17 +30,20 @@ final class SampleDeletion {
     private final OpenWatches watches;
     private final Plan.Deletion order;
     private final List<ApiPath> samples;
+    private final String operatorNamespace;
     private final Deque<List<ApiPath>> remaining;
     private List<ApiPath> current = List.of();
     private boolean holding;
 
     /** Prepares the deletion of samples, which are in the order of their creation. */
-    SampleDeletion(ApiClient client, OpenWatches watches, Plan.Deletion order, List<ApiPath> samples) {
+    SampleDeletion(ApiClient client, OpenWatches watches, Plan.Deletion order, List<ApiPath> samples,
+            String operatorNamespace) {
+        this.operatorNamespace = operatorNamespace;
         this.client = client;
         this.watches = watches;
         this.order = order;
         this.samples = samples;
-        this.remaining = new ArrayDeque<>(groups(order, samples));
+        this.remaining = new ArrayDeque<>(groups(order, samples, operatorNamespace));
         if (order == Plan.Deletion.NAMESPACE) {
             // Otherwise finalizers race with the namespace controller, and a hang shows only by chance.
             holding = true;
@@ -50,9 +53,10 @@ final class SampleDeletion {
     }
 
     /** Returns the objects that are deleted together. */
-    static List<List<ApiPath>> groups(Plan.Deletion order, List<ApiPath> samples) {
+    static List<List<ApiPath>> groups(Plan.Deletion order, List<ApiPath> samples, String operatorNamespace) {
         Predicate<ApiPath> configuration = sample -> CONFIGURATION.contains(sample.resource().resource());
-        List<ApiPath> namespaces = samples.stream().map(ApiPath::namespace).filter(name -> !name.isEmpty()).distinct()
+        List<ApiPath> namespaces = samples.stream().map(ApiPath::namespace)
+                .filter(name -> SampleNamespaces.isDeletable(name, operatorNamespace)).distinct()
                 .map(ApiPath.of(Resources.NAMESPACES)::named).toList();
         Stream<List<ApiPath>> groups = switch (order) {
             case NONE -> Stream.empty();
@@ -61,7 +65,9 @@ final class SampleDeletion {
             case CHILDREN -> Stream.of(samples);
             case FILE_ORDER -> samples.stream().map(List::of);
             case NAMESPACE -> Stream.of(namespaces,
-                    samples.reversed().stream().filter(sample -> sample.namespace().isEmpty()).toList());
+                    samples.reversed().stream()
+                            .filter(sample -> !SampleNamespaces.isDeletable(sample.namespace(), operatorNamespace))
+                            .toList());
         };
         return groups.filter(group -> !group.isEmpty()).toList();
     }
@@ -98,7 +104,9 @@ final class SampleDeletion {
 
     /** Whether the namespace controller has nothing more to do for a sample. */
     private boolean isSwept(ApiPath sample) {
-        ObjectNode object = sample.namespace().isEmpty() ? null : client.find(sample);
+        ObjectNode object = SampleNamespaces.isDeletable(sample.namespace(), operatorNamespace)
+                ? client.find(sample)
+                : null;
         return object == null || object.path("metadata").has("deletionTimestamp");
     }
 

@@ -19,13 +19,18 @@ final class SampleNamespaces {
     private SampleNamespaces() {}
 
     /**
-     * Returns the samples, preceded by a new namespace for each one that they have to leave.
+     * Returns the samples, preceded by a new namespace for each one that they have to leave. They all stay if a custom
+     * resource is in a namespace that can be deleted, since the operator may look for the others only where they are.
      *
      * @param namespaceOf returns the namespace of a sample; empty if it is cluster-scoped
      */
     static List<Manifest> deletable(List<Manifest> samples, Function<Manifest, String> namespaceOf, String ofOperator) {
+        if (samples.stream()
+                .anyMatch(sample -> isCustom(sample) && isDeletable(namespaceOf.apply(sample), ofOperator))) {
+            return samples;
+        }
         Set<String> kept = samples.stream().map(namespaceOf)
-                .filter(name -> !name.isEmpty() && (name.equals(ofOperator) || name.matches("default|kube-.*")))
+                .filter(name -> !name.isEmpty() && !isDeletable(name, ofOperator))
                 .collect(Collectors.toCollection(TreeSet::new));
         List<Manifest> placed = new ArrayList<>();
         kept.forEach(
@@ -39,6 +44,15 @@ final class SampleNamespaces {
             placed.add(copy);
         }
         return placed;
+    }
+
+    static boolean isDeletable(String namespace, String ofOperator) {
+        return !namespace.isEmpty() && !namespace.equals(ofOperator) && !namespace.matches("default|kube-.*");
+    }
+
+    private static boolean isCustom(Manifest sample) {
+        String group = sample.type().group();
+        return group.contains(".") && !group.endsWith(".k8s.io");
     }
 
     /** Changes every field named "namespace", so that samples keep referring to each other. */

@@ -104,9 +104,11 @@ final class Scenario {
                 && created.stream().allMatch(sample -> sample.namespace().isEmpty()))) {
             return;
         }
-        SampleDeletion.groups(plan.deletion(), created).stream().flatMap(List::stream).map(ClusterObjects::keyOf)
+        String operatorNamespace = runner.installation.namespace();
+        SampleDeletion.groups(plan.deletion(), created, operatorNamespace).stream().flatMap(List::stream)
+                .map(ClusterObjects::keyOf)
                 .forEach(observer.samples::add);
-        deletion = new SampleDeletion(client, runner.traffic.watches, plan.deletion(), created);
+        deletion = new SampleDeletion(client, runner.traffic.watches, plan.deletion(), created, operatorNamespace);
         begin(this::continueDeletion);
         settle(Run.Action.DELETE, plan.deletion().title());
     }

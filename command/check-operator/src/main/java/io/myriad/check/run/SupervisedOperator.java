@@ -80,7 +80,7 @@ final class SupervisedOperator implements Injector.Target {
     private boolean hasStarted() {
         Duration needed = recording.transfers.openWatches() > 0 ? START_QUIET : runner.limits.quietPeriod();
         return recording.log.hasRequestsOfProcess() && recording.log.sinceNewKind().compareTo(needed) > 0
-                && (runner.webhookPort == 0 || runner.isWebhookPortOpen());
+                && (!runner.needsWebhooks() || runner.isWebhookPortOpen());
     }
 
     private void requireUsable(OperatorProcess started) throws Exited {
@@ -90,9 +90,10 @@ final class SupervisedOperator implements Injector.Target {
                     + "it must use the kubeconfig in $KUBECONFIG, and a slow start needs a longer --wait. "
                     + started.describeOutput(secrets));
         }
-        if (runner.webhookPort > 0 && !runner.isWebhookPortOpen()) {
+        if (runner.needsWebhooks() && !runner.isWebhookPortOpen()) {
             throw new Exited("the operator did not serve its webhooks on port " + runner.webhookPort + within
-                    + "its certificate is in $WEBHOOK_CERT_DIR, and --webhook-port names another port. "
+                    + "enable its webhook server, or remove the webhooks from the manifests. Its certificate is in"
+                    + " $WEBHOOK_CERT_DIR, and --webhook-port names another port. "
                     + started.describeOutput(secrets));
         }
     }

@@ -6,8 +6,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -80,10 +82,11 @@ class ChecksTest {
         PrintStream discarded = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
         Runs runs = new Runs(runner, Samples.of(Yaml.manifests(SHOP.formatted(0))),
                 new CheckRequest.Limits(Duration.ofSeconds(1), Duration.ofSeconds(1), maxFaults),
-                new Assumptions(List.of()),
+                new Assumptions(List.of()), List.of(),
                 new Progress(new Terminal(discarded, discarded, false, false)));
         return new Checks(runs,
-                new Installation(List.of(), "default", "default", "operator", JsonNodes.FACTORY.missingNode()))
+                new Installation(List.of(), "default", "default", "operator", JsonNodes.FACTORY.missingNode(),
+                        Optional.empty(), List.of()))
                 .run(Set.of(check), Fault.NONE).getFirst();
     }
 
@@ -96,10 +99,34 @@ class ChecksTest {
         Result result = check(Check.SURVIVES_CRASHES, 9,
                 plan -> run(plan, plan.fault().equals(Fault.NONE) ? 1 : 2, write(200), write(200)));
 
-        assertThat(result.findings()).singleElement().extracting(Finding::fault).hasToString("crash:1");
+        assertThat(result.findings()).singleElement().extracting(finding -> finding.excerpt().fault())
+                .hasToString("crash:1");
         assertThat(result.notes()).containsExactly("the same happens when the operator is killed after its write 2",
-                "the same happens when the operator is down during step 1",
-                "stopped after 3 deviations; 1 fault not tried");
+                "the same happens when the operator is down during step 2",
+                "the same happens when the operator is down during step 1");
+    }
+
+    private Result crashes(int writes, ToIntFunction<Fault> sizeAfter) throws Exception {
+        return check(Check.SURVIVES_CRASHES, 99, plan -> run(plan, sizeAfter.applyAsInt(plan.fault()),
+                Stream.generate(() -> write(200)).limit(writes).toArray(ApiCall[]::new)));
+    }
+
+    @Test
+    void oneBugDoesNotKeepTheOtherFaultsFromBeingTried() throws Exception {
+        Result result = crashes(20,
+                fault -> fault.kind() == Fault.Kind.CRASH && fault.write() >= 2 && fault.write() <= 4 ? 2 : 1);
+
+        assertThat(result.covered()).isEqualTo("22 faults took effect, each in a run of its own.");
+    }
+
+    @Test
+    void aBugThatEachCrashShowsLeavesRoomForDowntimesAndLateWrites() throws Exception {
+        Result result = crashes(20, fault -> fault.kind() == Fault.Kind.CRASH ? 2 : 1);
+
+        assertThat(plans).map(plan -> plan.fault().toString()).containsSubsequence("crash:2", "down:2", "down:1",
+                "crash:20", "crash:11");
+        assertThat(result.covered()).isEqualTo("9 faults took effect, each in a run of its own; 13 more not tried.");
+        assertThat(result.notes().getLast()).startsWith("stopped after 7 deviations; --replay injects one of the rest");
     }
 
     @Test
@@ -108,7 +135,10 @@ class ChecksTest {
                 plan -> run(plan, !plan.fault().equals(Fault.NONE) && faultyRuns() == 1 ? 2 : 1, write(200)));
 
         assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-        assertThat(result.unknowns()).singleElement().asString().contains("crash:1");
+        assertThat(result.unknowns()).singleElement().satisfies(unknown -> {
+            assertThat(unknown.excerpt().fault()).hasToString("crash:1");
+            assertThat(unknown.excerpt().requests()).anyMatch(line -> line.endsWith("[crash:1]"));
+        });
     }
 
     @Test
@@ -149,7 +179,15 @@ class ChecksTest {
 
     @Test
     void aRejectionByAdmissionIsNoMissingPermission() throws Exception {
-        assertThat(check(Check.PERMISSIONS, 1, plan -> run(plan, 1, write(403))).verdict()).isEqualTo(Verdict.SAFE);
+        assertThat(check(Check.PERMISSIONS, 1, plan -> run(plan, 1, write(200), write(403))).verdict())
+                .isEqualTo(Verdict.SAFE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SETTLES")
+    void aRejectedWriteIsNoWork(Check check) throws Exception {
+        assertThat(check(check, 1, plan -> run(plan, 1, write(422))).unknowns()).map(Unknown::message)
+                .contains("none of the operator's writes for the samples has changed anything");
     }
 
     @ParameterizedTest

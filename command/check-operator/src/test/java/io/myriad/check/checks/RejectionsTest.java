@@ -56,7 +56,7 @@ class RejectionsTest {
 
         Finding finding = Rejections.in(script.run()).getFirst();
 
-        assertThat(finding.requests()).containsExactly("105.00s update sets/a: 422, Invalid value: [secret]");
-        assertThat(finding.log()).containsExactly("105.01s attempt 1 failed for [secret]");
+        assertThat(finding.excerpt().requests()).containsExactly("105.00s update sets/a: 422, Invalid value: [secret]");
+        assertThat(finding.excerpt().log()).containsExactly("105.01s attempt 1 failed for [secret]");
     }
 }

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
@@ -21,16 +23,21 @@ import io.myriad.check.input.Samples;
 import io.myriad.check.launch.Assumptions;
 import io.myriad.check.launch.Check;
 import io.myriad.check.launch.CheckRequest;
+import io.myriad.check.launch.Unknown;
 import io.myriad.check.model.Fault;
+import io.myriad.check.model.LogLine;
 import io.myriad.check.model.Run;
 import io.myriad.check.report.Finding;
 import io.myriad.check.report.Report;
 import io.myriad.check.report.Result;
+import io.myriad.check.run.NoResponse;
 import io.myriad.check.run.Plan;
 import io.myriad.check.run.Runner;
+import io.myriad.control.client.TransportException;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.Terminal;
 import io.myriad.terminal.Verdict;
+import io.myriad.throwaway.findings.Acceptance;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -52,7 +59,25 @@ class ScenariosTest {
 
     private final List<Plan> plans = new ArrayList<>();
 
+    private final List<Acceptance> acceptances = new ArrayList<>();
+    private String manifests = MANIFESTS;
+
     private Result check(Check check, Function<Plan, Script> operator, String... assumed) throws Exception {
+        return checks(operator, assumed).run(Set.of(check), Fault.NONE).getFirst();
+    }
+
+    private Report report(Set<Check> selected, Function<Plan, Script> operator, String... assumed) throws Exception {
+        Checks checks = checks(operator, assumed);
+        List<Result> results = checks.run(selected, Fault.NONE);
+        return new Report(results, checks.tried(), checks.work().orElse(null), checks.notes(),
+                checks.unusedAcceptances(results), new CheckRequest.ReplayCommands("--only \0", "--replay \0"));
+    }
+
+    private void accept(String code, String kind, String name, String cause) {
+        acceptances.add(new Acceptance("entry " + (acceptances.size() + 1), code, "", kind, name, cause, "intended"));
+    }
+
+    private Checks checks(Function<Plan, Script> operator, String... assumed) {
         Runner runner = new Runner() {
             @Override
             public Run run(Plan plan) {
@@ -66,10 +91,10 @@ class ScenariosTest {
         PrintStream discarded = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
         Samples samples = Samples.of(
                 Yaml.manifests(String.join("\n---\n", Script.object("Secret", "parent"), Script.SHOP, Script.SHOP)));
-        return new Checks(new Runs(runner, samples, CheckRequest.Limits.DEFAULT, new Assumptions(List.of(assumed)),
-                new Progress(new Terminal(discarded, discarded, false, false))),
-                Installation.of(Yaml.manifests(MANIFESTS), "system", ""))
-                .run(Set.of(check), Fault.NONE).getFirst();
+        return new Checks(
+                new Runs(runner, samples, CheckRequest.Limits.DEFAULT, new Assumptions(List.of(assumed)), acceptances,
+                        new Progress(new Terminal(discarded, discarded, false, false))),
+                Installation.of(Yaml.manifests(manifests), "system", ""));
     }
 
     @ParameterizedTest
@@ -110,11 +135,137 @@ class ScenariosTest {
         assertThat(result.unknowns()).singleElement().asString().contains("Too large resource version");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aRequestWithoutAResponseDoesNotEndTheCommand(int failingRun) throws Exception {
+        Report report = report(Set.of(Check.SETTLES, Check.SURVIVES_CRASHES), _ -> {
+            if (plans.size() == failingRun) {
+                throw new NoResponse(new TransportException("the request timed out", true, null));
+            }
+            return new Script().writes().applied(Script.SHOP).deleted();
+        });
+
+        assertThat(report.results()).map(Result::verdict)
+                .containsExactly(failingRun == 1 ? Verdict.INCONCLUSIVE : Verdict.SAFE, Verdict.INCONCLUSIVE);
+        assertThat(report.format("text")).contains("has failed: the request timed out");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, PROBLEMS", "true, INCONCLUSIVE"})
+    void aHotLoopIsAFindingUnlessTheOperatorIsBlocked(boolean blocked, Verdict verdict) throws Exception {
+        Report report = report(Set.of(Check.SETTLES), _ -> new Script()
+                .calls("1 list nodes/ " + (blocked ? "403 denied" : "200"), "60 update shops/books 200 status.phase",
+                        "70 update shops/books 200 status.phase")
+                .with(script -> {
+                    script.settled = false;
+                    script.unready = List.of("books is Pending");
+                }).applied());
+
+        assertThat(report.verdict()).isEqualTo(verdict);
+        assertThat(report.format("text")).containsSubsequence("the operator keeps writing shops/books",
+                "what keeps changing: status.phase", "Requests:", "Replay: --only settles");
+    }
+
+    private static Script failing(String write) {
+        return new Script().calls(write).with(script -> script.log.add(new LogLine(101_000, "KeyError: 'motto'")))
+                .applied().deleted();
+    }
+
+    @Test
+    void errorsInThePlaceOfWorkAreUnknown() throws Exception {
+        Function<Plan, Script> operator = _ -> failing("0 patch shops/books 200 metadata.finalizers");
+        Report report = report(Set.of(Check.SETTLES), operator);
+
+        assertThat(report.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(report.format("text")).containsSubsequence("--assume errors", "KeyError", "Created: nothing",
+                "Changed: shops/books");
+        assertThat(
+                JsonMapper.shared().readTree(report.format("json")).at("/checks/0/unknownDetails/0/log/0").asString())
+                .endsWith("KeyError: 'motto'");
+        assertThat(check(Check.SETTLES, operator, "errors").verdict()).isEqualTo(Verdict.SAFE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"text", "json", "junit"})
+    void errorsBesideWorkAreListedWithIt(String format) throws Exception {
+        Report report = report(Set.of(Check.SETTLES), _ -> failing("0 create pods/a 201"));
+
+        assertThat(report.verdict()).isEqualTo(Verdict.SAFE);
+        assertThat(report.format(format)).containsSubsequence("pods/a", "KeyError");
+    }
+
+    @Test
+    void anAcceptedFindingDoesNotDecideTheVerdictOrHideAnother() throws Exception {
+        accept("operator/permissions", "namespaces", "", "");
+        accept("operator/permissions", "secrets", "", "");
+        accept("operator/scales", "pods", "", "");
+        Function<String, Script> denied = request -> new Script().writes()
+                .calls("1 list namespaces/ 403 denied", request).applied().deleted();
+
+        Report report = report(Set.of(Check.PERMISSIONS), _ -> denied.apply("2 list nodes/ 200"));
+
+        assertThat(report.format("text")).contains(
+                "Accepted: the operator may not list namespaces in the whole cluster (intended)",
+                "Verdict: safe. No finding in 1 check; 1 finding accepted");
+        assertThat(report.unusedAcceptances()).containsExactly("entry 2 (operator/permissions) matches nothing");
+        assertThat(check(Check.PERMISSIONS, _ -> denied.apply("2 list nodes/ 403 denied")).findings())
+                .map(Finding::message).containsExactly("the operator may not list nodes in the whole cluster");
+    }
+
+    @Test
+    void anAcceptedCrashDoesNotAcceptTheSameDeviationAfterAnother() throws Exception {
+        accept("operator/survives-crashes", "", "", "* after its write 1");
+
+        Result result = check(Check.SURVIVES_CRASHES, plan -> plan.fault().kind() == Fault.Kind.CRASH
+                ? new Script().writes().writes().faulty().applied()
+                : new Script().writes().writes().faulty().applied(Script.SHOP));
+
+        assertThat(result.accepted()).hasSize(1);
+        assertThat(result.findings()).map(finding -> finding.excerpt().fault().toString()).containsExactly("crash:2");
+    }
+
+    @Test
+    void anAcceptedFinalizerLeavesTheOtherOrdersUnknown() throws Exception {
+        accept("operator/cleans-up", "shops", "b*", "");
+
+        Result result = check(Check.CLEANS_UP, _ -> new Script().writes().applied(GUARDED).deleted(STUCK));
+
+        assertThat(result.findings()).isEmpty();
+        assertThat(result.unknowns()).map(Unknown::name).containsExactly("orders");
+    }
+
+    @Test
+    void aFinalizerThatStaysForLackOfAPermissionInAnotherNamespaceIsNoFinding() throws Exception {
+        Result result = check(Check.CLEANS_UP, plan -> plan.deletion() == Plan.Deletion.NAMESPACE
+                ? new Script().writes().applied(GUARDED).calls("1 delete pods/a 403 denied").deleted(STUCK)
+                : new Script().writes().applied(GUARDED).deleted());
+
+        assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    }
+
+    @Test
+    void aWorkloadWithAnUnboundAccountIsUnknown() throws Exception {
+        manifests = MANIFESTS.replace("spec: {containers", "spec: {serviceAccountName: other, containers");
+
+        assertThat(check(Check.PERMISSIONS, _ -> new Script().writes().applied()).unknowns()).map(Unknown::message)
+                .singleElement().asString().contains("system/other, which no binding names");
+    }
+
+    @Test
+    void theRolesKeepALeaderElectionThatDidNotRun() throws Exception {
+        manifests = MANIFESTS.replace("name: a, resources", "name: a, args: [--leader-elect], resources");
+        Checks checks = checks(_ -> new Script().writes().applied());
+        checks.run(Set.of(Check.PERMISSIONS), Fault.NONE);
+
+        assertThat(checks.rbac()).contains("leases");
+        assertThat(checks.notes()).singleElement().asString().contains("leader election", "--deployment-args");
+    }
+
     @Test
     void anExitAfterTheParentIsGoneIsAFinding() throws Exception {
         assertThat(check(Check.CLEANS_UP, plan -> plan.deletion() == Plan.Deletion.FILE_ORDER
                 ? new Script().writes().applied().with(script -> script.exit = "panic")
-                : new Script().writes().applied().deleted()).findings()).flatMap(Finding::details)
+                : new Script().writes().applied().deleted()).findings()).flatMap(finding -> finding.excerpt().details())
                 .containsExactly("panic");
     }
 
@@ -189,7 +340,8 @@ class ScenariosTest {
 
         assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
         assertThat(
-                new Report(List.of(result), "this", List.of(), new CheckRequest.ReplayCommands("", "")).format("text"))
+                new Report(List.of(result), "this", null, List.of(), List.of(), new CheckRequest.ReplayCommands("", ""))
+                        .format("text"))
                 .containsSubsequence("2 of 3 faults took effect", "--assume untried=crash:2",
                         "Tried: this. Cannot see: ");
         assertThat(check(Check.SURVIVES_CRASHES, skipping("1 create pods/a 201"), "untried=crash:2").verdict())

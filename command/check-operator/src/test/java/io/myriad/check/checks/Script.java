@@ -24,6 +24,7 @@ final class Script {
     final List<LogLine> log = new ArrayList<>();
     final List<String> gaps = new ArrayList<>();
     boolean ready;
+    boolean settled = true;
     List<String> unready = List.of();
     Set<String> watched = Set.of("shops");
     long bytes;
@@ -85,7 +86,7 @@ final class Script {
     }
 
     private Script end(Run.Action action, String... objects) {
-        steps.add(new Run.Step(action, "step " + steps.size(), true, (steps.size() + 1) * STEP_MILLIS,
+        steps.add(new Run.Step(action, "step " + steps.size(), settled, (steps.size() + 1) * STEP_MILLIS,
                 Yaml.snapshot(objects), ready,
                 unready, List.of(), watched, bytes));
         return this;

@@ -6,6 +6,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import io.myriad.check.Yaml;
 import io.myriad.check.model.Grant;
@@ -75,6 +77,50 @@ class InstallationTest {
         assertThat(Installation.of(manifests, "ops", "two").serviceAccount()).isEqualTo("two");
         assertThatThrownBy(() -> Installation.of(Yaml.manifests(REST), "ops", ""))
                 .hasMessageContaining("add the operator's RBAC");
+    }
+
+    @Test
+    void theOperatorRunsAsItsWorkloadIfTheBindingNamesAnotherNamespace() {
+        Installation installation = Installation.of(Yaml.manifests(
+                binding("ClusterRoleBinding", "manager").replace("manager}]", "manager, namespace: other}]") + REST),
+                "ops", "");
+
+        assertThat(installation.user()).isEqualTo("system:serviceaccount:ops:manager");
+        assertThat(installation.grants()).isEmpty();
+        assertThat(installation.memoryLimitBytes()).isPresent();
+        assertThat(installation.notes()).singleElement().asString().contains("ops/manager", "other/manager");
+    }
+
+    @Test
+    void aChoiceRemovesTheDoubtAboutAnUnboundWorkload() {
+        List<Manifest> manifests = Yaml.manifests(binding("RoleBinding", "one") + REST);
+
+        assertThat(Installation.of(manifests, "ops", "").doubt()).isPresent();
+        assertThat(Installation.of(manifests, "ops", "one").doubt()).isEmpty();
+        assertThat(Installation.of(manifests, "ops", "manager").memoryLimitBytes()).isPresent();
+    }
+
+    @Test
+    void aSubjectWithoutANamespaceIsLeftForTheServerToReject() {
+        assertThat(Installation.of(Yaml.manifests(binding("ClusterRoleBinding", "manager") + REST), "ops", "")
+                .manifests().getFirst().object().at("/subjects/0").has("namespace")).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v2, v2, false", "v1, v2, true", "v2, v3, true"})
+    void aConversionWebhookIsNeededOnlyForAnotherVersionThanTheStoredOne(String sample, String preferred,
+            boolean needed) {
+        Installation installation = Installation.of(
+                Yaml.manifests(binding("RoleBinding", "manager")
+                        + """
+                                {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: shops.example.com},
+                                 spec: {group: example.com, names: {kind: Shop}, versions: [{name: v1}, {name: v2, storage: true}],
+                                        conversion: {webhook: {clientConfig: {}}}}}"""),
+                "ops", "");
+
+        assertThat(installation.needsWebhooks(
+                Yaml.manifests("{apiVersion: example.com/" + sample + ", kind: Shop, metadata: {name: a}}"),
+                Map.of("shops.example.com", preferred))).isEqualTo(needed);
     }
 
     @Test

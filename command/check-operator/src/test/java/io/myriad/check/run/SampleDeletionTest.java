@@ -25,9 +25,25 @@ class SampleDeletionTest {
         List<ApiPath> samples = List.of(ApiPath.of(Resources.SECRETS).in("apps").named("password"),
                 ApiPath.of(Resources.NODES).named("parent"), ApiPath.of(Resources.PODS).in("apps").named("child"));
 
-        assertThat(SampleDeletion.groups(order, samples).stream()
+        assertThat(SampleDeletion.groups(order, samples, "system").stream()
                 .map(group -> group.stream().map(ApiPath::name).toList()).toList())
                 .hasToString(groups);
+    }
+
+    @Test
+    void samplesStayIfACustomResourceIsInANamespaceThatCanBeDeleted() {
+        List<Manifest> samples = Yaml.manifests("""
+                {apiVersion: example.com/v1, kind: Provider, metadata: {name: a, namespace: system}}
+                ---
+                {apiVersion: example.com/v1, kind: Claim, metadata: {name: b, namespace: apps}}
+                """);
+        List<ApiPath> paths = samples.stream()
+                .map(sample -> ApiPath.of(Resources.PODS).in(sample.namespace()).named(sample.name())).toList();
+
+        assertThat(SampleNamespaces.deletable(samples, Manifest::namespace, "system")).isEqualTo(samples);
+        assertThat(SampleDeletion.groups(Plan.Deletion.NAMESPACE, paths, "system"))
+                .map(group -> group.stream().map(ApiPath::name).toList())
+                .containsExactly(List.of("apps"), List.of("a"));
     }
 
     @Test

@@ -25,6 +25,7 @@ import io.myriad.check.launch.Assumptions;
 import io.myriad.check.launch.Check;
 import io.myriad.check.launch.CheckRequest;
 import io.myriad.check.launch.CheckResponse;
+import io.myriad.cli.command.AcceptOption;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.command.CommandSpecs;
@@ -57,6 +58,7 @@ public final class CheckOperatorCommand implements Action {
     private static final String ASSUME = "--assume";
     private static final String REPLAY = "--replay";
     private static final String WRITE_RBAC = "--write-rbac";
+    private static final String SAVE_RUNS = "--save-runs";
     private static final String SERVICE_ACCOUNT = "--service-account";
     private static final String NAMESPACE = "--namespace";
     private static final String WEBHOOK_PORT = "--webhook-port";
@@ -90,9 +92,13 @@ public final class CheckOperatorCommand implements Action {
                 .addOption(repeated(SKIP, "CHECK", "leave out this check"))
                 .addOption(repeated(ASSUME, "KIND[=NAME]",
                         "accept an unknown, or all of a kind: " + String.join(", ", Assumptions.kinds())))
+                .addOption(AcceptOption.spec())
                 .addOption(text(REPLAY, "FAULT", "inject only this fault from a report, such as crash:3"))
                 .addOption(OptionSpec.builder(WRITE_RBAC).type(Path.class).paramLabel("FILE")
                         .description("write roles with the permissions that the operator used").build())
+                .addOption(OptionSpec.builder(SAVE_RUNS).type(Path.class).paramLabel("DIRECTORY")
+                        .description("save the operator's log and requests of each run in this new or empty directory")
+                        .build())
                 .addOption(text(SERVICE_ACCOUNT, "NAME",
                         "the operator's ServiceAccount (the one that the manifests bind)"))
                 .addOption(text(NAMESPACE, "NAME",
@@ -127,7 +133,9 @@ public final class CheckOperatorCommand implements Action {
         if (response.exitCode() == CheckResponse.ERROR) {
             throw new UserError(response.output());
         }
-        if (rbac.isPresent()) {
+        if (rbac.isPresent() && response.rbac().isEmpty()) {
+            session.progress().line("Did not write " + rbac.get() + ", since no run has finished.");
+        } else if (rbac.isPresent()) {
             TextFile.replace(rbac.get(), response.rbac(), "rw-r--r--");
             session.progress().line("Wrote the roles to " + rbac.get() + ".");
         }
@@ -138,7 +146,7 @@ public final class CheckOperatorCommand implements Action {
         }
     }
 
-    private static CheckRequest request(ParseResult arguments, Session session) {
+    private static CheckRequest request(ParseResult arguments, Session session) throws IOException {
         List<String> command = arguments.matchedPositionalValue(0, List.of());
         if (command.isEmpty()) {
             throw new UserError("the operator's command is missing; append it after --, as in: -- ./bin/manager");
@@ -166,9 +174,28 @@ public final class CheckOperatorCommand implements Action {
                 new CheckRequest.Limits(duration(arguments, QUIET_PERIOD, limits.quietPeriod()),
                         duration(arguments, WAIT, limits.step()),
                         number(arguments, MAX_FAULTS, limits.faults(), MOST_FAULTS)),
-                new Assumptions(arguments.matchedOptionValue(ASSUME, List.of())),
+                new Assumptions(arguments.matchedOptionValue(ASSUME, List.of())), AcceptOption.file(arguments),
+                runsDirectory(arguments),
                 output, new CheckRequest.ReplayCommands(replayCommand(arguments, ONLY, command),
                         replayCommand(arguments, REPLAY, command)));
+    }
+
+    /** Creates the directory of {@code --save-runs}. Files of an earlier command would be mistaken for this one's. */
+    private static String runsDirectory(ParseResult arguments) throws IOException {
+        Optional<Path> named = Arguments.file(arguments, SAVE_RUNS);
+        if (named.isEmpty()) {
+            return "";
+        }
+        Path directory = named.get().toAbsolutePath();
+        if (!Files.exists(directory)) {
+            Files.createDirectories(directory);
+        }
+        String[] entries = directory.toFile().list();
+        if (entries == null || entries.length > 0 || !Files.isWritable(directory)) {
+            throw new UserError(
+                    SAVE_RUNS + ": " + directory + " must be a new or empty directory that you can write to");
+        }
+        return directory.toString();
     }
 
     private static List<String> urls(ParseResult arguments, String flag) {
@@ -213,7 +240,7 @@ public final class CheckOperatorCommand implements Action {
         List<String> words = new ArrayList<>(List.of("myriad", "check", "operator"));
         for (String flag : List.of(MANIFESTS, VALUES, SET, RELEASE, SAMPLE, SERVICE_ACCOUNT, NAMESPACE,
                 Setting.KUBERNETES_VERSION.flag(),
-                WEBHOOK_PORT, QUIET_PERIOD, WAIT, ASSUME)) {
+                WEBHOOK_PORT, QUIET_PERIOD, WAIT, ASSUME, AcceptOption.FLAG)) {
             if (arguments.hasMatchedOption(flag)) {
                 arguments.matchedOption(flag).stringValues()
                         .forEach(value -> words.addAll(List.of(flag, quoted(value))));
