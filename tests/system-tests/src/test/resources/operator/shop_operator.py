@@ -165,6 +165,10 @@ def misbehave(shop, namespace, name):
     if "has-a-slow-pod" in BUGS:
         spec = { "containers": [{"name": "a", "image": "a", "command": ["sleep", "3600"]}]}
         call("POST", "pods", namespace, body=child(shop, spec=spec), tolerated=[409])
+    if "mounts-a-missing-volume" in BUGS:
+        spec = {"containers": [{"name": "a", "image": "a", "volumeMounts": [{"name": "a", "mountPath": "/a"}]}],
+                "volumes": [{"name": "a", "configMap": {"name": "absent"}}]}
+        call("POST", "pods", namespace, body=child(shop, spec=spec), tolerated=[409])
     if "leaks" in BUGS:
         leaked.append(b"x" * (1 << 20))
     if "lacks-a-permission" in BUGS:
@@ -198,6 +202,9 @@ def reconcile(namespace, name):
         return
     if FINALIZER not in shop["metadata"].get("finalizers", []):
         set_finalizers(shop, [FINALIZER])
+        return
+    if "fails-in-its-handler" in BUGS:
+        print("\x1b[31mERROR\x1b[0m the handler failed: KeyError", flush=True)
         return
     misbehave(shop, namespace, name)
     if "status" not in shop:
@@ -246,7 +253,7 @@ def serve_webhook(port):
 
 
 def main():
-    if port := int(os.environ["WEBHOOK_PORT"]):
+    if (port := int(os.environ["WEBHOOK_PORT"])) and "serves-no-webhook" not in BUGS:
         threading.Thread(target=serve_webhook, args=[port], daemon=True).start()
     if "polls" in BUGS:
         threading.Thread(target=poll, daemon=True).start()

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -138,6 +139,62 @@ class CheckOperatorTest {
             """)
     void raisesNoFalseAlarm(String habits, String selection, String remark) {
         assertThat(report(0, habits, selection, "--assume=servers=books.default.svc")).contains(remark);
+    }
+
+    @Test
+    @Tag("ci")
+    void aFailingHandlerIsInconclusiveAndItsRunIsSaved() throws Exception {
+        assertThat(report(3, "fails-in-its-handler", "--only=settles", "--save-runs=runs")).containsSubsequence(
+                "--assume errors", "ERROR the handler failed", "Replay: ", "Created: nothing",
+                "Changed: shops.example.com/books in default");
+
+        assertThat(home.resolve("runs/001-clean.log")).content().containsSubsequence("ERROR the handler failed",
+                "[end of the step in which the samples were created]");
+        assertThat(home.resolve("runs/001-clean.requests")).content()
+                .contains("update shops.example.com/books in default: 200");
+        assertThat(Files.getPosixFilePermissions(home.resolve("runs/001-clean.log")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(check.call(arguments("none", "--save-runs=runs")).err()).contains("new or empty directory");
+    }
+
+    @Test
+    void theEntryThatTheReportShowsAcceptsItsFinding() throws Exception {
+        String bug = "forgets-the-owner";
+        String entry = report(2, bug, "--only=cleans-up", "--wait=10s").lines()
+                .filter(line -> line.contains("To accept: ")).findFirst().orElseThrow().replace("To accept:", "-");
+        Files.writeString(home.resolve(".myriad-accept.yaml"),
+                "apiVersion: config.myriad.io/v1alpha1\nkind: AcceptedFindings\nfindings:\n" + entry.strip() + """
+
+                        - {code: operator/cleans-up, kind: configmaps, name: default/b*}
+                        - {code: operator/cleans-up, kind: secrets}
+                        - {code: refused, kind: Deployment}
+                        """);
+
+        assertThat(report(0, bug, "--only=cleans-up", "--wait=10s"))
+                .contains("Accepted: configmaps/books in default is left behind",
+                        "finding 3 (operator/cleans-up) matches")
+                .doesNotContain("finding 1 (", "finding 2 (", "finding 4 (");
+    }
+
+    @Test
+    void aPendingPodComesWithItsReason() {
+        assertThat(report(3, "mounts-a-missing-volume", "--only=permissions", "--wait=10s"))
+                .containsPattern("Unknown: .*pods/books in default is .*\"absent\" not found");
+    }
+
+    @Test
+    void aConversionWebhookThatTheSamplesDoNotNeedIsNotAwaited() throws Exception {
+        Files.writeString(home.resolve("converted-rbac.yaml"),
+                Files.readString(OPERATOR.resolve("config/operator.yaml")).replace("  versions:\n", """
+                          conversion:
+                            strategy: Webhook
+                            webhook: {conversionReviewVersions: [v1], clientConfig: {service: {name: a, namespace: a}}}
+                          versions:
+                            - {name: v1alpha1, served: true, storage: false, schema: {openAPIV3Schema: {type: object}}}
+                        """));
+
+        assertThat(report(0, "serves-no-webhook", "--manifests=converted-rbac.yaml", "--only=cleans-up"))
+                .contains("Created: clusterroles.rbac.authorization.k8s.io/shop-books");
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -67,6 +68,15 @@ class ShippedOperatorTest {
     @Test
     void theErrorNamesTheMissingFlags() {
         assertThat(output(1)).contains("--in-cluster gives it", "--deployment-args adds");
+    }
+
+    @Test
+    void aMissingHelmIsReportedBeforeTheClusterStarts() throws Exception {
+        Files.delete(home.resolve("helm"));
+        check = check.with("PATH", Stream.of(System.getenv("PATH").split(":", -1))
+                .filter(directory -> !Files.exists(Path.of(directory, "helm"))).collect(Collectors.joining(":")));
+
+        assertThat(output(1)).contains("helm is not on the PATH").doesNotContain("Starting a cluster");
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,7 @@ final class CleansUp {
 
     private Result check() throws IOException, InterruptedException {
         Run clean = runs.clean(false);
-        report(repetition -> remains(runs.clean(repetition)), obstacles);
+        report(repetition -> remains(runs.clean(repetition)), false);
         // What hangs in the most harmless order hangs in all others.
         if (!obstacles.stuck() && Remains.stuck(clean).isEmpty()) {
             if (runs.samples.objects().size() > 1 || runs.samples.revisions().size() > 1) {
@@ -64,15 +65,14 @@ final class CleansUp {
     }
 
     /** What remains is no finding if its run has not settled, or has lacked a permission or a server. */
-    private void report(Evidence.Search search, Obstacles ofRun) throws IOException, InterruptedException {
+    private void report(Evidence.Search search, boolean explainable) throws IOException, InterruptedException {
         List<Finding> confirmed = evidence.repeated(
                 repetition -> search.in(repetition).stream().filter(finding -> !reported.contains(finding.subject()))
                         .toList());
         confirmed.stream().filter(finding -> !evidence.accept(finding))
                 .forEach(finding -> reported.add(finding.subject()));
         evidence.add(confirmed,
-                obstacles.blocked() || obstacles.has(Unknown.Kind.UNSETTLED) || ofRun.lacksAccess()
-                        || ofRun.has(Unknown.Kind.UNSETTLED));
+                obstacles.blocked() || obstacles.has(Unknown.Kind.UNSETTLED) || explainable);
     }
 
     private void deleteInFileOrder(Run clean) throws IOException, InterruptedException {
@@ -133,7 +133,18 @@ final class CleansUp {
         }
         report(repetition -> afterDeletion(
                 repetition ? runs.progress.step("Repeating that", _ -> runs.run(plan.impatient())) : run, order),
-                ofRun);
+                ofRun.has(Unknown.Kind.UNSETTLED) || ofRun.has(Unknown.Kind.SERVERS) || isDeniedAfterMove(run));
+    }
+
+    /**
+     * Whether a request was denied in a namespace to which the check has moved the samples. A denial in their own
+     * namespace is the operator's bug: its Role was deleted before its finalizer.
+     */
+    private boolean isDeniedAfterMove(Run run) throws IOException, InterruptedException {
+        Set<String> usual = runs.clean(false).calls().stream().map(call -> call.object().namespace())
+                .collect(Collectors.toSet());
+        return run.denied().stream().map(call -> call.object().namespace())
+                .anyMatch(namespace -> !namespace.isEmpty() && !usual.contains(namespace));
     }
 
     private List<Finding> afterDeletion(Run run, Plan.Deletion order) throws IOException, InterruptedException {

@@ -100,12 +100,8 @@ record Obstacles(List<Unknown> unknowns, List<String> optional, boolean exited, 
     }
 
     /** Whether the operator may need something that the cluster does not provide: a permission, or a server. */
-    boolean lacksAccess() {
-        return has(Unknown.Kind.SERVERS) || has(Unknown.Kind.FORBIDDEN);
-    }
-
     boolean blocked() {
-        return exited || lacksAccess();
+        return exited || has(Unknown.Kind.SERVERS) || has(Unknown.Kind.FORBIDDEN);
     }
 
     /** Whether it is blocked, and has visibly not done its work. */

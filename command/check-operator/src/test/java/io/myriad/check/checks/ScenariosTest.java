@@ -234,13 +234,16 @@ class ScenariosTest {
         assertThat(result.unknowns()).map(Unknown::name).containsExactly("orders");
     }
 
-    @Test
-    void aFinalizerThatStaysForLackOfAPermissionInAnotherNamespaceIsNoFinding() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"check-apps, INCONCLUSIVE", "apps, PROBLEMS"})
+    void aDenialExplainsAFinalizerOnlyInANamespaceThatTheCheckHasChosen(String namespace, Verdict verdict)
+            throws Exception {
         Result result = check(Check.CLEANS_UP, plan -> plan.deletion() == Plan.Deletion.NAMESPACE
-                ? new Script().writes().applied(GUARDED).calls("1 delete pods/a 403 denied").deleted(STUCK)
-                : new Script().writes().applied(GUARDED).deleted());
+                ? new Script().with(script -> script.namespace = namespace).writes().applied(GUARDED)
+                        .calls("1 update shops/books 403 denied").deleted(STUCK)
+                : new Script().with(script -> script.namespace = "apps").writes().applied(GUARDED).deleted());
 
-        assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(result.verdict()).isEqualTo(verdict);
     }
 
     @Test

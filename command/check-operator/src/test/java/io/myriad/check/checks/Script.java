@@ -23,6 +23,8 @@ final class Script {
     final List<Contact> contacts = new ArrayList<>();
     final List<LogLine> log = new ArrayList<>();
     final List<String> gaps = new ArrayList<>();
+    /** The namespace of the following requests. */
+    String namespace = "";
     boolean ready;
     boolean settled = true;
     List<String> unready = List.of();
@@ -55,7 +57,7 @@ final class Script {
             int code = Integer.parseInt(words[3]);
             // The last word of a successful request is the field that it replaces.
             calls.add(new ApiCall(steps.size() * STEP_MILLIS + 1000 * Long.parseLong(words[0]), steps.size(), words[1],
-                    new ObjectKey("", path[0], "", path[1]), path[2], "", code, code < 400 ? "" : message,
+                    new ObjectKey("", path[0], namespace, path[1]), path[2], "", code, code < 400 ? "" : message,
                     message.equals("denied") ? Set.of(ApiCall.Trait.DENIED) : Set.of(),
                     code < 400 && !message.isEmpty() ? new ApiCall.Change(List.of(message), List.of(message)) : null));
         }
