@@ -17,7 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 final class AcceptFileTest {
-    private static final String FILE = "{apiVersion: config.myriad.io/v1alpha1, kind: AcceptedFindings, findings: [%s]}";
     private static final AcceptFile MANIFESTS = new AcceptFile(
             List.of("refused", "pending", "controllers", "unsettled"), Set.of("unsettled"));
     private static final AcceptFile OPERATOR = new AcceptFile(List.of("operator/settles"), Set.of());
@@ -25,7 +24,8 @@ final class AcceptFileTest {
             "spec.selector: Invalid value: x: field is immutable");
 
     private static List<Acceptance> entries(AcceptFile command, String entries) {
-        return command.parse("a.yaml", FILE.formatted(entries));
+        return command.parse("a.yaml",
+                "{apiVersion: config.myriad.io/v1alpha1, kind: AcceptedFindings, findings: [%s]}".formatted(entries));
     }
 
     @Test
