@@ -18,7 +18,8 @@ public record LogLine(long millis, String text) {
             + "|\\b(" + LEVELS.toUpperCase(Locale.ROOT) + ")\\b");
     private static final Pattern FAILURE = Pattern.compile("\\w(Error|Exception)\\b"
             + "|(?i)(?<!\\b(0|no|without) )\\b(error|exception|failed|panic|forbidden)\\b(?!\"?[=:] ?(0|null|<nil>|false|\"\"))");
-    private static final Pattern STACK_FRAME = Pattern.compile("\\s.*|\\S+|Traceback \\(.*", Pattern.DOTALL);
+    private static final Pattern STACK_FRAME = Pattern
+            .compile("\\s.*|\\S+|Traceback \\(.*|(During handling of t|T)he above exception.*", Pattern.DOTALL);
 
     /** The weight of a line, the heaviest first. */
     public enum Level {

@@ -26,6 +26,7 @@ class LogLineTest {
             INFO        | done: 1 succeeded; 0 failed
             INFO        | reconciled a/b error=<nil>
             STACK_FRAME | `    raise ValueError("ERROR")`
+            STACK_FRAME | During handling of the above exception, another exception occurred:
             STACK_FRAME | Traceback (most recent call last):
             """)
     void theStatedLevelOutweighsTheWords(LogLine.Level level, String text) {
