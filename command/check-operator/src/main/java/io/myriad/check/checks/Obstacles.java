@@ -81,7 +81,7 @@ record Obstacles(List<Unknown> unknowns, List<String> optional, boolean exited, 
         return errors.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Unknown.Kind.ERRORS
-                        .of("the operator has logged errors, has created nothing for the samples, and reports none as ready")
+                        .of("the operator has logged errors, and the samples have no children and are not reported as ready")
                         .with(new Excerpt(List.of(), Excerpts.ofStep(run, 1).requests(),
                                 Excerpts.firstLines(run, errors), Fault.NONE)));
     }

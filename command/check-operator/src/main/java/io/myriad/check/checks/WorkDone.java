@@ -40,12 +40,13 @@ final class WorkDone {
     }
 
     /**
-     * Returns the errors that were logged while the samples existed, unless the operator has created an object for them
-     * or has reported one as ready. Frameworks add finalizers and annotations even if each handler fails.
+     * Returns the errors that were logged while the samples existed, unless the operator has reported one as ready,
+     * or an object that it has created for them still exists. Frameworks add finalizers and annotations even if each
+     * handler fails.
      */
     static List<LogLine> errorsInItsPlace(Run run) {
         if (run.applied().isEmpty() || run.applied().stream().anyMatch(Run.Step::ready)
-                || run.calls().stream().anyMatch(call -> call.step() > 0 && call.isCreation())) {
+                || !run.children().isEmpty()) {
             return List.of();
         }
         long endMillis = run.applied().getLast().endMillis();

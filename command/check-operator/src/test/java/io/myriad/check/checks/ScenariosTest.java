@@ -166,9 +166,9 @@ class ScenariosTest {
                 "what keeps changing: status.phase", "Requests:", "Replay: --only settles");
     }
 
-    private static Script failing(String write) {
+    private static Script failing(String write, String... objects) {
         return new Script().calls(write).with(script -> script.log.add(new LogLine(101_000, "KeyError: 'motto'")))
-                .applied().deleted();
+                .applied(objects).deleted();
     }
 
     @Test
@@ -185,10 +185,16 @@ class ScenariosTest {
         assertThat(check(Check.SETTLES, operator, "errors").verdict()).isEqualTo(Verdict.SAFE);
     }
 
+    @Test
+    void aChildThatHasVanishedIsNoWork() throws Exception {
+        assertThat(check(Check.SETTLES, _ -> failing("0 create pods/a 201")).unknowns()).map(Unknown::kind)
+                .containsExactly(Unknown.Kind.ERRORS);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"text", "json", "junit"})
     void errorsBesideWorkAreListedWithIt(String format) throws Exception {
-        Report report = report(Set.of(Check.SETTLES), _ -> failing("0 create pods/a 201"));
+        Report report = report(Set.of(Check.SETTLES), _ -> failing("0 create pods/a 201", Script.object("Pod", "a")));
 
         assertThat(report.verdict()).isEqualTo(Verdict.SAFE);
         assertThat(report.format(format)).containsSubsequence("pods/a", "KeyError");
