@@ -23,15 +23,31 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  * @param built the chart to give to Helm; a temporary copy if dependencies had to be built
  */
 public record Chart(Path path, Path built, String name) {
-    static final String DESCRIPTION = "Chart.yaml";
+    public static final String DESCRIPTION = "Chart.yaml";
     /** The file with the dependencies of a chart of apiVersion v1. */
-    static final String REQUIREMENTS = "requirements.yaml";
+    public static final String REQUIREMENTS = "requirements.yaml";
 
     /** Whether a path is the directory or the archive of a chart. */
     public static boolean isOne(Path path) {
         return Files.isDirectory(path)
                 ? Files.isRegularFile(path.resolve(DESCRIPTION))
                 : Files.isRegularFile(path) && path.toString().endsWith(".tgz");
+    }
+
+    /**
+     * Downloads a chart into Helm's scratch directory.
+     *
+     * @param reference the arguments of {@code helm pull}
+     */
+    public static Chart pull(List<String> reference, Helm helm)
+            throws IOException, InterruptedException {
+        Path directory = Files.createTempDirectory(Files.createDirectories(helm.scratch()), "pulled");
+        helm.run("Helm cannot pull " + reference.getLast(),
+                Stream.concat(Stream.of("pull", "--destination=" + directory), reference.stream()).toList());
+        try (Stream<Path> archives = Files.list(directory)) {
+            return open(archives.filter(Chart::isOne).findFirst()
+                    .orElseThrow(() -> new UserError(reference.getLast() + " is not a chart")), helm);
+        }
     }
 
     /** Opens a chart. Its own directory is only read. */

@@ -118,7 +118,18 @@ final class Documents implements DocumentVisitor {
             metadata.remove(List.of("resourceVersion", "managedFields", "uid"));
             manifests.add(new Manifest(place, document.asObject()));
         } else if (!rendered) { // Helm itself judges such a document when it deploys the chart.
-            throw new UserError(place + ": the document has no apiVersion, kind or metadata; correct " + file);
+            throw new UserError(place + ": the document has no apiVersion, kind or metadata" + invisible(document)
+                    + "; correct " + file);
         }
+    }
+
+    /** Names a character that looks like a space, or like nothing, in a key. */
+    private static String invisible(JsonNode document) {
+        return (document.isString() ? document.asString() : String.join("", document.propertyNames())).codePoints()
+                .filter(point -> point != ' '
+                        && (Character.isSpaceChar(point) || Character.getType(point) == Character.FORMAT))
+                .mapToObj(point -> ", but a key with the character U+%04X (%s)".formatted(point,
+                        Character.getName(point)))
+                .findFirst().orElse("");
     }
 }

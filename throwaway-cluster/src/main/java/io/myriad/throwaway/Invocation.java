@@ -37,7 +37,21 @@ public final class Invocation implements AutoCloseable {
             this.process = program.redirectInput(new File("/dev/null")).redirectOutput(output.toFile())
                     .redirectError(errors.toFile()).start();
         } catch (IOException e) {
-            throw new UserError(purpose + ", but " + name + " is not on the PATH; install it", e);
+            throw new UserError(purpose + ", but " + name + " is not on the PATH; install it",
+                    new NotStartedException(e));
+        }
+    }
+
+    /** Whether an error is about a program that is not installed, rather than about its input. */
+    public static boolean isNotInstalled(Exception error) {
+        return error.getCause() instanceof NotStartedException;
+    }
+
+    private static final class NotStartedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        NotStartedException(IOException cause) {
+            super(cause);
         }
     }
 

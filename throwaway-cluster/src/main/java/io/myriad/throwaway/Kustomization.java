@@ -21,7 +21,7 @@ import io.myriad.terminal.UserError;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Builds a kustomization with the user's kubectl, and finds the file that defines each object. */
-final class Kustomization {
+public final class Kustomization {
     private static final List<String> FILES = List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
     private static final String ORIGIN = "config.kubernetes.io/origin";
 
@@ -30,31 +30,56 @@ final class Kustomization {
     private final Map<Path, List<Manifest>> sources = new HashMap<>();
 
     /** @param scratch a directory for temporary files */
-    Kustomization(Path project, Path scratch) {
+    public Kustomization(Path project, Path scratch) {
         this.project = project;
         this.scratch = scratch;
     }
 
     /** Returns the file that makes a directory a kustomization. */
-    static Optional<Path> file(Path directory) {
+    public static Optional<Path> file(Path directory) {
         return FILES.stream().map(directory::resolve).filter(Files::isRegularFile).findFirst();
     }
 
-    static boolean isFile(Path file) {
+    public static boolean isFile(Path file) {
         return FILES.contains(String.valueOf(file.getFileName()));
     }
 
     /** Builds the project as the base of another, which asks for the origin of each object. */
-    List<Manifest> build() throws IOException, InterruptedException {
+    public List<Manifest> build() throws IOException, InterruptedException {
+        Path wrapper = wrap(List.of(project), List.of(), JsonNodes.FACTORY.objectNode());
+        try (Invocation wrapped = start(wrapper)) {
+            return parse(wrapped.succeeds() ? wrapped.output() : buildAlone(), wrapper);
+        }
+    }
+
+    /**
+     * Builds an overlay of files and kustomizations. As in Flux, they may use files outside their directories.
+     *
+     * @param fields the overlay's further fields
+     */
+    public List<Manifest> build(List<Path> resources, List<Path> components, ObjectNode fields)
+            throws IOException, InterruptedException {
+        Path wrapper = wrap(resources, components, fields);
+        try (Invocation wrapped = start(wrapper, "--load-restrictor=LoadRestrictionsNone")) {
+            return parse(wrapped.result("'kubectl kustomize " + project + "' failed"), wrapper);
+        }
+    }
+
+    private Path wrap(List<Path> resources, List<Path> components, ObjectNode fields) throws IOException {
         Path wrapper = Files.createTempDirectory(Files.createDirectories(scratch), "kustomization").toRealPath();
-        ObjectNode content = JsonNodes.FACTORY.objectNode();
-        content.putArray("resources").add(wrapper.relativize(project.toRealPath()).toString());
+        ObjectNode content = fields.deepCopy();
+        for (Path resource : resources) {
+            content.withArrayProperty("resources").add(wrapper.relativize(resource.toRealPath()).toString());
+        }
+        for (Path component : components) {
+            content.withArrayProperty("components").add(wrapper.relativize(component.toRealPath()).toString());
+        }
         content.putArray("buildMetadata").add("originAnnotations");
         TextFile.replace(wrapper.resolve(FILES.getFirst()), content.toString());
-        String output;
-        try (Invocation wrapped = start(wrapper)) {
-            output = wrapped.succeeds() ? wrapped.output() : buildAlone();
-        }
+        return wrapper;
+    }
+
+    private List<Manifest> parse(String output, Path wrapper) throws IOException {
         List<Manifest> manifests = new ArrayList<>();
         for (Manifest built : Documents.parse("the output of " + project, output)) {
             manifests.add(new Manifest(takeOrigin(built, wrapper), built.object()));
@@ -69,8 +94,9 @@ final class Kustomization {
         }
     }
 
-    private Invocation start(Path directory) throws IOException {
+    private Invocation start(Path directory, String... flags) throws IOException {
         ProcessBuilder program = new ProcessBuilder("kubectl", "kustomize", directory.toString());
+        program.command().addAll(List.of(flags));
         program.environment().put("KUBECONFIG", "/dev/null");
         return new Invocation(program, scratch, project + " is a kustomization");
     }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,6 +22,9 @@ public final class ManifestReader {
     public static final String STANDARD_INPUT = "-";
 
     private static final Pattern MANIFEST = Pattern.compile(".*\\.(ya?ml|jsonl?)");
+
+    /** The bases that Kubebuilder generates beside the overlay default. */
+    private static final Pattern SIBLING_BASE = Pattern.compile("\\.\\./(manager|rbac|crd)\\b");
 
     private final Helm helm;
     private final String release;
@@ -67,7 +71,7 @@ public final class ManifestReader {
         for (Path path : paths) {
             projects.clear();
             List<Manifest> found = path.toString().equals(STANDARD_INPUT)
-                    ? Documents.parse("standard input", TextFile.read(Path.of("/dev/stdin")))
+                    ? readFile(path)
                     : read(entryPoint(path), List.of());
             if (found.isEmpty()) {
                 throw new UserError(path + " has no objects; name YAML or JSON files, a kustomization or a chart");
@@ -77,14 +81,32 @@ public final class ManifestReader {
         return all;
     }
 
-    /** Returns the directory of a project that is named by its main file, or that Kubebuilder has generated. */
-    public static Path entryPoint(Path path) {
-        if (Files.isRegularFile(path) && (Kustomization.isFile(path) || path.endsWith(Chart.DESCRIPTION))) {
-            return Objects.requireNonNullElse(path.getParent(), Path.of("."));
-        }
-        return Kustomization.file(path).isEmpty() && Kustomization.file(path.resolve("default")).isPresent()
-                ? path.resolve("default")
+    /**
+     * Returns the objects of one file, or of the standard input.
+     *
+     * @throws UserError with the line, if it has anything else
+     */
+    public static List<Manifest> readFile(Path file) throws IOException {
+        return file.toString().equals(STANDARD_INPUT)
+                ? Documents.parse("standard input", TextFile.read(Path.of("/dev/stdin")))
+                : Documents.parse(file.normalize().toString(), TextFile.read(file));
+    }
+
+    /** Returns the directory of a chart or kustomization that is named by its main file; any other path as it is. */
+    public static Path project(Path path) {
+        return Files.isRegularFile(path) && (Kustomization.isFile(path) || path.endsWith(Chart.DESCRIPTION))
+                ? Objects.requireNonNullElse(path.getParent(), Path.of("."))
                 : path;
+    }
+
+    /** Kubebuilder's config is deployed from its subdirectory default. Elsewhere, that may be one namespace of many. */
+    static Path entryPoint(Path path) throws IOException {
+        Optional<Path> overlay = Kustomization.file(path.resolve("default"));
+        return overlay.isPresent() && Kustomization.file(path).isEmpty()
+                && (Files.isRegularFile(path.resolve("../PROJECT"))
+                        || SIBLING_BASE.matcher(TextFile.read(overlay.get())).find())
+                                ? path.resolve("default")
+                                : project(path);
     }
 
     private List<Manifest> read(Path path, List<Path> ancestors) throws IOException, InterruptedException {
@@ -94,7 +116,7 @@ public final class ManifestReader {
             return ofProject(path, chart.render(helm, release.isEmpty() ? chart.name() : release, chartFlags));
         }
         if (!Files.isDirectory(path)) {
-            return Documents.parse(path.normalize().toString(), TextFile.read(path));
+            return ofProject(Objects.requireNonNullElse(path.getParent(), Path.of(".")), readFile(path));
         }
         if (Kustomization.file(path).isPresent()) {
             return ofProject(path, new Kustomization(path, helm.scratch()).build());
@@ -118,12 +140,12 @@ public final class ManifestReader {
         return !name.startsWith(".") && (Files.isDirectory(entry) || MANIFEST.matcher(name).matches());
     }
 
-    /** A base and its overlays are alternatives, so their objects must not be mixed. */
+    /** A base and its overlays, or the directories of two environments, are alternatives and must not be mixed. */
     private List<Manifest> ofProject(Path project, List<Manifest> manifests) {
         for (Manifest manifest : manifests) {
             Path first = projects.putIfAbsent(
                     List.of(manifest.type().group(), manifest.kind(), manifest.namespace(), manifest.name()), project);
-            if (first != null && !first.equals(project)) {
+            if (first != null && !first.equals(project) && !manifest.name().isEmpty()) {
                 throw new UserError(
                         first + " and " + project + " both define " + manifest.kind() + " " + manifest.name()
                                 + "; name one of them");

@@ -58,6 +58,30 @@ final class ManifestReaderTest {
     }
 
     @Test
+    void directoriesOfEnvironmentsAreNotMixed(@TempDir Path directory, @TempDir Path scratch) throws Exception {
+        Files.writeString(Files.createDirectory(directory.resolve("prod")).resolve("map.yaml"), MAP.formatted("one"));
+        Files.writeString(Files.createDirectory(directory.resolve("test")).resolve("map.yaml"), MAP.formatted("one"));
+
+        assertThatThrownBy(() -> read(directory, scratch)).hasMessageContaining("both define ConfigMap one");
+    }
+
+    @Test
+    void aSubdirectoryNamedDefaultHidesItsSiblingsOnlyForKubebuilder(@TempDir Path project) throws Exception {
+        Path overlay = Files.createDirectories(project.resolve("config/default"));
+        Files.writeString(overlay.resolve("kustomization.yaml"), "resources: [map.yaml]");
+
+        assertThat(ManifestReader.entryPoint(overlay.getParent())).isEqualTo(overlay.getParent());
+        Files.writeString(project.resolve("PROJECT"), "version: '3'");
+        assertThat(ManifestReader.entryPoint(overlay.getParent())).isEqualTo(overlay);
+    }
+
+    @Test
+    void anInvisibleCharacterInAKeyIsNamed() {
+        assertThatThrownBy(() -> read("a.yaml", "apiVersion: v1\nkind\u00a0: Pod\nmetadata: {name: a}\n"))
+                .hasMessageContaining("U+00A0 (NO-BREAK SPACE)");
+    }
+
+    @Test
     void aLinkThatLeadsBackIsAnError(@TempDir Path directory, @TempDir Path scratch) throws Exception {
         Files.createSymbolicLink(directory.resolve("loop"), directory);
 

@@ -6,28 +6,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.analysis.NodeInfo;
 import io.myriad.api.version.KubernetesVersion;
 import io.myriad.importer.launch.ImportReport;
 import io.myriad.importer.launch.ImportSource;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 import io.myriad.throwaway.Helm;
-import io.myriad.throwaway.Place;
 import io.myriad.throwaway.findings.Acceptance;
 import io.myriad.whatif.check.Code;
 import io.myriad.whatif.check.Report;
 import io.myriad.whatif.check.format.Formats;
 import io.myriad.whatif.input.Content;
-import io.myriad.whatif.input.Revisions;
 import io.myriad.whatif.input.Target;
 import io.myriad.whatif.input.Variant;
 import io.myriad.whatif.launch.ManifestCheckRequest;
 import io.myriad.whatif.launch.WhatIfResponse;
+import io.myriad.whatif.manifest.NodeLabels;
 import io.myriad.whatif.manifest.Originals;
+import io.myriad.whatif.repository.Revisions;
+import io.myriad.whatif.repository.Selection;
 
 /** One request of {@code check manifests}: reads its input, checks each variant, and formats the report. */
 final class ManifestCheck {
@@ -53,13 +57,23 @@ final class ManifestCheck {
     WhatIfResponse answer() throws IOException, InterruptedException {
         List<Acceptance> acceptances = Code.acceptFile().read(request.accept());
         Optional<KubernetesVersion> chosen = KubernetesVersion.find(request.kubernetesVersion());
-        Revisions revisions = new Revisions(request, helm, chosen.orElse(KubernetesVersion.LATEST));
-        List<Variant> variants = progress.step("Reading the manifests", _ -> revisions.variants());
-        Site.Rendering rendering = new Site.Rendering(helm, release(variants.getFirst().current()), request.namespace(),
-                chosen.orElse(KubernetesVersion.LATEST));
-        Originals originals = new Originals(request.targets().isEmpty() ? List.of() : objects(variants, rendering));
-        Target target = Target.read(request.targets().stream().map(ImportSource::ofArguments).toList(), originals,
-                progress);
+        Revisions revisions = new Revisions(request, helm.scratch());
+        Selection selection = progress.step("Reading the manifests",
+                _ -> new Selection(revisions, helm, chosen.orElse(KubernetesVersion.LATEST)));
+        if (!selection.variants().isEmpty()) {
+            check(selection, revisions, chosen);
+        }
+        Report report = selection.report(acceptances);
+        return new WhatIfResponse(report.verdict().exitCode(),
+                Formats.of(report, request.format(), selection::changedLine), "");
+    }
+
+    private void check(Selection selection, Revisions revisions, Optional<KubernetesVersion> chosen)
+            throws IOException, InterruptedException {
+        Originals originals = new Originals(request.targets().isEmpty()
+                ? List.of()
+                : objects(selection.variants(), chosen.orElse(KubernetesVersion.LATEST)));
+        Target target = Target.read(sources(), originals, List.of(), progress);
         ImportReport imported = target.source().report();
         KubernetesVersion version = chosen.orElse(
                 target.source().gaps().isModel() ? KubernetesVersion.LATEST : imported.sourceVersion().nearest());
@@ -67,34 +81,53 @@ final class ManifestCheck {
             progress.line(imported.text());
             progress.line(imported.sourceVersion().describeCopy(version));
         }
-        Site.Settings settings = new Site.Settings(target, originals,
-                new Site.Rendering(helm, rendering.release(), request.namespace(), version),
-                Place.of(request.paths().getFirst()), Duration.ofMillis(request.waitMillis()));
-        List<Report.Run> runs = new ArrayList<>();
-        List<String> assumed = new ArrayList<>();
-        for (Variant variant : variants) {
-            VariantCheck.Result result = new VariantCheck(variant, settings, revisions, cluster, second, progress)
-                    .run();
-            runs.addAll(result.runs());
-            assumed.addAll(result.assumed());
+        for (Variant variant : selection.variants()) {
+            Site.Rendering rendering = rendering(variant, version);
+            List<SortedMap<String, String>> labels = assumedLabels(variant, rendering, target);
+            Site.Settings settings = new Site.Settings(
+                    labels.isEmpty() ? target : Target.read(sources(), new Originals(List.of()), labels, progress),
+                    originals, rendering, variant.place(), Duration.ofMillis(request.waitMillis()),
+                    kind -> revisions.definition(kind, variant.place()));
+            try {
+                VariantCheck.Result result = new VariantCheck(variant, settings, revisions, cluster, second, progress)
+                        .run();
+                selection.checked(variant, result.runs(), Stream.concat(result.assumed().stream(),
+                        labels.stream().flatMap(kind -> kind.entrySet().stream()).map(label -> "Nodes with " + label))
+                        .toList(), result.objects());
+            } catch (UserError e) {
+                selection.failed(variant, e);
+            }
         }
-        Report report = Report.of(runs, assumed, acceptances);
-        return new WhatIfResponse(report.verdict().exitCode(), Formats.of(report, request.format()), "");
     }
 
-    private String release(Content content) {
-        return request.release().isEmpty() && content instanceof Content.Release release
-                ? release.chart().name()
-                : request.release();
+    private List<ImportSource> sources() {
+        return request.targets().stream().map(ImportSource::ofArguments).toList();
+    }
+
+    private Site.Rendering rendering(Variant variant, KubernetesVersion version) {
+        return new Site.Rendering(helm, variant.release(), variant.namespace(), version);
+    }
+
+    /** The old revision runs in the real cluster, which therefore has the nodes that it selects. */
+    private static List<SortedMap<String, String>> assumedLabels(Variant variant, Site.Rendering rendering,
+            Target target) throws IOException, InterruptedException {
+        Content old = variant.old();
+        return old == null || !target.defaultNodes() || !target.source().gaps().isModel()
+                ? List.of()
+                : NodeLabels.lacking(rendering.of(old, List.of()).manifests(),
+                        target.source().snapshot().nodes().values().stream().map(NodeInfo::labels).toList());
     }
 
     /** Returns the objects of all revisions, so that their originals can be kept while the target is read. */
-    private List<ObjectNode> objects(List<Variant> variants, Site.Rendering rendering)
+    private List<ObjectNode> objects(List<Variant> variants, KubernetesVersion version)
             throws IOException, InterruptedException {
         List<ObjectNode> objects = new ArrayList<>();
-        for (Content content : variants.stream()
-                .flatMap(one -> Stream.concat(Stream.of(one.current()), Stream.ofNullable(one.old()))).toList()) {
-            rendering.of(content, List.of()).manifests().forEach(manifest -> objects.add(manifest.object()));
+        for (Variant variant : variants) {
+            for (Content content : Stream.concat(Stream.of(variant.current()), Stream.ofNullable(variant.old()))
+                    .toList()) {
+                rendering(variant, version).of(content, List.of()).manifests()
+                        .forEach(manifest -> objects.add(manifest.object()));
+            }
         }
         return objects;
     }

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,6 +43,7 @@ import io.myriad.whatif.manifest.Definitions;
 import io.myriad.whatif.manifest.HelmResult;
 import io.myriad.whatif.manifest.ObjectChange;
 import io.myriad.whatif.manifest.Originals;
+import io.myriad.whatif.manifest.Sops;
 import io.myriad.whatif.source.Source;
 import io.myriad.whatif.verdict.Assessment;
 import io.myriad.whatif.verdict.Policy;
@@ -55,9 +58,10 @@ final class Site implements AutoCloseable {
      * @param originals the target's objects that the revisions have too
      * @param input the place of findings that concern no single manifest
      * @param limit the time limit of each step
+     * @param definitions finds the definition of a kind elsewhere in the repository
      */
     record Settings(Target target, Originals originals, Rendering rendering,
-            Place input, Duration limit) {}
+            Place input, Duration limit, Function<String, Optional<Manifest>> definitions) {}
 
     /** How charts are rendered. */
     record Rendering(Helm helm, String release, String namespace, KubernetesVersion version) {
@@ -76,7 +80,9 @@ final class Site implements AutoCloseable {
                                     .flatMap(flags -> flags).toList());
                 };
                 return new Rendered(content,
-                        all.stream().filter(manifest -> !Hooks.isSkipped(manifest.object())).toList(), "");
+                        all.stream().filter(manifest -> !Hooks.isSkipped(manifest.object())).map(Sops::withPlaceholders)
+                                .toList(),
+                        "");
             } catch (UserError e) {
                 // The chart may need the cluster for a lookup, so Helm's real run decides.
                 return new Rendered(content, List.of(), String.valueOf(e.getMessage()));
@@ -131,8 +137,17 @@ final class Site implements AutoCloseable {
     Rendered render(Content content) throws IOException, InterruptedException {
         LiveObjects objects = copy.workspace(state).objects();
         Rendered rendered = settings.rendering.of(content, objects.apiVersions());
-        return new Rendered(content, objects.scoped(rendered.manifests, settings.rendering.namespace),
-                rendered.failure);
+        List<Manifest> found = found(rendered.manifests.stream().map(Manifest::type).distinct()
+                .filter(new Provisions(copy.workspace(state))::lacks).toList()).toList();
+        // The definitions tell which kinds have namespaces.
+        List<Manifest> scoped = objects.scoped(Stream.concat(found.stream(), rendered.manifests.stream()).toList(),
+                settings.rendering.namespace);
+        return new Rendered(content, scoped.subList(found.size(), scoped.size()), rendered.failure);
+    }
+
+    /** Returns the definitions that the repository has for these kinds. */
+    private Stream<Manifest> found(List<GroupVersionKind> kinds) {
+        return kinds.stream().map(Key::kindName).distinct().flatMap(kind -> settings.definitions.apply(kind).stream());
     }
 
     /**
@@ -164,7 +179,7 @@ final class Site implements AutoCloseable {
                 Set.copyOf(undefined), settings.input);
     }
 
-    /** Returns a definition for each kind that has none: that of the next revision, or else a stand-in. */
+    /** Returns a definition for each kind that has none: that of the next revision or the repository, or a stand-in. */
     private List<Manifest> definitions(Provisions provisions, List<Manifest> manifests, List<Manifest> next) {
         Set<String> defined = manifests.stream().filter(Definitions::isOne).map(Definitions::kind)
                 .collect(Collectors.toSet());
@@ -179,10 +194,11 @@ final class Site implements AutoCloseable {
                 .findFirst().map(Manifest::copy).ifPresentOrElse(definition -> {
                     release.own(definition.object());
                     definitions.add(definition);
-                }, () -> {
-                    undefined.add(kind);
-                    definitions.add(Definitions.standIn(versions));
-                }));
+                }, () -> definitions.add(found(versions).findFirst()
+                        .filter(definition -> Definitions.serves(definition, versions)).orElseGet(() -> {
+                            undefined.add(kind);
+                            return Definitions.standIn(versions);
+                        }))));
         return definitions;
     }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 
 import io.myriad.files.ControlCharacters;
 import io.myriad.importer.copy.Hooks;
@@ -16,6 +17,7 @@ import io.myriad.local.cluster.Cluster;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
 import io.myriad.throwaway.Manifest;
+import io.myriad.whatif.check.ApplyLimit;
 import io.myriad.whatif.check.Code;
 import io.myriad.whatif.check.Comparison;
 import io.myriad.whatif.check.Dependencies;
@@ -24,10 +26,11 @@ import io.myriad.whatif.check.DeploymentFindings;
 import io.myriad.whatif.check.Finding;
 import io.myriad.whatif.check.Report;
 import io.myriad.whatif.input.Content;
-import io.myriad.whatif.input.Revisions;
 import io.myriad.whatif.input.Variant;
 import io.myriad.whatif.manifest.Charts;
 import io.myriad.whatif.manifest.ObjectChange;
+import io.myriad.whatif.manifest.Sops;
+import io.myriad.whatif.repository.Revisions;
 
 /** Installs the old revision with one set of values and upgrades it, and installs a new chart afresh in a second cluster. */
 final class VariantCheck {
@@ -38,11 +41,14 @@ final class VariantCheck {
     private final Cluster second;
     private final Progress progress;
     private final boolean defaultNodes;
-    private final String suffix;
+    private final List<Manifest> objects = new ArrayList<>();
     private final List<Report.Run> runs = new ArrayList<>();
 
-    /** @param assumed the objects that are taken to exist elsewhere */
-    record Result(List<Report.Run> runs, List<String> assumed) {}
+    /**
+     * @param assumed the objects that are taken to exist elsewhere
+     * @param objects those of both revisions
+     */
+    record Result(List<Report.Run> runs, List<String> assumed, List<Manifest> objects) {}
 
     /**
      * The new revision.
@@ -64,7 +70,6 @@ final class VariantCheck {
         this.second = second;
         this.progress = progress;
         this.defaultNodes = settings.target().defaultNodes();
-        this.suffix = variant.values().isEmpty() ? "" : " with " + variant.values();
     }
 
     Result run() throws IOException, InterruptedException {
@@ -75,14 +80,19 @@ final class VariantCheck {
             Step step = step(site.render(variant.current()), old == null ? List.of() : old.manifests());
             if (old == null) {
                 addInstallation(step, perform("Installing", _ -> step.on(site)),
-                        new Comparison(List.of(), false, defaultNodes),
+                        new Comparison(List.of(), false, Set.of(), defaultNodes),
                         variant.obstacle());
             } else if (oldContent instanceof Content.Release) {
                 upgradeAndInstall(site, old, step);
             } else {
                 upgrade(site, old, step);
             }
-            return new Result(runs, step.dependencies.assumptions());
+            Stream<String> encrypted = variant.current() instanceof Content.Plain plain
+                    ? plain.manifests().stream().filter(Sops::isEncrypted)
+                            .map(secret -> "the values of Secret " + secret.name())
+                    : Stream.empty();
+            return new Result(runs, Stream.concat(step.dependencies.assumptions().stream(), encrypted).toList(),
+                    objects);
         }
     }
 
@@ -125,12 +135,14 @@ final class VariantCheck {
     private Comparison upgrade(Site site, Site.Rendered old, Step step) throws IOException, InterruptedException {
         Deployment installed = perform("Installing " + revisions.oldName(), _ -> site.deploy(old,
                 dependencies(old.manifests(), old.manifests(), List.of()), List.of(), step.revision.manifests()));
+        objects.addAll(installed.manifests());
         Comparison comparison = new Comparison(DeploymentFindings.of(installed, defaultNodes),
-                installed.helm().succeeded(), defaultNodes);
+                installed.helm().succeeded(), Comparison.edited(old.manifests(), step.revision.manifests()),
+                defaultNodes);
         if (comparison.oldInstalled()) {
             site.keep(installed);
             Deployment upgraded = perform("Upgrading", _ -> step.on(site));
-            add("upgrade from " + revisions.oldName(), true, upgraded, comparison.of(upgraded, true));
+            add(runName("upgrade", " from " + revisions.oldName()), true, upgraded, comparison.of(upgraded, true));
         }
         return comparison;
     }
@@ -166,17 +178,31 @@ final class VariantCheck {
             findings.add(new Finding(Finding.Severity.WARNING, Code.FIRST_INSTALLATION, "", settings.input(),
                     revisions.shown("the old revision cannot be installed: " + obstacle)));
         }
-        add(comparison.oldInstalled() ? "fresh installation" : "first installation", false, installed, findings);
+        add(runName(comparison.oldInstalled() ? "fresh installation" : "first installation", ""), false, installed,
+                findings);
     }
 
     private Deployment perform(String title, Progress.Work<Deployment> work) throws IOException, InterruptedException {
-        return progress.step(ControlCharacters.escape(title + suffix), work);
+        return progress.step(ControlCharacters.escape(Variant.runName(title, "", variant.name().isEmpty()
+                ? ""
+                : " (" + variant.name() + ")", variant.values())), work);
+    }
+
+    private String runName(String action, String origin) {
+        return Variant.runName(action, variant.name(), origin, variant.values());
     }
 
     private void add(String name, boolean upgrade, Deployment deployment, List<Finding> findings) {
-        runs.add(new Report.Run(name + suffix, upgrade, deployment.outcome().review().changes().stream()
-                .map(one -> new ObjectChange(one.object(), revisions.shown(one.place()), one.result(), one.cause(),
-                        one.possiblyRemoved()))
-                .toList(), findings));
+        objects.addAll(deployment.manifests());
+        boolean serverSide = !(variant.current() instanceof Content.Plain plain) || plain.serverSide();
+        runs.add(new Report.Run(
+                name, upgrade, !upgrade && !runs.isEmpty(), deployment.outcome().review().changes().stream()
+                        .map(one -> new ObjectChange(one.object(), revisions.shown(one.place()), one.result(),
+                                one.cause(),
+                                one.possiblyRemoved()))
+                        .toList(),
+                Stream.concat(findings.stream().map(finding -> variant.guessed().test(finding.place())
+                        ? finding.withGuessedValues()
+                        : finding), serverSide ? Stream.empty() : ApplyLimit.findings(deployment)).toList()));
     }
 }

@@ -70,7 +70,7 @@ final class ManifestCheckTest {
         }
         ManifestCheckRequest request = new ManifestCheckRequest(file("new.yaml", current), "", file("old.yaml", old),
                 "", "shop",
-                List.of(), List.of(), targets, "", Files.exists(accept) ? accept.toString() : "", 120_000,
+                List.of(), List.of(), false, targets, "", Files.exists(accept) ? accept.toString() : "", 120_000,
                 ManifestCheckRequest.Format.JSON);
         return JsonMapper.shared()
                 .readTree(new ManifestCheck(request, FullCopies.cluster(Files.createTempDirectory(home, "run")),
@@ -167,8 +167,58 @@ final class ManifestCheckTest {
                         .toList());
 
         assertFindings(report, "safe", "warning pending Deployment shop/stuck", "warning refused Service shop/invalid",
-                "warning no-endpoints Service shop/idle", "warning target Deployment shop/arm",
-                "accepted refused Deployment shop/web");
+                "warning no-endpoints Service shop/idle", "accepted refused Deployment shop/web");
+    }
+
+    @Test
+    @Tag("ci")
+    void whatTheRealDeploymentCanDoIsNoProblemButItsRisksAreWarnings() throws Exception {
+        String job = """
+                {apiVersion: batch/v1, kind: Job, metadata: {name: %s, annotations: {%s}},
+                 spec: {%s template: {spec: {restartPolicy: Never, containers: [{name: app, image: app}]}}}}""";
+        List<String> upgraded = List.of(job.formatted("flux", "kustomize.toolkit.fluxcd.io/force: enabled", ""),
+                job.formatted("argo", "argocd.argoproj.io/sync-options: 'Force=true,Replace=true'", ""),
+                job.formatted("brief", "", "ttlSecondsAfterFinished: 0,"),
+                deployment("one", "", "nodeSelector: {pool: one}"), deployment("two", "", "nodeSelector: {pool: two}"),
+                deployment("db", "", "volumes: [{name: data, persistentVolumeClaim: {claimName: grown}}]"),
+                OBJECT.formatted("example.com/v1", "Cart", "mine", "spec: {image: app}"),
+                DEFINITION.formatted("conversion: {strategy: None}"));
+        String claim = core("PersistentVolumeClaim", "%s",
+                "spec: {storageClassName: fast, accessModes: [ReadWriteMany], resources: {requests: {storage: %s}}}");
+        JsonNode report = check(
+                Stream.concat(upgraded.stream(),
+                        Stream.of(claim.formatted("grown", "1Gi"), claim.formatted("cache", "1Gi")))
+                        .toList(),
+                Stream.concat(upgraded.stream().map(ManifestCheckTest::upgraded),
+                        Stream.of(claim.formatted("grown", "2Gi"),
+                                core("ConfigMap", "dashboard", "data: {a: " + "x".repeat(300_000) + "}"),
+                                core("Secret", "login", "data: {a: 'ENC[AES256_GCM,data:a]'}, sops: {version: 3.9.0}")))
+                        .toList());
+
+        assertFindings(report, "safe", "warning controllers Cart shop/mine",
+                "warning data-loss PersistentVolumeClaim shop/cache", "warning too-large ConfigMap shop/dashboard");
+        assertThat(report.path("assumed").valueStream().map(JsonNode::asString)).contains("Nodes with pool=one",
+                "Nodes with pool=two", "StorageClass fast", "the values of Secret login");
+    }
+
+    @Test
+    void aChangeThatIsNeverAppliedIsUnknownAndARouteNeedsItsService() throws Exception {
+        String variable = deployment("web", "", "").replace("selector:", "replicas: '${REPLICAS}', selector:");
+        String route = OBJECT.formatted("gateway.networking.k8s.io/v1", "HTTPRoute", "web",
+                "spec: {rules: [{backendRefs: [{name: front, port: 80}, {kind: Bucket, group: example.com, name: files}]}]}");
+        String apart = deployment("apart", "", """
+                affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [
+                  {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: apart}}}]}}""")
+                .replace("selector:", "replicas: 3, selector:");
+        JsonNode report = check(
+                List.of(variable, route, apart, core("Service", "front", "spec: {ports: [{port: 80}]}")),
+                List.of(upgraded(variable), route, upgraded(apart),
+                        deployment("device", "", "nodeSelector: {arch: arm}")));
+
+        assertFindings(report, "problems", "unknown refused Deployment shop/web",
+                "problem deleted-reference HTTPRoute shop/web", "problem pending Deployment shop/apart",
+                "unknown target Deployment shop/device");
+        assertThat(report.path("findings").findValuesAsString("cause")).anyMatch(cause -> cause.endsWith("arch=arm"));
     }
 
     @Test

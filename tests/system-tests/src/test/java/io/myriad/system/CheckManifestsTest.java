@@ -1,6 +1,5 @@
 package io.myriad.system;
 
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -8,22 +7,15 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.testing.Await;
 import io.myriad.testing.Peers;
@@ -31,22 +23,9 @@ import io.myriad.testing.Peers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** {@code check manifests} in a Git repository, with the real Helm and kubectl. */
+/** {@code check manifests} on one chart, kustomization or file. */
 @Tag("imports")
-class CheckManifestsTest {
-    private static final String DEPLOYMENT = """
-            apiVersion: apps/v1
-            kind: Deployment
-            metadata: {name: web}
-            spec:
-              minReadySeconds: 300
-              selector: {matchLabels: {app: web}}
-              template:
-                metadata: {labels: {app: web}}
-                spec:
-                  containers:
-                  - {name: app, image: "app:1", readinessProbe: {httpGet: {port: 80}}}
-            """;
+class CheckManifestsTest extends CheckManifestsFixture {
     private static final String HOOK = """
             apiVersion: batch/v1
             kind: Job
@@ -62,72 +41,6 @@ class CheckManifestsTest {
             immutable: true
             data: {password: {{ dig "data" "password" (randAlphaNum 12 | b64enc) $old }} }
             """;
-
-    @TempDir
-    Path home;
-    private Path repository;
-    private Program git;
-
-    @BeforeEach
-    void createRepository() throws Exception {
-        new MyriadCommand(home).run("build");
-        repository = Files.createDirectory(home.resolve("repository"));
-        git = new Program(Path.of("git"), home, Map.of(), "-C", repository.toString(), "-c", "user.name=test", "-c",
-                "user.email=test@example.com");
-        git.run("init", "--quiet");
-    }
-
-    @AfterEach
-    void nothingIsLeft() {
-        Await.until("no process is left", TestCluster.PATIENCE, () -> ProcessHandle.allProcesses()
-                .noneMatch(process -> process.info().commandLine().orElse("").contains(home.toString())));
-        assertThat(home.resolve("myriad/clusters")).satisfiesAnyOf(clusters -> assertThat(clusters).doesNotExist(),
-                clusters -> assertThat(clusters).isEmptyDirectory());
-    }
-
-    private void write(String file, String text) throws IOException {
-        Files.createDirectories(repository.resolve(file).getParent());
-        Files.writeString(repository.resolve(file), text);
-    }
-
-    private void chart(String name, String fields) throws IOException {
-        write(name + "/Chart.yaml", "{apiVersion: v2, name: " + name + ", version: 1.0.0, " + fields + "}");
-    }
-
-    private void commit() {
-        git.run("add", "--all");
-        git.run("commit", "--quiet", "--message=change");
-    }
-
-    /** Returns a program that runs in the repository, with these of upstream's programs first on its PATH. */
-    private Program inRepository(Path program, List<String> peers, String... arguments) throws IOException {
-        Path bin = Files.createTempDirectory(home, "bin");
-        for (String peer : peers) {
-            Files.createSymbolicLink(bin.resolve(peer.replaceFirst("@.*", "")), Peers.program(peer));
-        }
-        return new Program(Path.of("sh"), home, MyriadCommand.TRAINING,
-                Stream.concat(Stream.of("-c", "cd \"$0\" && exec \"$@\"", repository.toString(), program.toString()),
-                        Stream.of(arguments)).toArray(String[]::new))
-                .within(TestCluster.PATIENCE).with("MYRIAD_HOME", home.resolve("myriad").toString())
-                .with("KUBECONFIG", home.resolve("kubeconfig").toString())
-                .with("PATH", bin + ":" + System.getenv("PATH"));
-    }
-
-    private Program check(String... peers) throws IOException {
-        return inRepository(MyriadCommand.checkout().resolve("myriad"), List.of(peers), "check", "manifests",
-                "--output=json");
-    }
-
-    private static JsonNode report(int exitCode, Program.Output output) {
-        assertThat(output.exitCode()).as(output.err() + output.out()).isEqualTo(exitCode);
-        return JsonMapper.shared().readTree(output.out());
-    }
-
-    private static Stream<String> findings(JsonNode report) {
-        return report.path("findings").valueStream()
-                .map(one -> Stream.of("code", "object", "place").map(field -> one.path(field).asString())
-                        .collect(Collectors.joining(" ")));
-    }
 
     @Test
     @Tag("ci")
@@ -295,8 +208,6 @@ class CheckManifestsTest {
 
         assertThat(findings(report(2, check("kubectl").call("prod", "--since", "HEAD"))))
                 .containsExactly("no-endpoints Service prod/prod-web base/all.yaml:13");
-        write("copy/kustomization.yaml", "resources: [../base]");
-        assertThat(check("kubectl").call(".").err()).contains("both define", "name one of them");
     }
 
     @Test
@@ -333,6 +244,7 @@ class CheckManifestsTest {
         write("myriad", "#!/bin/sh\nexec '" + MyriadCommand.checkout().resolve("myriad") + "' \"$@\"\n");
         assertThat(repository.resolve("myriad").toFile().setExecutable(true)).isTrue();
         write("web.yaml", DEPLOYMENT);
+        write("compose.yaml", "services: {web: {image: web}}");
         commit();
         git.run("clone", "--quiet", ".", "../hooks");
         write("web.yaml", DEPLOYMENT.replace("app: web", "app: front"));

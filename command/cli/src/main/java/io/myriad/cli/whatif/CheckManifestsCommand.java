@@ -42,6 +42,7 @@ public final class CheckManifestsCommand implements Action {
     private static final String NAMESPACE = "--namespace";
     private static final String VALUES = "--values";
     private static final String SET = "--set";
+    private static final String PULL_CHARTS = "--pull-charts";
     private static final String STANDARD_INPUT = "-";
     private static final int SMALL_TARGET_BYTES = 1 << 20;
     private static final List<String> FORMATS = Stream.of(ManifestCheckRequest.Format.values())
@@ -54,7 +55,9 @@ public final class CheckManifestsCommand implements Action {
                 .addPositional(PositionalParamSpec.builder().paramLabel("PATH").type(List.class)
                         .auxiliaryTypes(String.class)
                         .arity("0..*")
-                        .description("a file, a directory, a kustomization, a chart, or - for standard input").build())
+                        .description(
+                                "a repository or directory, a file, a kustomization, a chart, or - for standard input")
+                        .build())
                 .addOption(text(SINCE, "REVISION", "the Git revision that has the old state of the same paths"))
                 .addOption(repeated(OLD, "PATH", "the old state, instead of " + SINCE))
                 .addOption(repeated(CLUSTER, "SOURCE",
@@ -68,6 +71,8 @@ public final class CheckManifestsCommand implements Action {
                         .paramLabel("FILE")
                         .description("values for a chart (each of its ci/*-values.yaml in turn)").build())
                 .addOption(repeated(SET, "KEY=VALUE", "a value for a chart"))
+                .addOption(CommandSpecs.flag(PULL_CHARTS,
+                        "let Helm download the charts that Flux, Argo CD or a chart below PATH needs"))
                 .addOption(AcceptOption.spec())
                 .addOption(text(Setting.WAIT.flag(), Setting.WAIT.placeholder(),
                         "the time limit of each step (" + Simulation.DEFAULT_WAIT + ")"))
@@ -109,7 +114,10 @@ public final class CheckManifestsCommand implements Action {
         if (Collections.frequency(inputs, STANDARD_INPUT) > 1) {
             throw new UserError("the standard input can be read only once; save one revision to a file");
         }
-        Stream.concat(inputs.stream().filter(path -> !path.equals(STANDARD_INPUT)), values.apply(VALUES).stream())
+        // The change may have deleted a path that the revision of --since has.
+        Stream.concat(
+                inputs.stream().filter(path -> !path.equals(STANDARD_INPUT) && (since.isEmpty() || path.isEmpty())),
+                values.apply(VALUES).stream())
                 .filter(path -> path.isEmpty() || !Files.exists(Path.of(path))).findFirst().ifPresent(path -> {
                     throw new UserError("'" + path + "' does not exist");
                 });
@@ -119,7 +127,8 @@ public final class CheckManifestsCommand implements Action {
         }
         return new ManifestCheckRequest(paths, since, values.apply(OLD), arguments.matchedOptionValue(RELEASE, ""),
                 namespace,
-                values.apply(VALUES), values.apply(SET), targets(arguments, session),
+                values.apply(VALUES), values.apply(SET), arguments.matchedOptionValue(PULL_CHARTS, false),
+                targets(arguments, session),
                 Arguments.kubernetesVersion(arguments).map(KubernetesVersion::toString).orElse(""),
                 AcceptOption.file(arguments), Simulation.limit(arguments).toMillis(),
                 format(arguments));

@@ -1,20 +1,38 @@
 package io.myriad.whatif.check;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.myriad.throwaway.Manifest;
 import io.myriad.whatif.manifest.HelmResult;
+import io.myriad.whatif.manifest.Revision;
 
 /**
  * Weighs the findings of the new revision against those of the old one's installation.
  *
  * @param old the findings of that installation; empty if there is no old revision
  * @param oldInstalled whether it has succeeded
+ * @param edited the objects whose manifests differ between the revisions
  * @param defaultNodes whether the user has not described the nodes
  */
-public record Comparison(List<Finding> old, boolean oldInstalled, boolean defaultNodes) {
+public record Comparison(List<Finding> old, boolean oldInstalled, Set<String> edited, boolean defaultNodes) {
+    /** Returns the objects of a revision whose manifests are new, or differ in more than their version labels. */
+    public static Set<String> edited(List<Manifest> old, List<Manifest> current) {
+        Map<String, Manifest> before = new HashMap<>();
+        old.forEach(manifest -> before.put(Subjects.name(manifest), manifest));
+        return current.stream()
+                .filter(manifest -> Optional.ofNullable(before.get(Subjects.name(manifest)))
+                        .map(one -> !one.object().equals(manifest.object())
+                                && Revision.differ(one.object(), manifest.object()))
+                        .orElse(true))
+                .map(Subjects::name).collect(Collectors.toSet());
+    }
+
     /** Returns why the old revision could not be installed; empty if it was. */
     public String obstacle() {
         return oldInstalled
@@ -33,7 +51,11 @@ public record Comparison(List<Finding> old, boolean oldInstalled, boolean defaul
             // The upgrade has shown which fields are removed.
             boolean had = known.contains(finding.identity())
                     || (oldInstalled && !upgrade && finding.code() == Code.LAST_APPLIED);
-            if (had && finding.severity() == Finding.Severity.PROBLEM) {
+            if (had && finding.code() == Code.REFUSED && edited.contains(finding.object())) {
+                findings.add(finding.as(Finding.Severity.UNKNOWN).explained(
+                        finding.cause() + " (as in the old revision, so its change was not checked)",
+                        finding.resolution()));
+            } else if (had && finding.severity() == Finding.Severity.PROBLEM) {
                 findings.add(asOld(finding));
             } else if (!had || !oldInstalled || finding.code() == Code.UNSETTLED
                     || (upgrade && bearsOn(finding, changed))) {

@@ -111,6 +111,8 @@ public final class DeploymentFindings {
             if (Dependencies.secretOf(manifest.orElseThrow().object()).isPresent()) {
                 return Optional.empty();
             }
+            return Optional
+                    .of(warning(Code.CONTROLLERS, subject, "it passes its definition, but its controller did not run"));
         }
         if (finding.code() == Code.PLACEHOLDERS && Stream
                 .of(dependencies.assumed(), dependencies.unresolved(), dependencies.deleted())
@@ -157,6 +159,9 @@ public final class DeploymentFindings {
                         .filter(name -> deployment.isOfChart()
                                 && subjects.manifest(name).filter(Charts::isInstalledOnce).isPresent())
                         .map(name -> warning(Code.NOT_UPGRADED, name, "an upgrade ignores its change")),
+                review.with(ObjectChange.Result.DELETED).filter(change -> change.object().kind().equals(Key.CLAIM))
+                        .map(change -> warning(Code.DATA_LOSS, Subjects.name(change.object()),
+                                "it is deleted, so its data is lost unless its volume is retained")),
                 deployment.helm().warnings().stream().map(text -> warning(Code.SERVER_WARNING, "", text)))
                 .flatMap(some -> some);
     }

@@ -2,6 +2,7 @@ package io.myriad.whatif.check;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
@@ -41,6 +42,14 @@ public record Finding(Severity severity, Code code, String object, Place place, 
 
     Acceptance.Subject subject() {
         return new Acceptance.Subject(code.text(), object, cause);
+    }
+
+    /** Returns this finding about an object that has placeholders, which may be the cause of a problem. */
+    public Finding withGuessedValues() {
+        return severity == Severity.PROBLEM && Set.of(Code.REFUSED, Code.HELM_FAILED, Code.PENDING).contains(code)
+                ? as(Severity.UNKNOWN).explained(cause + " (with placeholders for values that only the cluster has)",
+                        resolution)
+                : this;
     }
 
     Finding signed(String newSignature) {

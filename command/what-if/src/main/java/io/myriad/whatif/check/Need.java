@@ -3,6 +3,7 @@ package io.myriad.whatif.check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
 
@@ -33,8 +34,21 @@ public record Need(Manifest from, Key object, String key, boolean essential) {
                     .forEach(data -> needs.add(new Need(from, data.object(), data.key(), true)));
             ofPods(namespace, from.object(), add);
             ofOthers(namespace, from.object(), add);
+        } else if (from.type().group().equals("gateway.networking.k8s.io") && from.kind().endsWith("Route")) {
+            ofRoute(namespace, from.object(), add);
         }
         return needs.stream().filter(need -> !need.object.name().isEmpty()).distinct().toList();
+    }
+
+    /** A backend is a Service unless it names another kind. A filter that mirrors requests has one too. */
+    private static void ofRoute(String namespace, JsonNode route, BiConsumer<Key, Boolean> add) {
+        JsonNode spec = route.path("spec");
+        Stream.concat(spec.findValues("backendRefs").stream().flatMap(JsonNode::valueStream),
+                spec.findValues("backendRef").stream())
+                .filter(backend -> backend.path("group").stringValue("").isEmpty()
+                        && backend.path("kind").stringValue("Service").equals("Service"))
+                .forEach(backend -> add.accept(new Key("Service", backend.path("namespace").stringValue(namespace),
+                        backend.path("name").stringValue("")), true));
     }
 
     private static void ofPods(String namespace, JsonNode workload, BiConsumer<Key, Boolean> add) {

@@ -1,26 +1,32 @@
 package io.myriad.whatif.check;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.myriad.analysis.Amounts;
 import io.myriad.analysis.ClusterSnapshot;
-import io.myriad.analysis.FailureEvent;
+import io.myriad.analysis.ControllerInfo;
+import io.myriad.analysis.NodeInfo;
 import io.myriad.analysis.PendingGroup;
+import io.myriad.analysis.PodInfo;
 import io.myriad.analysis.Workload;
 import io.myriad.whatif.manifest.Breakage;
+import io.myriad.whatif.manifest.NodeLabels;
 import io.myriad.whatif.manifest.ObjectChange;
 import io.myriad.whatif.manifest.Refusals;
+import io.myriad.whatif.source.ServiceInfo;
 import io.myriad.whatif.verdict.Findings;
 import io.myriad.whatif.verdict.Problem;
 
 /** Gives each problem of a deployment its cause. Those that may be due to the default target alone become unknowns. */
 final class Problems {
-    /** The reasons of the scheduler for which a node, a volume or a device of another kind would help. */
-    private static final Pattern LACKING = Pattern.compile("node affinity|Insufficient |missing required label|unbound"
-            + "|available persistent volumes|device|resourceclaim|cannot allocate", Pattern.CASE_INSENSITIVE);
     /** What the Event of a controller has before the API server's message. */
     private static final Pattern EVENT_PREFIX = Pattern
             .compile("(\\(combined from similar events\\): )?Error creating: ");
@@ -37,18 +43,26 @@ final class Problems {
         this.deployment = deployment;
         this.findings = deployment.findings();
         this.subjects = subjects;
-        this.lacking = findings.pending().stream()
-                .filter(group -> defaultNodes && !group.cause().startsWith("not created: ")
-                        && !group.cause().contains("Error: ")
-                        && !group.cause().startsWith(FailureEvent.FAILED_MOUNT) && lacks(group))
-                .map(PendingGroup::workload).collect(Collectors.toSet());
+        ClusterSnapshot after = deployment.outcome().after();
+        this.lacking = after.pods().stream()
+                .filter(pod -> defaultNodes && pod.isActive() && needsOtherTarget(after, pod)).map(after::workload)
+                .collect(Collectors.toSet());
     }
 
-    /** A pod of a DaemonSet has an affinity to its node, which the other nodes fail to match. */
-    private static boolean lacks(PendingGroup group) {
-        return group.reasons().stream()
-                .filter(reason -> !group.workload().kind().equals("DaemonSet") || !reason.contains("node affinity"))
-                .anyMatch(reason -> LACKING.matcher(reason).find());
+    /** Whether the scheduler has rejected a pod that a node, a volume or a device of another kind might help. */
+    private boolean needsOtherTarget(ClusterSnapshot cluster, PodInfo pod) {
+        PodInfo.Placement placement = pod.placement();
+        if (placement == null || !placement.rejected()) {
+            return false;
+        }
+        List<NodeInfo> selected = cluster.nodes().values().stream()
+                .filter(node -> placement.nodes().matches(node.name(), node.labels())).toList();
+        Map<String, Amounts> requested = cluster.requestsByNode(_ -> true);
+        List<NodeInfo> roomy = selected.stream().filter(node -> pod.requests()
+                .fitsInto(node.allocatable().minus(requested.getOrDefault(node.name(), Amounts.NONE)))).toList();
+        // Only the other pods can be in the way of a pod that needs nothing but a node to itself.
+        return roomy.isEmpty() || (placement.constrained() && !placement.onePerNode())
+                || (pod.management() != PodInfo.Management.NODE && selected.size() < cluster.nodes().size());
     }
 
     Stream<Finding> findings() {
@@ -66,7 +80,9 @@ final class Problems {
                 Subjects.name(object), cause);
         if (lacking.contains(object)) {
             return Stream
-                    .of(subjects.finding(Finding.Severity.UNKNOWN, Code.TARGET, Subjects.name(object), waiting(object))
+                    .of(subjects
+                            .finding(Finding.Severity.UNKNOWN, Code.TARGET, Subjects.name(object),
+                                    waiting(object) + selection(object))
                             .signed(reasons(object)));
         }
         return switch (problem.state()) {
@@ -81,11 +97,27 @@ final class Problems {
             case NO_ENDPOINTS, NO_BACKEND -> findings.unserved().stream()
                     .filter(one -> one.object().equals(object) && !waitsForTarget(one.service()))
                     .map(one -> finding.apply(one.cause())
-                            .signed(one.cause().replaceFirst("; the nearest has .*", "")));
+                            .signed(unmatchedSelector(one.service()).orElse(one.cause())));
             default -> findings.broken().stream()
                     .filter(one -> one.object().equals(object) && code(one) == Code.of(problem.state()))
                     .map(one -> finding.apply(one.cause()));
         };
+    }
+
+    /** Names the labels that a workload requires of nodes, which the scheduler's message does not. */
+    private String selection(Workload workload) {
+        return subjects.manifest(Subjects.name(workload)).map(manifest -> NodeLabels.requiredBy(manifest.object()))
+                .filter(labels -> !labels.isEmpty())
+                .map(labels -> "; it selects nodes with " + ServiceInfo.text(labels))
+                .orElse("");
+    }
+
+    /** Returns the selector of a Service that selects nothing. Its cause also names labels that may change. */
+    private Optional<String> unmatchedSelector(String service) {
+        return deployment.outcome().review().breakages().stream()
+                .filter(one -> one.kind() == Breakage.Kind.SELECTS_NOTHING
+                        && service.equals(one.object().namespace() + "/" + one.object().name()))
+                .map(Breakage::subject).findFirst();
     }
 
     private static Finding withWayOut(Finding refused) {
@@ -105,7 +137,8 @@ final class Problems {
                         && !(one.kind() == Breakage.Kind.SELECTS_NOTHING
                                 && deployment.outcome().review().hasCustomResources()))
                 .map(one -> Comparison.asOld(subjects.finding(Finding.Severity.PROBLEM, code(one),
-                        Subjects.name(one.object()), one.cause())));
+                        Subjects.name(one.object()), one.cause())
+                        .signed(one.kind() == Breakage.Kind.SELECTS_NOTHING ? one.subject() : one.cause())));
     }
 
     private static Code code(Breakage breakage) {
@@ -122,10 +155,14 @@ final class Problems {
                 .collect(Collectors.joining("; "));
     }
 
+    /** Returns why pods wait, apart from those that a controller holds back without a failure, as a StatefulSet does. */
     private String reasons(Workload workload) {
-        return groups(workload).flatMap(group -> group.reasons().stream())
-                .map(reason -> EVENT_PREFIX.matcher(reason).replaceFirst(""))
-                .filter(reason -> !reason.contains("the StatefulSet waits for pod")).distinct().sorted()
+        ClusterSnapshot after = deployment.outcome().after();
+        Map<Workload, ControllerInfo> controllers = new HashMap<>(after.controllers());
+        controllers.replaceAll((_, one) -> one.failure().isEmpty() ? one.with(0, "") : one);
+        return PendingGroup.of(new ClusterSnapshot(after.pods(), after.nodes(), controllers)).stream()
+                .filter(group -> group.workload().equals(workload)).flatMap(group -> group.reasons().stream())
+                .map(reason -> EVENT_PREFIX.matcher(reason).replaceFirst("")).distinct().sorted()
                 .collect(Collectors.joining("; "));
     }
 

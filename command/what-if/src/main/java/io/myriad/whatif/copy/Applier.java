@@ -14,6 +14,7 @@ import io.myriad.analysis.Workload;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
@@ -26,6 +27,7 @@ import io.myriad.terminal.UserError;
 import io.myriad.throwaway.Manifest;
 import io.myriad.whatif.change.Settling;
 import io.myriad.whatif.manifest.Definitions;
+import io.myriad.whatif.manifest.Jobs;
 import io.myriad.whatif.manifest.ObjectChange;
 import io.myriad.whatif.manifest.Originals;
 import io.myriad.whatif.manifest.Refusals;
@@ -163,6 +165,8 @@ final class Applier {
                 return result(ObjectChange.Result.NOT_APPLIED, "it is in use, but was not read");
             }
             boolean anew = Hooks.isProgram(manifest.object())
+                    || Jobs.isRecreated(manifest.object(),
+                            originals.of(manifest.object()).orElseGet(JsonNodes.FACTORY::objectNode))
                     || (source.isAssumed(key) && REPLACED.contains(key.shortKind()));
             if (anew && find(collection) != null) {
                 client.delete(collection.named(key.name()),

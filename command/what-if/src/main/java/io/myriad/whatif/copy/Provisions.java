@@ -51,7 +51,7 @@ public record Provisions(Workspace copy) {
             case "PriorityClass" -> object.put("value", 0);
             case "RuntimeClass" -> object.put("handler", PLACEHOLDER);
             case "StorageClass" -> object.put("provisioner", SimulatedStorage.PROVISIONER).put("volumeBindingMode",
-                    "WaitForFirstConsumer");
+                    "WaitForFirstConsumer").put("allowVolumeExpansion", true);
             case Key.CLAIM -> {
                 ObjectNode spec = object.putObject("spec").put("storageClassName", PLACEHOLDER);
                 spec.putArray("accessModes").add("ReadWriteMany");

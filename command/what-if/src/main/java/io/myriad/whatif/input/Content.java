@@ -7,8 +7,12 @@ import io.myriad.throwaway.Manifest;
 
 /** One revision of what is deployed. */
 public sealed interface Content {
-    /** Manifests, which are applied as with kubectl. */
-    record Plain(List<Manifest> manifests) implements Content {}
+    /**
+     * Manifests, which are applied as with kubectl.
+     *
+     * @param serverSide whether the real deployment is known to write no last-applied annotation
+     */
+    record Plain(List<Manifest> manifests, boolean serverSide) implements Content {}
 
     /**
      * A chart.

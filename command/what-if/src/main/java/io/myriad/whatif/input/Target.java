@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -63,8 +64,10 @@ public record Target(Source source, boolean defaultNodes, boolean hasObjects) {
      * exported from a cluster.
      *
      * @param originals is offered each object
+     * @param labels those of further kinds of default nodes
      */
-    public static Target read(List<ImportSource> given, Originals originals, Progress progress)
+    public static Target read(List<ImportSource> given, Originals originals,
+            List<? extends Map<String, String>> labels, Progress progress)
             throws IOException, InterruptedException {
         List<ImportSource> sources = new ArrayList<>();
         List<ObjectNode> additions = new ArrayList<>();
@@ -89,8 +92,10 @@ public record Target(Source source, boolean defaultNodes, boolean hasObjects) {
                 throw new UserError("--cluster: " + sources.getFirst().arguments().getFirst() + " has no objects");
             }
             if (!hasPools && !kinds.contains(Key.NODE)) {
-                additions.addAll(
-                        nodes(NodePools.parse("the default target", DEFAULT_POOLS, ClusterSize.defaultPool(0))));
+                additions.addAll(defaultNodes("default", Map.of()));
+                for (int index = 0; index < labels.size(); index++) {
+                    additions.addAll(defaultNodes("assumed-" + (index + 1), labels.get(index)));
+                }
             }
             if (!exported.get() && !kinds.contains("StorageClass")) {
                 additions.add(YamlReader.read(DEFAULT_CLASS.getBytes(UTF_8)));
@@ -108,6 +113,13 @@ public record Target(Source source, boolean defaultNodes, boolean hasObjects) {
         }
         return new Target(new Source(copy, NodeInfo.POOL_LABELS), !hasPools && !kinds.contains(Key.NODE),
                 !sources.isEmpty());
+    }
+
+    private static List<ObjectNode> defaultNodes(String pool, Map<String, String> labels) {
+        String pools = DEFAULT_POOLS.replace("name: default", "name: " + pool);
+        List<ObjectNode> nodes = nodes(NodePools.parse("the default target", pools, ClusterSize.defaultPool(0)));
+        nodes.forEach(node -> labels.forEach(node.withObjectProperty("metadata").withObjectProperty("labels")::put));
+        return nodes;
     }
 
     private static List<ObjectNode> nodes(NodePools pools) {

@@ -1,4 +1,4 @@
-/** What {@code check manifests} reads: both revisions and the target. */
+/** What {@code check manifests} deploys, and the target that it deploys to. */
 @NullMarked
 package io.myriad.whatif.input;
 

@@ -15,10 +15,12 @@ import io.myriad.local.cluster.ClusterDirectory;
  * is empty.
  *
  * @param targets the arguments of an {@code ImportSource} for each {@code --cluster}
+ * @param pullCharts whether charts may be downloaded for what is found below the paths
  * @param accept the file of accepted findings
  */
 public record ManifestCheckRequest(List<String> paths, String since, List<String> old, String release, String namespace,
-        List<String> values, List<String> set, List<List<String>> targets, String kubernetesVersion, String accept,
+        List<String> values, List<String> set, boolean pullCharts, List<List<String>> targets, String kubernetesVersion,
+        String accept,
         long waitMillis, Format format) {
     /** The formats of the report. */
     public enum Format {

@@ -24,6 +24,13 @@ public final class Definitions {
         return spec.path("names").path("kind").asString("") + "." + spec.path("group").asString("");
     }
 
+    /** Whether a definition serves all these versions of its kind. */
+    public static boolean serves(Manifest definition, List<GroupVersionKind> versions) {
+        return versions.stream().allMatch(kind -> definition.object().path("spec").path("versions").valueStream()
+                .anyMatch(version -> version.path("name").asString("").equals(kind.version())
+                        && version.path("served").asBoolean(false)));
+    }
+
     /** Returns a definition that accepts any object of one kind, in these versions. */
     public static Manifest standIn(List<GroupVersionKind> versions) {
         GroupVersionKind kind = versions.getFirst();

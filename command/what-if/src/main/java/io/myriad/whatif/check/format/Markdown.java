@@ -26,10 +26,11 @@ final class Markdown {
                         .collect(Collectors.joining()));
         for (Report.Run run : report.runs()) {
             text.append(code(run.name())).append(": ").append(Sentences.counts(run)).append(".\n\n");
-            list(text, Sentences.listed(report, run),
+            list(text, Sentences.listed(run),
                     change -> change.result().text() + " " + code(Sentences.object(change)) + " in "
                             + code(change.place()));
         }
+        Sentences.scope(report).forEach(line -> text.append(line).append("\n\n"));
         if (!report.assumed().isEmpty()) {
             text.append("Assumed to exist:\n\n");
             list(text, report.assumed(), Markdown::code);

@@ -17,22 +17,27 @@ final class PlainText {
 
     static String of(Report report) {
         List<String> parts = new ArrayList<>();
-        parts.add(report.runs().stream().map(run -> run(report, run)).collect(Collectors.joining()));
+        parts.add(report.runs().stream().map(PlainText::run).collect(Collectors.joining()));
         report.findings().forEach(finding -> parts.add(Sentences.capitalized(finding.severity().text()) + " "
                 + Sentences.title(finding) + "\n" + Sentences.details(report, finding).entrySet().stream()
                         .map(line -> "  %-7s %s\n".formatted(line.getKey() + ":", line.getValue()))
                         .collect(Collectors.joining())));
-        parts.add((report.assumed().isEmpty()
-                ? ""
-                : "Assumed to exist: " + ControlCharacters.escape(String.join(", ", report.assumed())) + ".\n")
-                + report.unusedAcceptances().stream().map(entry -> "Unused: " + ControlCharacters.escape(entry) + ".\n")
-                        .collect(Collectors.joining())
-                + Sentences.notChecked(report) + "\n" + Sentences.verdict(report) + "\n");
+        parts.add(
+                Sentences.scope(report).stream().map(line -> line + "\n").collect(Collectors.joining())
+                        + (report.assumed().isEmpty()
+                                ? ""
+                                : "Assumed to exist: " + ControlCharacters.escape(String.join(", ", report.assumed()))
+                                        + ".\n")
+                        + report.unusedAcceptances().stream()
+                                .map(entry -> "Unused: " + ControlCharacters.escape(entry) + ".\n")
+                                .collect(Collectors.joining())
+                        + Sentences.notChecked(report) + "\n" + Sentences.verdict(report) + "\n");
+        parts.removeIf(String::isEmpty);
         return String.join("\n", parts);
     }
 
-    private static String run(Report report, Report.Run run) {
-        List<ObjectChange> changes = Sentences.listed(report, run);
+    private static String run(Report.Run run) {
+        List<ObjectChange> changes = Sentences.listed(run);
         TextTable table = new TextTable("RESULT", "OBJECT", "MANIFEST");
         changes.stream().limit(ROWS_MAX)
                 .forEach(change -> table.row(change.result().text(), Sentences.object(change), change.place()));

@@ -26,6 +26,22 @@ final class Sentences {
         return "Verdict: " + report.verdict().text() + ". " + (counts.isEmpty() ? "No findings" : counts) + ".";
     }
 
+    /** Returns the sentences about the changed files, and about a change that affects nothing. */
+    static List<String> scope(Report report) {
+        String counts = report.files().stream()
+                .collect(Collectors.groupingBy(Report.ChangedFile::state, TreeMap::new, Collectors.counting()))
+                .entrySet().stream().map(count -> count.getValue() + " " + switch (count.getKey()) {
+                    case EXAMINED -> "examined";
+                    case NO_MANIFEST -> "unrelated to manifests";
+                    case NOT_EXAMINED -> "not examined";
+                }).collect(Collectors.joining(", "));
+        return Stream.of(counts.isEmpty() ? "" : "Changed files: " + counts + ".",
+                report.runs().isEmpty() && report.findings().isEmpty()
+                        ? "The change affects no chart, kustomization or manifest."
+                        : "")
+                .filter(sentence -> !sentence.isEmpty()).toList();
+    }
+
     static String notChecked(Report report) {
         return "Not checked: " + report.notChecked() + ".";
     }
@@ -42,9 +58,8 @@ final class Sentences {
     }
 
     /** Returns the changes of a run that are worth a line. The installation after an upgrade would only repeat them. */
-    static List<ObjectChange> listed(Report report, Report.Run run) {
-        int index = report.runs().indexOf(run);
-        return !run.upgrade() && index > 0 && report.runs().get(index - 1).upgrade()
+    static List<ObjectChange> listed(Report.Run run) {
+        return run.repeated()
                 ? List.of()
                 : run.changes().stream().filter(change -> change.result() != ObjectChange.Result.UNCHANGED
                         && change.result() != ObjectChange.Result.SKIPPED).toList();

@@ -13,8 +13,11 @@ final class TestCases {
     private TestCases() {}
 
     static List<JunitXml.Case> of(Report report) {
-        return Stream.concat(report.runs().stream().map(run -> ofRun(report, run)),
-                report.findings().stream().map(finding -> ofFinding(report, finding))).toList();
+        // CI servers reject a report without cases.
+        return report.runs().isEmpty() && report.findings().isEmpty()
+                ? List.of(JunitXml.Case.passed("runs", "nothing affected", Sentences.scope(report)))
+                : Stream.concat(report.runs().stream().map(run -> ofRun(report, run)),
+                        report.findings().stream().map(finding -> ofFinding(report, finding))).toList();
     }
 
     private static JunitXml.Case ofRun(Report report, Report.Run run) {

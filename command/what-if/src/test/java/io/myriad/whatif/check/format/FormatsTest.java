@@ -27,18 +27,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 final class FormatsTest {
     private static final String HOSTILE = "<b>&]]> `x` [a](b) @all {0}\n# title \u001b[2J \uffff";
     private static final Place PLACE = new Place("my dir/#1.yaml", 7, "");
-    private static final Report REPORT = Report.of(List.of(new Report.Run("upgrade from " + HOSTILE, true,
+    private static final Report REPORT = Report.of(List.of(new Report.Run("upgrade from " + HOSTILE, true, false,
             List.of(new ObjectChange(new Workload("Service", "shop", HOSTILE), HOSTILE, ObjectChange.Result.DELETED, "",
                     List.of())),
             List.of(new Finding(Finding.Severity.PROBLEM, Code.REFUSED, "Service shop/" + HOSTILE, PLACE, HOSTILE),
                     new Finding(Finding.Severity.UNKNOWN, Code.TARGET, "Deployment shop/arm", PLACE, "no node"),
                     new Finding(Finding.Severity.PROBLEM, Code.PENDING, "Deployment shop/web", PLACE, "no room")))),
-            List.of(HOSTILE),
+            List.of(), List.of(), List.of(HOSTILE),
             List.of(new Acceptance("a.yaml: finding 1", "pending", "Deployment web", "", "", "", HOSTILE),
                     new Acceptance(HOSTILE, "down", "", "Job", "", "", "")));
 
     private static String as(ManifestCheckRequest.Format format) {
-        return Formats.of(REPORT, format);
+        return Formats.of(REPORT, format, place -> new Place(place.file(), place.line() + 2, ""));
     }
 
     @Test
@@ -78,13 +78,16 @@ final class FormatsTest {
 
     @Test
     void sarifHasLocationsAndNoLinksOrArguments() {
-        JsonNode results = JsonMapper.shared().readTree(as(ManifestCheckRequest.Format.SARIF)).at("/runs/0/results");
+        JsonNode log = JsonMapper.shared().readTree(as(ManifestCheckRequest.Format.SARIF));
+        JsonNode results = log.at("/runs/0/results");
 
-        assertThat(results.findValuesAsString("level")).containsExactly("error", "warning", "note");
+        assertThat(results.findValuesAsString("level")).containsExactly("error", "warning");
         assertThat(results.at("/0/locations/0/physicalLocation"))
-                .hasToString("{\"artifactLocation\":{\"uri\":\"my%20dir/%231.yaml\"},\"region\":{\"startLine\":7}}");
+                .hasToString("{\"artifactLocation\":{\"uri\":\"my%20dir/%231.yaml\"},\"region\":{\"startLine\":9}}");
         assertThat(results.at("/0/message/text").asString()).contains("\\[a\\](b)", "{{0}}");
-        assertThat(results.at("/2/suppressions/0/kind").asString()).isEqualTo("external");
+        assertThat(log.at("/runs/0/properties/accepted/0").asString()).isEqualTo("pending: Deployment shop/web");
+        assertThat(log.path("$schema").asString()).contains("sarif-2.1.0");
+        assertThat(log.findValues("fullDescription")).hasSize(2);
     }
 
     @Test

@@ -1,11 +1,12 @@
-package io.myriad.whatif.input;
+package io.myriad.whatif.repository;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.myriad.terminal.UserError;
@@ -16,16 +17,18 @@ import io.myriad.throwaway.Invocation;
  *
  * @param top the root of the work tree
  * @param files the root of the commit's files
+ * @param ignored the files and directories of the work tree that Git ignores
+ * @param remotes the URLs of the repository's remotes
  */
-record GitRevision(Path top, Path files) {
+record GitRevision(Path top, Path files, Set<Path> ignored, List<String> remotes) {
     /**
      * Extracts a revision of the repository that has a path.
      *
      * @throws UserError if there is no such repository or revision
      */
     static GitRevision extract(String revision, Path path, Path scratch) throws IOException, InterruptedException {
-        Path real = path.toRealPath();
-        Path inside = Files.isDirectory(real) ? real : Objects.requireNonNull(real.getParent());
+        Path inside = Stream.iterate(Tree.real(path), Tree::parent).filter(Files::isDirectory).findFirst()
+                .orElseThrow();
         Path top = Path
                 .of(git(inside, scratch, "--since: " + path + " is not in a Git repository; use --old", "rev-parse",
                         "--show-toplevel"))
@@ -44,29 +47,34 @@ record GitRevision(Path top, Path files) {
         }
         Path files = Files.createDirectories(scratch.resolve("old")).toRealPath();
         String failure = "--since: the files of '" + revision + "' cannot be read";
-        git(top, scratch, failure, "read-tree", commit);
-        git(top, scratch, failure, "checkout-index", "--all", "--prefix=" + files + "/");
-        return new GitRevision(top, files);
+        Map<String, String> ownIndex = Map.of("GIT_INDEX_FILE", scratch.toAbsolutePath().resolve("index").toString());
+        git(top, scratch, ownIndex, failure, "read-tree", commit);
+        git(top, scratch, ownIndex, failure, "checkout-index", "--all", "--prefix=" + files + "/");
+        String ignored = git(top, scratch, "git failed", "ls-files", "-z", "--others", "--ignored",
+                "--exclude-standard", "--directory");
+        return new GitRevision(top, files,
+                Stream.of(ignored.split("\0", -1)).filter(one -> !one.isEmpty()).map(top::resolve)
+                        .collect(Collectors.toSet()),
+                git(top, scratch, "git failed", "remote", "--verbose").lines()
+                        .map(line -> line.replaceFirst("\\S+\\s+(\\S+).*", "$1")).distinct().toList());
     }
 
     private static String git(Path directory, Path scratch, String failure, String... arguments)
             throws IOException, InterruptedException {
+        return git(directory, scratch, Map.of(), failure, arguments);
+    }
+
+    private static String git(Path directory, Path scratch, Map<String, String> variables, String failure,
+            String... arguments) throws IOException, InterruptedException {
         ProcessBuilder program = new ProcessBuilder(Stream.concat(Stream.of("git", "-c", "core.splitIndex=false", "-c",
                 "core.fsmonitor=false", "-c", "core.hooksPath=/dev/null"), Stream.of(arguments)).toList())
                 .directory(directory.toFile());
-        // A Git hook has variables that name the user's index, and directories relative to another one.
-        program.environment().keySet().removeAll(Set.of("GIT_DIR", "GIT_WORK_TREE"));
-        program.environment().put("GIT_INDEX_FILE", scratch.toAbsolutePath().resolve("index").toString());
+        // A Git hook has variables with paths that are relative to another directory.
+        program.environment().keySet().removeAll(Set.of("GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE"));
+        program.environment().putAll(variables);
         program.environment().put("GIT_LFS_SKIP_SMUDGE", "1");
         try (Invocation git = new Invocation(program, scratch, "--since names a revision")) {
             return git.result(failure).strip();
         }
-    }
-
-    /** Returns a path of the work tree as the revision has it; empty if it has none. */
-    Optional<Path> counterpart(Path path) throws IOException {
-        Path real = path.toRealPath();
-        return Optional.of(real).filter(one -> one.startsWith(top)).map(one -> files.resolve(top.relativize(one)))
-                .filter(Files::exists);
     }
 }
