@@ -186,6 +186,7 @@ class CheckManifestsTest extends CheckManifestsFixture {
         chart("shop", "");
         write("shop/templates/web.yaml", DEPLOYMENT);
         commit();
+        write("shop/templates/web.yaml", DEPLOYMENT.replace("app:1", "app:2"));
         Path log = home.resolve("log");
         try (Running running = check("helm").start(log, "shop", "--since", "HEAD")) {
             Await.until(step, TestCluster.PATIENCE, () -> Files.readString(log).contains(step));
