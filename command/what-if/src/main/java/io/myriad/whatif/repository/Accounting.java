@@ -93,6 +93,12 @@ final class Accounting {
             }
             files.add(new Report.ChangedFile(name, state));
         }
+        for (Path submodule : revisions.changedSubmodules()) {
+            String name = revisions.tree().shown(submodule).toString();
+            findings.accept(new Finding(Finding.Severity.UNKNOWN, Code.NOT_EXAMINED, "File " + name, Place.of(name),
+                    "it is a Git submodule; check it with its own revisions"));
+            files.add(new Report.ChangedFile(name, Report.ChangedFile.State.NOT_EXAMINED));
+        }
         return hasOld ? List.copyOf(files) : List.of();
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,8 +20,12 @@ import io.myriad.throwaway.Invocation;
  * @param files the root of the commit's files
  * @param ignored the files and directories of the work tree that Git ignores
  * @param remotes the URLs of the repository's remotes
+ * @param changedSubmodules the submodules that differ from the commit, whose files it does not have
  */
-record GitRevision(Path top, Path files, Set<Path> ignored, List<String> remotes) {
+record GitRevision(Path top, Path files, Set<Path> ignored, List<String> remotes, List<Path> changedSubmodules) {
+    /** An entry of {@code git diff-index --raw -z} that is a submodule on either side. */
+    private static final Pattern SUBMODULE = Pattern.compile(":(?:160000 \\d{6}|\\d{6} 160000) [^\0]*\0([^\0]*)");
+
     /**
      * Extracts a revision of the repository that has a path.
      *
@@ -56,7 +61,9 @@ record GitRevision(Path top, Path files, Set<Path> ignored, List<String> remotes
                 Stream.of(ignored.split("\0", -1)).filter(one -> !one.isEmpty()).map(top::resolve)
                         .collect(Collectors.toSet()),
                 git(top, scratch, "git failed", "remote", "--verbose").lines()
-                        .map(line -> line.replaceFirst("\\S+\\s+(\\S+).*", "$1")).distinct().toList());
+                        .map(line -> line.replaceFirst("\\S+\\s+(\\S+).*", "$1")).distinct().toList(),
+                SUBMODULE.matcher(git(top, scratch, "git failed", "diff-index", "--raw", "-z", commit)).results()
+                        .map(entry -> top.resolve(entry.group(1))).toList());
     }
 
     private static String git(Path directory, Path scratch, String failure, String... arguments)

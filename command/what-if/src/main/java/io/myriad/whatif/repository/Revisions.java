@@ -167,6 +167,14 @@ public final class Revisions {
                 .map(file -> new Change(file, toOld(file).orElse(null))).toList();
     }
 
+    /** Returns the Git submodules below the paths that differ from the old revision. */
+    List<Path> changedSubmodules() {
+        return git == null
+                ? List.of()
+                : git.changedSubmodules().stream().filter(module -> paths.stream().anyMatch(module::startsWith))
+                        .toList();
+    }
+
     /** Returns the topmost paths of the old revision that the change has deleted elsewhere in the repository. */
     List<Path> deletedElsewhere() {
         Predicate<Path> isDeleted = path -> toNew(path).filter(one -> !Files.exists(one)).isPresent();

@@ -115,6 +115,20 @@ final class SelectionTest {
     }
 
     @Test
+    void aChangedSubmoduleIsAnUnknown() throws Exception {
+        write("k8s/map.yaml", MAP.formatted("map", "one"));
+        git("init", "--quiet", "vendor");
+        git("-C", "vendor", "commit", "--quiet", "--allow-empty", "--message=old");
+        commit();
+        assertThat(findings(select("."))).isEmpty();
+
+        git("-C", "vendor", "commit", "--quiet", "--allow-empty", "--message=new");
+
+        assertThat(findings(select("."))).containsExactly("unknown not-examined File vendor");
+        assertThat(findings(select("k8s"))).isEmpty();
+    }
+
+    @Test
     void aChangeOfOtherFilesNeedsNoCluster() throws Exception {
         write("k8s/map.yaml", MAP.formatted("map", "one"));
         write(".gitignore", "build/");
