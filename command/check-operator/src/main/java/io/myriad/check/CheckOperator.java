@@ -24,7 +24,7 @@ import io.myriad.check.input.StartAdvice;
 import io.myriad.check.launch.Check;
 import io.myriad.check.launch.CheckRequest;
 import io.myriad.check.launch.CheckResponse;
-import io.myriad.check.model.Fault;
+import io.myriad.check.launch.Fault;
 import io.myriad.check.model.Listing;
 import io.myriad.check.report.Finding;
 import io.myriad.check.report.Report;

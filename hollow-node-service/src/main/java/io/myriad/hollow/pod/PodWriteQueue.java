@@ -2,7 +2,7 @@ package io.myriad.hollow.pod;
 
 import java.time.InstantSource;
 
-import io.myriad.control.queue.FairQueue;
+import io.myriad.api.wait.FairQueue;
 
 /**
  * The pods with a pending write, whose namespaces take turns. It limits the number of in-flight writes. A patch is built only when it

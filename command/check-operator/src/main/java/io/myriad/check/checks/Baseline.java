@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.check.launch.Fault;
 import io.myriad.check.model.ApiCall;
-import io.myriad.check.model.Fault;
 import io.myriad.check.model.Fields;
 import io.myriad.check.model.ObjectKey;
 import io.myriad.check.model.Reference;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import io.myriad.api.StatusException;
 import io.myriad.check.input.Installation;
 import io.myriad.check.launch.Check;
-import io.myriad.check.model.Fault;
+import io.myriad.check.launch.Fault;
 import io.myriad.check.model.Listing;
 import io.myriad.check.report.Finding;
 import io.myriad.check.report.Result;

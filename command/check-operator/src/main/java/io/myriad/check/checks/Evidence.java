@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 import io.myriad.check.launch.Assumptions;
 import io.myriad.check.launch.Check;
+import io.myriad.check.launch.Excerpt;
 import io.myriad.check.launch.Unknown;
-import io.myriad.check.model.Excerpt;
 import io.myriad.check.model.Listing;
 import io.myriad.check.report.Finding;
 import io.myriad.check.report.Result;

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.check.launch.Excerpt;
+import io.myriad.check.launch.Fault;
 import io.myriad.check.model.ApiCall;
-import io.myriad.check.model.Excerpt;
-import io.myriad.check.model.Fault;
 import io.myriad.check.model.LogLine;
 import io.myriad.check.model.ObjectKey;
 import io.myriad.check.model.Run;

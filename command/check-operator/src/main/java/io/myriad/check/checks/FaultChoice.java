@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.myriad.check.launch.Fault;
 import io.myriad.check.model.ApiCall;
-import io.myriad.check.model.Fault;
 import io.myriad.check.model.Run;
 
 /** Chooses the faults for a check from the requests of a clean run. */

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-import io.myriad.check.model.Fault;
+import io.myriad.check.launch.Fault;
 
 /**
  * Decides which fault is next, and when a check stops. Neighboring faults tend to deviate for the same cause, so after a

@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 
 import io.myriad.check.launch.Assumptions;
+import io.myriad.check.launch.Excerpt;
+import io.myriad.check.launch.Fault;
 import io.myriad.check.launch.Unknown;
 import io.myriad.check.model.ApiCall;
 import io.myriad.check.model.Contact;
-import io.myriad.check.model.Excerpt;
-import io.myriad.check.model.Fault;
 import io.myriad.check.model.Listing;
 import io.myriad.check.model.LogLine;
 import io.myriad.check.model.Run;

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.myriad.api.StatusException;
+import io.myriad.check.launch.Excerpt;
+import io.myriad.check.launch.Fault;
 import io.myriad.check.launch.Unknown;
-import io.myriad.check.model.Excerpt;
-import io.myriad.check.model.Fault;
 import io.myriad.check.model.Run;
 import io.myriad.check.model.Snapshot;
 import io.myriad.check.report.Finding;

@@ -10,10 +10,10 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 import io.myriad.check.launch.Check;
+import io.myriad.check.launch.Excerpt;
+import io.myriad.check.launch.Fault;
 import io.myriad.check.launch.Unknown;
 import io.myriad.check.model.ApiCall;
-import io.myriad.check.model.Excerpt;
-import io.myriad.check.model.Fault;
 import io.myriad.check.model.Listing;
 import io.myriad.check.model.Run;
 import io.myriad.check.report.Finding;

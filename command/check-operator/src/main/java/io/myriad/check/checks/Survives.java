@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.myriad.check.launch.Check;
+import io.myriad.check.launch.Fault;
 import io.myriad.check.launch.Unknown;
-import io.myriad.check.model.Fault;
 import io.myriad.check.model.Listing;
 import io.myriad.check.model.Reference;
 import io.myriad.check.model.Run;

@@ -3,8 +3,6 @@ package io.myriad.check.launch;
 import java.util.Locale;
 import java.util.Optional;
 
-import io.myriad.check.model.Excerpt;
-
 /**
  * What keeps a check from passing, although it is no certain bug.
  *

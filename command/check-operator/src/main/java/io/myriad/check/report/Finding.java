@@ -3,7 +3,7 @@ package io.myriad.check.report;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.check.launch.Check;
-import io.myriad.check.model.Excerpt;
+import io.myriad.check.launch.Excerpt;
 import io.myriad.check.model.ObjectKey;
 import io.myriad.throwaway.findings.AcceptFile;
 import io.myriad.throwaway.findings.Acceptance;

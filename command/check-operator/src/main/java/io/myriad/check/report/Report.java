@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.check.launch.Check;
 import io.myriad.check.launch.CheckRequest;
+import io.myriad.check.launch.Excerpt;
+import io.myriad.check.launch.Fault;
 import io.myriad.check.launch.Unknown;
-import io.myriad.check.model.Excerpt;
-import io.myriad.check.model.Fault;
 import io.myriad.terminal.Json;
 import io.myriad.terminal.Verdict;
 import io.myriad.throwaway.findings.JunitXml;

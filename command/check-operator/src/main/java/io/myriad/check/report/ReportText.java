@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.myriad.check.launch.Excerpt;
 import io.myriad.check.launch.Unknown;
-import io.myriad.check.model.Excerpt;
 import io.myriad.check.model.Listing;
 import io.myriad.files.ControlCharacters;
 import io.myriad.terminal.Json;

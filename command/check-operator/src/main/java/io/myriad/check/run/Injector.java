@@ -12,7 +12,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.http.call.RequestInfo;
-import io.myriad.check.model.Fault;
+import io.myriad.check.launch.Fault;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.PatchType;

@@ -3,7 +3,7 @@ package io.myriad.check.run;
 import java.time.Duration;
 import java.util.List;
 
-import io.myriad.check.model.Fault;
+import io.myriad.check.launch.Fault;
 import io.myriad.check.model.Run;
 import io.myriad.throwaway.Manifest;
 

@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import io.myriad.check.launch.Fault;
 import io.myriad.check.model.ApiCall;
-import io.myriad.check.model.Fault;
 import io.myriad.check.model.LogLine;
 import io.myriad.check.model.Run;
 import io.myriad.files.ControlCharacters;

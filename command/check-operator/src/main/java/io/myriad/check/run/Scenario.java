@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.check.input.Samples;
-import io.myriad.check.model.Fault;
+import io.myriad.check.launch.Fault;
 import io.myriad.check.model.ObjectKey;
 import io.myriad.check.model.Run;
 import io.myriad.control.client.ApiClient;

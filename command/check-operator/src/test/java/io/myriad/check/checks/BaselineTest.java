@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.myriad.check.model.Fault;
+import io.myriad.check.launch.Fault;
 import io.myriad.check.model.Reference;
 
 import static org.assertj.core.api.Assertions.assertThat;

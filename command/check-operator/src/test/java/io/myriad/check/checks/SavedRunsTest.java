@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.check.Yaml;
-import io.myriad.check.model.Fault;
+import io.myriad.check.launch.Fault;
 import io.myriad.check.model.LogLine;
 import io.myriad.check.model.Run;
 import io.myriad.check.run.Plan;

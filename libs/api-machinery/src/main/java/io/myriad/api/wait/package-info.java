@@ -1,4 +1,4 @@
-/** Delays between retries. */
+/** Waiting: delays between retries, and the order of a queue. */
 @NullMarked
 package io.myriad.api.wait;
 

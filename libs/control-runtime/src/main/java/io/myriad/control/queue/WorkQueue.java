@@ -14,6 +14,7 @@ import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.wait.Backoff;
+import io.myriad.api.wait.FairQueue;
 
 /**
  * A rate-limited work queue with client-go's semantics: each key is queued at most once, and is never processed by two

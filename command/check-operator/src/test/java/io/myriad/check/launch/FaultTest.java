@@ -1,4 +1,4 @@
-package io.myriad.check.model;
+package io.myriad.check.launch;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

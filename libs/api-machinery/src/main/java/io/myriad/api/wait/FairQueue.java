@@ -1,4 +1,4 @@
-package io.myriad.control.queue;
+package io.myriad.api.wait;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
