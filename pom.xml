@@ -102,6 +102,7 @@
     <roaringbitmap.version>1.6.14</roaringbitmap.version>
     <cel.version>0.13.1</cel.version>
     <guava.version>33.6.0-jre</guava.version>
+    <zstd-jni.version>1.6.0-1</zstd-jni.version>
     <re2j.version>1.8</re2j.version>
     <!-- tools/checks/package.json has the same versions, for their type declarations. -->
     <preact.version>10.28.0</preact.version>
@@ -396,6 +397,11 @@
         <groupId>org.roaringbitmap</groupId>
         <artifactId>RoaringBitmap</artifactId>
         <version>${roaringbitmap.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd-jni.version}</version>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>

@@ -97,6 +97,10 @@
       <groupId>com.alipay.sofa</groupId>
       <artifactId>jraft-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+    </dependency>
     <!-- Its version is Spring Boot's. -->
     <dependency>
       <groupId>io.lettuce</groupId>

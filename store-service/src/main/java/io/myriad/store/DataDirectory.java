@@ -23,15 +23,17 @@ import io.myriad.store.raft.JRaftLog;
 
 /**
  * A member's data directory, locked by one process at a time. {@code member.properties} holds the format, cluster ID
- * and member ID. It is written when the directory is empty and by a restore, and takes precedence over flags.
+ * and member ID. It is written when the directory is empty, by a restore and by a migration, and takes precedence over flags.
  */
 final class DataDirectory implements AutoCloseable {
 
     /**
      * Format 1 kept the state in Raft snapshots, and 2 in a page file. In 3, the log identifies members by ID instead
-     * of by address.
+     * of by address. In 4, the page file may contain compressed values.
      */
-    private static final int FORMAT = 3;
+    private static final int FORMAT = 4;
+    /** The oldest format that is read. Its files are valid in the current format, so only the number changes. */
+    private static final int UNCOMPRESSED_FORMAT = 3;
     private static final String RAFT = "raft";
     /** The directory in which a restore builds the next {@link #RAFT} and {@link #IDENTITY_FILE}. */
     private static final String STAGING = "restore";
@@ -143,13 +145,19 @@ final class DataDirectory implements AutoCloseable {
             identity.load(in);
         }
         String format = identity.getProperty("format", "");
-        if (!format.equals(Integer.toString(FORMAT))) {
-            throw new IOException(
-                    "data directory " + directory + " has format " + format + ", this version reads format " + FORMAT);
+        boolean outdated = format.equals(Integer.toString(UNCOMPRESSED_FORMAT));
+        if (!outdated && !format.equals(Integer.toString(FORMAT))) {
+            throw new IOException("data directory " + directory + " has format " + format
+                    + ", this version reads formats " + UNCOMPRESSED_FORMAT + " and " + FORMAT);
         }
-        return new Identity(Long.parseUnsignedLong(identity.getProperty("cluster-id", ""), 16),
+        Identity found = new Identity(Long.parseUnsignedLong(identity.getProperty("cluster-id", ""), 16),
                 Long.parseUnsignedLong(identity.getProperty("member-id", ""), 16),
                 Boolean.parseBoolean(identity.getProperty("joined")));
+        if (outdated) {
+            // This precedes the first compressed value, which older versions would misread.
+            writeIdentity(file, found);
+        }
+        return found;
     }
 
     /**
@@ -197,7 +205,7 @@ final class DataDirectory implements AutoCloseable {
     }
 
     private static void writeIdentity(Path file, Identity made) throws IOException {
-        String text = "# Written once. Do not edit.\nformat=" + FORMAT + "\ncluster-id="
+        String text = "# Do not edit.\nformat=" + FORMAT + "\ncluster-id="
                 + Long.toHexString(made.clusterId) + "\nmember-id=" + Long.toHexString(made.memberId) + "\njoined="
                 + made.joined + "\n";
         DurableFile.replace(file, text.getBytes(StandardCharsets.UTF_8));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.myriad.store.api.HashKVRequest;
 import io.myriad.store.api.LeaseLeasesRequest;
 import io.myriad.store.api.LeaseTimeToLiveRequest;
+import io.myriad.store.disk.DurableFile;
 
 import static io.myriad.store.Requests.bytes;
 import static io.myriad.store.Requests.get;
@@ -46,6 +48,30 @@ final class ReleasedDirectoryTest {
                 assertThat(store.kv().put(put("next", "1")).getHeader().getRevision()).isEqualTo(REVISION + 1 + start);
                 assertThat(store.kv().range(get("changed")).getKvs(0).getVersion()).isEqualTo(3);
             }
+        }
+    }
+
+    @Test
+    void aMigrationThatWasInterruptedIsRepeated() throws IOException {
+        unpack("/released/data-directory.zip", directory);
+        Path identity = directory.resolve("member.properties");
+        List<String> ids = Files.readAllLines(identity).stream().filter(line -> line.contains("-id=")).toList();
+        Files.writeString(DurableFile.temporaryPath(identity), "format=4\ncluster-");
+        try (TestStore store = TestStore.start(directory)) {
+            assertThat(store.maintenance().hashKV(HashKVRequest.newBuilder().setRevision(REVISION).build()).getHash())
+                    .isEqualTo(CHECKSUM);
+        }
+        assertThat(Files.readAllLines(identity)).contains("format=4").containsAll(ids);
+    }
+
+    /** The directory is the one above, in which a large value was then written and saved in a checkpoint. */
+    @Test
+    void aDirectoryWithCompressedValuesOpensWhole() throws IOException {
+        unpack("/released/data-directory-4.zip", directory);
+        try (TestStore store = TestStore.start(directory)) {
+            assertThat(store.maintenance().hashKV(HashKVRequest.newBuilder().setRevision(REVISION).build()).getHash())
+                    .isEqualTo(CHECKSUM);
+            assertThat(store.kv().range(get("large")).getKvs(0).getValue()).isEqualTo(bytes("0123456789".repeat(9000)));
         }
     }
 

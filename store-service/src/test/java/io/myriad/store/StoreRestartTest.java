@@ -206,9 +206,9 @@ final class StoreRestartTest {
         }
         Path identity = data.resolve("member.properties");
         String text = Files.readString(identity);
-        Files.writeString(identity, text.replace("format=3", "format=4"));
+        Files.writeString(identity, text.replace("format=4", "format=5"));
         assertThatThrownBy(() -> TestStore.start(data)).isInstanceOf(StoreStartException.class)
-                .hasMessage("data directory " + data + " has format 4, this version reads format 3");
+                .hasMessage("data directory " + data + " has format 5, this version reads formats 3 and 4");
         Files.writeString(identity, text);
         try (TestStore store = TestStore.start(data)) {
             assertThat(store.kv().put(put("a", "1")).getHeader().getRevision()).isEqualTo(2);

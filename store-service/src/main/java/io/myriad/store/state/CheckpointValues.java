@@ -48,7 +48,7 @@ interface CheckpointValues {
     /** Reads full key-values; an element is null if its version does not exist. */
     byte[][] read(PageReader file, long[] modRevisions, int[] subRevisions) throws IOException;
 
-    /** Stores all values in the page file. */
+    /** Stores all values in the page file, the large ones compressed. */
     final class InFile implements CheckpointValues {
         private static final int BUFFER_BYTES = 64 << 10;
 
@@ -58,7 +58,7 @@ interface CheckpointValues {
         public void put(PageTransaction transaction, long modRevision, int subRevision, byte[] keyValue,
                 boolean tombstone) throws IOException {
             transaction.put(StateEntries.versionKey(modRevision, subRevision),
-                    StateEntries.version(keyValue, tombstone, buffer));
+                    StateEntries.compressedVersion(keyValue, tombstone, buffer));
         }
 
         @Override

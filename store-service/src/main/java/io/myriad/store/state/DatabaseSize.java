@@ -11,7 +11,7 @@ public record DatabaseSize(long fileBytes, long usedBytes, long keyValueBytes) {
 
     /** Estimates the database size once the file holds key-values of the given total size. */
     DatabaseSize with(long laterBytes) {
-        // Values in a value store count toward the size although they are not in the file.
+        // Compressed values and those in a value store count with their full size, as they would in etcd.
         long laterUsed = Math.max(laterBytes, usedBytes + laterBytes - keyValueBytes);
         return new DatabaseSize(Math.max(fileBytes, laterUsed), laterUsed, laterBytes);
     }

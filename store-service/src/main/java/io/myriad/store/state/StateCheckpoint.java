@@ -92,6 +92,7 @@ public final class StateCheckpoint implements AutoCloseable {
      */
     public StateCheckpoint(Path path, Opener opener, StoreMachine machine, ValueBudget budget,
             @Nullable ExternalValues values) throws IOException {
+        CompressedKeyValue.requireLibrary();
         this.path = path;
         this.opener = opener;
         this.machine = machine;

@@ -18,8 +18,8 @@ import io.myriad.store.page.PageTransaction;
  * <tr><td>1</td><td>revision (8), compacted revision (8)</td></tr>
  * <tr><td>2, lease ID (8)</td><td>TTL in seconds (8); remaining TTL (8) if the lease has a checkpoint</td></tr>
  * <tr><td>4, section number (1)</td><td>a section of {@link StateSections}</td></tr>
- * <tr><td>5, revision (8), sub-revision (4)</td><td>flags (1; 1 = tombstone, 2 = the value is in the value store), then
- * the {@code mvccpb.KeyValue} or its reference form</td></tr>
+ * <tr><td>5, revision (8), sub-revision (4)</td><td>flags (1; 1 = tombstone, 2 = the value is in the value store,
+ * 4 = compressed), then the {@code mvccpb.KeyValue}, its reference form or a {@link CompressedKeyValue}</td></tr>
  * </table>
  */
 final class StateEntries {
@@ -30,6 +30,7 @@ final class StateEntries {
     private static final byte VERSION = 5;
     private static final byte TOMBSTONE_FLAG = 1;
     private static final byte REFERENCE_FLAG = 2;
+    private static final byte COMPRESSED_FLAG = 4;
 
     private StateEntries() {}
 
@@ -85,14 +86,26 @@ final class StateEntries {
         return flagged(tombstone ? TOMBSTONE_FLAG : 0, keyValue, buffer);
     }
 
+    /** Like {@link #version}, but compresses a large key-value. Such an entry must not leave the page file. */
+    static ByteBuffer compressedVersion(byte[] keyValue, boolean tombstone, ByteBuffer buffer) {
+        if (tombstone || keyValue.length < CompressedKeyValue.MIN_BYTES) {
+            return version(keyValue, tombstone, buffer);
+        }
+        ByteBuffer value = cleared(buffer, 1 + CompressedKeyValue.maxBytes(keyValue.length)).put(COMPRESSED_FLAG);
+        return CompressedKeyValue.write(keyValue, value) ? value.flip() : version(keyValue, false, value);
+    }
+
     /** Encodes the entry value of a version whose value is in the value store. */
     static ByteBuffer reference(byte[] reference, ByteBuffer buffer) {
         return flagged(REFERENCE_FLAG, reference, buffer);
     }
 
     private static ByteBuffer flagged(byte flags, byte[] bytes, ByteBuffer buffer) {
-        ByteBuffer value = buffer.capacity() > bytes.length ? buffer : ByteBuffer.allocate(1 + bytes.length);
-        return value.clear().put(flags).put(bytes).flip();
+        return cleared(buffer, 1 + bytes.length).put(flags).put(bytes).flip();
+    }
+
+    private static ByteBuffer cleared(ByteBuffer buffer, int capacity) {
+        return buffer.capacity() >= capacity ? buffer.clear() : ByteBuffer.allocate(capacity);
     }
 
     /** Whether an entry's key is that of a version. */
@@ -110,6 +123,11 @@ final class StateEntries {
         return (value.get(value.position()) & REFERENCE_FLAG) != 0;
     }
 
+    /** Whether the entry value of a version is compressed. */
+    static boolean isCompressed(ByteBuffer value) {
+        return (value.get(value.position()) & COMPRESSED_FLAG) != 0;
+    }
+
     /** Whether the entry value of a version is a tombstone. */
     static boolean isTombstone(ByteBuffer value) {
         return (value.get(value.position()) & TOMBSTONE_FLAG) != 0;
@@ -124,8 +142,9 @@ final class StateEntries {
     }
 
     /** Extracts the key-value, or its reference form, from the entry value of a version. */
-    static byte[] keyValue(ByteBuffer value) {
-        return bytes(value.slice(value.position() + 1, value.remaining() - 1));
+    static byte[] keyValue(ByteBuffer value) throws IOException {
+        ByteBuffer content = value.slice(value.position() + 1, value.remaining() - 1);
+        return isCompressed(value) ? CompressedKeyValue.read(content) : bytes(content);
     }
 
     /** Copies the remaining bytes of a buffer. */
@@ -168,6 +187,8 @@ final class StateEntries {
                             throw new IOException("--value-store is required: values are kept in a value store");
                         }
                         started().addReference(bytes(value), key.getLong(), key.getInt());
+                    } else if ((flags & COMPRESSED_FLAG) != 0) {
+                        started().addReference(CompressedKeyValue.reference(value), key.getLong(), key.getInt());
                     } else {
                         started().add(value, key.getLong(), key.getInt(), (flags & TOMBSTONE_FLAG) != 0);
                     }

@@ -23,7 +23,8 @@ import io.myriad.store.page.PageTransaction;
 
 /**
  * The state of a page file as one stream, as sent to another member: magic, format, applied index, entries in key order,
- * each preceded by the lengths of key and value, then a length of -1 and a checksum of everything before.
+ * each preceded by the lengths of key and value, then a length of -1 and a checksum of everything before. Values are
+ * not compressed, so that members of version 0.5.0 can read them.
  */
 final class StateExport {
 
@@ -54,19 +55,19 @@ final class StateExport {
         out.writeInt(MAGIC);
         out.writeInt(FORMAT);
         out.writeLong(state.appliedIndex());
-        References references = new References(state, values, entries);
+        PlainEntries plain = new PlainEntries(state, values, entries);
         state.visit(new byte[0], null, (key, value) -> {
-            references.accept(key, value);
+            plain.accept(key, value);
             return true;
         });
-        references.resolve();
+        plain.resolve();
         out.writeInt(-1);
         out.writeLong(checked.getChecksum().getValue());
         out.flush();
     }
 
-    /** Forwards entries in order, replacing references by their values, which it reads in batches. */
-    private static final class References implements Sink {
+    /** Forwards entries in order. It decompresses values, and replaces references by values that it reads in batches. */
+    private static final class PlainEntries implements Sink {
         private static final int MAX_REFERENCES = 512;
         private static final int MAX_BYTES = 4 << 20;
 
@@ -75,10 +76,11 @@ final class StateExport {
         private final Sink target;
         private final long[] modRevisions = new long[MAX_REFERENCES];
         private final int[] subRevisions = new int[MAX_REFERENCES];
+        private ByteBuffer buffer = ByteBuffer.allocate(0);
         private int count;
         private long bytes;
 
-        References(PageReader state, CheckpointValues values, Sink target) {
+        PlainEntries(PageReader state, CheckpointValues values, Sink target) {
             this.state = state;
             this.values = values;
             this.target = target;
@@ -88,7 +90,8 @@ final class StateExport {
         public void accept(ByteBuffer key, ByteBuffer value) throws IOException {
             if (!StateEntries.isReference(key, value)) {
                 resolve();
-                target.accept(key, value);
+                boolean compressed = StateEntries.isVersion(key) && StateEntries.isCompressed(value);
+                target.accept(key, compressed ? uncompressed(StateEntries.keyValue(value)) : value);
                 return;
             }
             modRevisions[count] = StateEntries.modRevision(key);
@@ -110,10 +113,15 @@ final class StateExport {
                     throw new IOException("value of revision " + modRevisions[i] + " is missing");
                 }
                 target.accept(ByteBuffer.wrap(StateEntries.versionKey(modRevisions[i], subRevisions[i])),
-                        StateEntries.version(keyValue, false, ByteBuffer.allocate(0)));
+                        uncompressed(keyValue));
             }
             count = 0;
             bytes = 0;
+        }
+
+        private ByteBuffer uncompressed(byte[] keyValue) {
+            buffer = StateEntries.version(keyValue, false, buffer);
+            return buffer;
         }
     }
 

@@ -2,6 +2,7 @@ package io.myriad.store.state;
 
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -140,6 +141,8 @@ final class StateCheckpointTest {
                 } else {
                     byte[] value = new byte[random.nextInt(20) == 0 ? 10_000 : random.nextInt(300)];
                     random.nextBytes(value);
+                    // Large values are compressed or not, depending on the length of the zeros.
+                    Arrays.fill(value, 0, random.nextInt(1 + value.length), (byte) 0);
                     write.put(key, Slice.of(value), 0);
                 }
             }
@@ -225,6 +228,42 @@ final class StateCheckpointTest {
         }
         contents.add(leases.toString());
         return contents;
+    }
+
+    @Test
+    void largeValuesAreCompressedInTheFileButNotInTheExportOrTheQuota() throws IOException {
+        int count = 200;
+        int bytes = 16_000;
+        checkpoint = new StateCheckpoint(directory.resolve("state.pages"), machine, ValueBudget.UNLIMITED, null);
+        keepHistory();
+        for (int i = 0; i < count; i++) {
+            WriteView write = machine.store().begin();
+            write.put(("key" + i).getBytes(StandardCharsets.UTF_8),
+                    Slice.of("spec".repeat(bytes / 4).getBytes(StandardCharsets.UTF_8)), 0);
+            write.commit();
+        }
+        machine.publish();
+        try (StateCheckpoint.Captured state = checkpoint.capture(5, 1)) {
+            state.write();
+        }
+        assertThat(Files.size(checkpoint.path())).isLessThan(count * bytes / 10);
+        assertThat(checkpoint.size().usedBytes()).isGreaterThan(count * bytes);
+
+        ByteArrayOutputStream export = new ByteArrayOutputStream();
+        checkpoint.export(export);
+        List<Byte> flags = new ArrayList<>();
+        StateExport.read("the export", new ByteArrayInputStream(export.toByteArray()), (key, value) -> {
+            if (StateEntries.isVersion(key) && value.remaining() > bytes) {
+                flags.add(value.get());
+            }
+        });
+        assertThat(flags).as("version 0.5.0 knows no flag for compression").hasSize(count).containsOnly((byte) 0);
+
+        try (StateCheckpoint receiver = new StateCheckpoint(directory.resolve("receiver.pages"), machine(),
+                ValueBudget.UNLIMITED, null)) {
+            receiver.restore("the export", new ByteArrayInputStream(export.toByteArray()), export.size());
+            assertThat(Files.size(receiver.path())).isLessThan(count * bytes / 10);
+        }
     }
 
     @Test
