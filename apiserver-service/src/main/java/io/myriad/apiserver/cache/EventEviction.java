@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.cache.Caches;
 import io.myriad.apiserver.storage.CachedObject;
+import io.myriad.apiserver.storage.WriteFailedException;
 
 /**
  * Makes room for new Events by deleting old ones: Normal Events first, and Warnings only if they fill nearly all of the
@@ -50,10 +51,16 @@ final class EventEviction {
             if (victim == null) {
                 return;
             }
-            // A conflict usually means that another API server has deleted it, for a creation of its own.
-            if (core.store().remove(victim) != null) {
-                excess -= CacheMemory.sizeOf(victim);
-                core.store().metrics().evicted(isWarning(victim) ? "Warning" : "Normal");
+            try {
+                // A conflict usually means that another API server has deleted it, for a creation of its own.
+                if (core.store().remove(victim) != null) {
+                    excess -= CacheMemory.sizeOf(victim);
+                    core.store().metrics().evicted(isWarning(victim) ? "Warning" : "Normal");
+                }
+            } catch (WriteFailedException _) {
+                // The new Event is not to blame. The next scan selects the victim again.
+                deleted.invalidate(victim);
+                return;
             }
         }
     }

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.Status;
+import io.myriad.api.StatusException;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
@@ -104,6 +106,14 @@ final class EventEvictionTest {
 
         assertKeepsTheLatest("Warning", 2_000, 800);
         assertThat(stored("Normal")).hasSize(50);
+    }
+
+    @Test
+    void aFailedDeletionDoesNotFailTheNewEvent() {
+        create(events, "Normal", 0, 2_000);
+        store.failAfterNextWrite(new StatusException(Status.internal("the response was lost")));
+        create(events, "Warning", 0, 1);
+        assertThat(stored("Warning")).hasSize(1);
     }
 
     @Test
