@@ -40,9 +40,24 @@ public final class SimulatedMetrics {
     private final SimulatedPods simulated;
     private final InstantSource clock;
     private final ObjectLookup.Summaries<PodUsage> pods = new ObjectLookup.Summaries<>(PodUsage::of);
-    /** Whether a node's own status shows that it is simulated and reachable. For other nodes the Lease may decide. */
-    private final ObjectLookup.Summaries<Boolean> runningSimulations = new ObjectLookup.Summaries<>(
-            node -> SimulatedNodes.hasSimulatedStatus(ObjectView.of(node)) && !SimulatedPods.isDown(node));
+
+    private final ObjectLookup.Summaries<Measured> nodes = new ObjectLookup.Summaries<>(Measured::of);
+
+    /** Whether the pods of a node have simulated metrics, as far as the Node object shows. */
+    private enum Measured {
+        YES, NO, DEPENDS_ON_LEASE;
+
+        static Measured of(ObjectNode node) {
+            ObjectView view = ObjectView.of(node);
+            if (SimulatedPods.isDown(node)) {
+                return NO;
+            }
+            if (SimulatedNodes.hasSimulatedStatus(view)) {
+                return YES;
+            }
+            return SimulatedNodes.isMarked(view) ? DEPENDS_ON_LEASE : NO;
+        }
+    }
 
     public SimulatedMetrics(ObjectLookup lookup, InstantSource clock) {
         this.lookup = lookup;
@@ -91,8 +106,9 @@ public final class SimulatedMetrics {
     }
 
     private boolean isMeasured(String nodeName) {
-        if (Boolean.TRUE.equals(lookup.summary(NODES, "", nodeName, runningSimulations))) {
-            return true;
+        Measured measured = lookup.summary(NODES, "", nodeName, nodes);
+        if (measured != Measured.DEPENDS_ON_LEASE) {
+            return measured == Measured.YES;
         }
         ObjectNode node = lookup.cached(NODES, "", nodeName);
         return node != null && simulated.isReachableAndSimulated(node);
