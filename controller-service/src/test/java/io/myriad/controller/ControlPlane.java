@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -124,6 +125,12 @@ public final class ControlPlane implements AutoCloseable {
         return factory.examined()
                 + (long) apiserver.getBean(MeterRegistry.class).find("apiserver_cache_list_returned_objects")
                         .summaries().stream().mapToDouble(DistributionSummary::totalAmount).sum();
+    }
+
+    /** Returns the number of list requests for a resource that the API server has completed. */
+    long lists(String resource) {
+        return (long) apiserver.getBean(MeterRegistry.class).find("apiserver_request_total")
+                .tags("verb", "LIST", "resource", resource).counters().stream().mapToDouble(Counter::count).sum();
     }
 
     public void ahead(Duration time) {

@@ -1,6 +1,7 @@
 package io.myriad.controller;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.function.Predicate;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +86,28 @@ class ExaminedObjectsTest {
     void theCountPerPodDoesNotGrow(Load load) {
         assertThat(examinedPerPod(load, MANY)).as("seed %d", SEED).isPositive()
                 .isLessThanOrEqualTo(amongFew.get(load) * ALLOWANCE);
+    }
+
+    /** Each recount lists its quota. The changes of another quota make the queue look at the advanced clock. */
+    @Test
+    void quotasWithoutChangesAreNotRecounted() {
+        int quotas = 30;
+        int periods = 20;
+        create(Resources.NAMESPACES, "Namespace", "", "idle", "'spec':{}");
+        for (int i = 0; i <= quotas; i++) {
+            create(Resources.RESOURCE_QUOTAS, "ResourceQuota", "idle", "q" + i, "'spec':{'hard':{'pods':'0'}}");
+            await(Resources.RESOURCE_QUOTAS, "idle", "q" + i, quota -> quota.path("status").has("used"));
+        }
+        long before = plane.lists("resourcequotas");
+        for (int period = 1; period <= periods; period++) {
+            plane.ahead(Duration.ofMinutes(1));
+            String limit = Integer.toString(period);
+            plane.client.patch(ApiPath.of(Resources.RESOURCE_QUOTAS).in("idle").named("q0"), PatchType.MERGE,
+                    Samples.json("{'spec':{'hard':{'pods':'" + limit + "'}}}"));
+            await(Resources.RESOURCE_QUOTAS, "idle", "q0",
+                    quota -> quota.path("status").path("hard").path("pods").asString("").equals(limit));
+        }
+        assertThat(plane.lists("resourcequotas") - before).isBetween(periods - 1L, quotas * periods / 3L);
     }
 
     private double examinedPerPod(Load load, int applications) {

@@ -200,11 +200,13 @@ public final class ResourceQuotaController implements LoopController {
         boolean needsPolling = false;
         for (String counted : Usage.counted(quota.path("spec"))) {
             if (counted.equals("pods")) {
-                if (!countPods(namespace, usage)) {
+                Map<PodTally.Group, Integer> pods = currentPods(namespace);
+                if (pods == null) {
                     return null;
                 }
+                pods.forEach(usage::add);
                 // A terminating pod stops counting when its grace period ends.
-                needsPolling |= tally.of(namespace).keySet().stream().anyMatch(group -> group.deleted() != null);
+                needsPolling |= pods.keySet().stream().anyMatch(group -> group.deleted() != null);
                 continue;
             }
             GroupVersionResource resource = resource(counted);
@@ -218,15 +220,14 @@ public final class ResourceQuotaController implements LoopController {
     }
 
     /**
-     * Adds the pods' usage, unless the informer has fewer pods than the API server: that would release what admission
+     * Returns the tally of pods, or null if the informer has fewer pods than the API server: that would release what admission
      * has charged for them. If an unseen deletion hides an unseen creation, its event causes another recalculation.
      */
-    private boolean countPods(String namespace, Usage usage) {
+    private @Nullable Map<PodTally.Group, Integer> currentPods(String namespace) {
         ListPage first = context.client().list(ApiPath.of(Resources.PODS).in(namespace), Selection.METADATA, 1, "");
         Map<PodTally.Group, Integer> groups = tally.of(namespace);
-        groups.forEach(usage::add);
-        return groups.values().stream().mapToLong(Integer::longValue).sum() >= first.items().size()
-                + first.remainingItemCount();
+        long known = groups.values().stream().mapToLong(Integer::longValue).sum();
+        return known >= first.items().size() + first.remainingItemCount() ? groups : null;
     }
 
     /** Returns false if the resource cannot be listed, which must not keep the usage of others from falling. */
