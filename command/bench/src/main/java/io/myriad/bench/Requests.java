@@ -1,11 +1,13 @@
 package io.myriad.bench;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,18 @@ public final class Requests implements AutoCloseable {
     public Requests(int limit) {
         this.limit = limit;
         this.free = new Semaphore(limit);
+    }
+
+    /** Sends one request for each item, and throws a {@link UserError} that names the action if one fails. */
+    public static <T> void sendAll(int limit, String action, Collection<T> items,
+            Function<T, CompletableFuture<?>> request) throws InterruptedException {
+        Requests requests = new Requests(limit);
+        try (requests) {
+            for (T item : items) {
+                requests.send(() -> request.apply(item));
+            }
+        }
+        requests.requireSuccess(action);
     }
 
     /** Sends a request as soon as the limit allows, and measures its latency from then. */

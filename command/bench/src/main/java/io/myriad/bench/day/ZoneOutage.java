@@ -56,15 +56,9 @@ record ZoneOutage(ApiClient client, Set<String> nodes, String healthyZone) {
     }
 
     private void annotate(ObjectNode patch) throws InterruptedException {
-        Requests writes = new Requests(WRITES_AT_A_TIME);
-        try (writes) {
-            for (String node : nodes) {
-                writes.send(
-                        () -> client.sendAsync(ApiRequest.of("PATCH", ApiPath.of(Resources.NODES).named(node).text())
-                                .withBody(PatchType.MERGE.mediaType(), JsonWriter.write(patch))
-                                .withAccept(ApiRequest.PROTOBUF)));
-            }
-        }
-        writes.requireSuccess("annotating a Node");
+        Requests.sendAll(WRITES_AT_A_TIME, "annotating a Node", nodes,
+                node -> client.sendAsync(ApiRequest.of("PATCH", ApiPath.of(Resources.NODES).named(node).text())
+                        .withBody(PatchType.MERGE.mediaType(), JsonWriter.write(patch))
+                        .withAccept(ApiRequest.PROTOBUF)));
     }
 }

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -176,7 +175,7 @@ public final class Company implements Workloads {
         ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("spec").set("template", StoredObjects.stamp(++updates));
         updatedWorkloads = updated.size() * Team.WORKLOADS;
-        sendAll("updating a workload", updated.stream().flatMap(team -> team.workloads().stream()).toList(),
+        Requests.sendAll(Applications.AT_A_TIME, "updating a workload", updated.stream().flatMap(team -> team.workloads().stream()).toList(),
                 path -> client.patchAsync(path, PatchType.MERGE, patch));
     }
 
@@ -185,7 +184,7 @@ public final class Company implements Workloads {
 
     /** Deletes the namespaces of the last tenth of the teams. */
     public void deleteTenth() throws InterruptedException {
-        sendAll("deleting a namespace",
+        Requests.sendAll(Applications.AT_A_TIME, "deleting a namespace",
                 deletedNamespaces().stream().map(ApiPath.of(Resources.NAMESPACES)::named).toList(),
                 path -> client.deleteAsync(path, DeleteOptions.DEFAULT));
     }
@@ -207,17 +206,6 @@ public final class Company implements Workloads {
                 .flatMap(dependent -> Lists.all(client, ApiPath.of(dependent.getKey()), Selection.ALL,
                         object -> object.content().at(dependent.getValue()).asString("")).stream())
                 .filter(deleted::contains).count();
-    }
-
-    private static void sendAll(String action, List<ApiPath> paths, Function<ApiPath, CompletableFuture<?>> request)
-            throws InterruptedException {
-        Requests writes = new Requests(Applications.AT_A_TIME);
-        try (writes) {
-            for (ApiPath path : paths) {
-                writes.send(() -> request.apply(path));
-            }
-        }
-        writes.requireSuccess(action);
     }
 
     @Override
