@@ -55,8 +55,11 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     private static final String LOAD_HEAP = "-Xmx1g";
     /** The largest heap with compressed references, for which the startup cache is recorded. */
     private static final long COMPRESSED_HEAP_MEBIBYTES = 31 << 10;
-    /** A cluster with more data than this on disk gets a larger heap if the machine allows, and starts without the cache. */
-    private static final long COMPRESSED_HEAP_DATA_BYTES = 8L << 30;
+    /**
+     * A cluster with more data than this on disk gets a larger heap if the machine allows, and starts without the cache.
+     * The store compresses large objects to about a quarter.
+     */
+    private static final long COMPRESSED_HEAP_DATA_BYTES = 2L << 30;
     /**
      * C2 with less inlining. The time of a request is spread over thousands of methods, which C2 otherwise compiles again
      * and again as parts of each other, while they run as slow profiled code.
