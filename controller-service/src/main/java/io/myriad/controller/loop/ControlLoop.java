@@ -129,7 +129,7 @@ public final class ControlLoop<K> implements Controller {
     @Override
     public synchronized void start() {
         WorkQueue<K> started = new WorkQueue<>(name, WorkQueue.KEYS_MAX_DEFAULT, retry,
-                context.nanoTime(), context.random(), metrics);
+                context.nanoTime(), context.random(), metrics, context.backlogs());
         metrics.watch(started);
         queue = started;
         long now = context.nanoTime().getAsLong();

@@ -13,6 +13,7 @@ import io.myriad.api.version.Feature;
 import io.myriad.api.version.Features;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.events.EventRecorder;
+import io.myriad.control.queue.Backlogs;
 import io.myriad.controller.model.ClusterInformers;
 
 /**
@@ -27,14 +28,22 @@ import io.myriad.controller.model.ClusterInformers;
  * @param nanoTime the monotonic clock for delays
  * @param random the source of jitter
  * @param afterStart runs slow startup work once this replica has become the leader and all controllers have started
+ * @param backlogs shared by the work queues of all controllers
  */
 public record ControllerContext(String name, Features features, ApiClient client, ClusterInformers informers,
         MeterRegistry registry,
-        InstantSource clock, LongSupplier nanoTime, RandomGenerator random, Executor afterStart) {
+        InstantSource clock, LongSupplier nanoTime, RandomGenerator random, Executor afterStart, Backlogs backlogs) {
+
+    /** Creates the context from which those of all controllers are {@linkplain #named derived}. */
+    public ControllerContext(String name, Features features, ApiClient client, ClusterInformers informers,
+            MeterRegistry registry, InstantSource clock, LongSupplier nanoTime, RandomGenerator random,
+            Executor afterStart) {
+        this(name, features, client, informers, registry, clock, nanoTime, random, afterStart, new Backlogs());
+    }
     /** Returns a copy for the controller, or part of a controller, with the given name. */
     public ControllerContext named(String newName) {
         return new ControllerContext(newName, features, client, informers, registry, clock, nanoTime, random,
-                afterStart);
+                afterStart, backlogs);
     }
 
     /** See {@link Schema#serves}. */

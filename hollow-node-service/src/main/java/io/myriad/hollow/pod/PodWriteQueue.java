@@ -41,7 +41,7 @@ final class PodWriteQueue {
         if (waiting.size() == 0) {
             oldestMillis = now;
         }
-        waiting.add(namespace, new Queued(pod, now), 0);
+        waiting.add(namespace, new Queued(pod, now));
         send();
     }
 

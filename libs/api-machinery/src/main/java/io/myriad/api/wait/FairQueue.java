@@ -1,8 +1,11 @@
 package io.myriad.api.wait;
 
 import java.util.ArrayDeque;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.util.TreeSet;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -10,83 +13,105 @@ import org.jspecify.annotations.Nullable;
 /**
  * A queue in which namespaces take turns, and the elements of each keep their order. Not thread-safe.
  *
- * <p>A round through many busy namespaces takes long, so there are two rounds, which alternate: one of the namespaces
- * with a backlog, and one of the others. A namespace has a backlog from the time that it has more than
- * {@value #BACKLOG_LENGTH} unfinished elements until none of them waits.
+ * <p>A round through many busy namespaces takes long, so every other turn goes to the namespace with the smallest
+ * backlog. The remaining turns go round, so that none starves.
  */
 public final class FairQueue<T> {
-    static final int BACKLOG_LENGTH = 4;
-
     private static final class Flow<T> {
         final String namespace;
-        final ArrayDeque<T> elements = new ArrayDeque<>(BACKLOG_LENGTH);
-        boolean hasBacklog;
+        final ArrayDeque<T> elements = new ArrayDeque<>(1);
+        /** The backlog when the flow was last sorted, and the order among equal ones. */
+        int backlog;
+        long sequence;
 
         Flow(String namespace) {
             this.namespace = namespace;
         }
     }
 
-    private final Map<String, Flow<T>> flows = new HashMap<>();
-    /** A flow that has got a backlog stays in this round until its turn. */
-    private final ArrayDeque<Flow<T>> light = new ArrayDeque<>();
-    private final ArrayDeque<Flow<T>> backlogged = new ArrayDeque<>();
-    private boolean backlogsTurn;
+    private final ToIntFunction<Flow<T>> measure;
+    private final SequencedMap<String, Flow<T>> round = new LinkedHashMap<>();
+    private final TreeSet<Flow<T>> byBacklog = new TreeSet<>(
+            Comparator.<Flow<T>>comparingInt(flow -> flow.backlog).thenComparingLong(flow -> flow.sequence));
+    private boolean roundsTurn;
+    private long sequence;
     private int size;
 
-    /** Adds an element of a namespace that has {@code inProgress} further ones which were taken but are not finished. */
-    public void add(String namespace, T element, int inProgress) {
-        Flow<T> flow = flows.get(namespace);
-        if (flow == null) {
-            flow = new Flow<>(namespace);
-            flows.put(namespace, flow);
-            light.add(flow);
-        }
+    /** Creates a queue for which the backlog of a namespace is the number of its elements. */
+    public FairQueue() {
+        this.measure = flow -> flow.elements.size();
+    }
+
+    /**
+     * Creates a queue for which backlogs include work elsewhere. A backlog that has grown is noticed before its turn, and
+     * one that has shrunk when the namespace's next element is added or taken.
+     */
+    public FairQueue(ToIntFunction<String> backlogs) {
+        this.measure = flow -> backlogs.applyAsInt(flow.namespace);
+    }
+
+    public void add(String namespace, T element) {
+        Flow<T> flow = round.computeIfAbsent(namespace, Flow::new);
         flow.elements.add(element);
-        flow.hasBacklog |= flow.elements.size() + inProgress > BACKLOG_LENGTH;
         size++;
+        sort(flow);
+    }
+
+    private void sort(Flow<T> flow) {
+        byBacklog.remove(flow);
+        flow.backlog = measure.applyAsInt(flow);
+        flow.sequence = ++sequence;
+        byBacklog.add(flow);
     }
 
     /** Removes the next element; null if the queue is empty. */
     public @Nullable T poll() {
-        backlogsTurn = !backlogsTurn;
-        T next = backlogsTurn && !backlogged.isEmpty() ? null : pollWithoutBacklog();
-        return next != null || backlogged.isEmpty() ? next : take(backlogged);
-    }
-
-    /** Removes the next element of a namespace without a backlog; null if there is none. */
-    public @Nullable T pollWithoutBacklog() {
-        while (!light.isEmpty() && light.getFirst().hasBacklog) {
-            backlogged.add(light.remove());
+        if (size == 0) {
+            return null;
         }
-        return light.isEmpty() ? null : take(light);
+        roundsTurn = !roundsTurn;
+        return take(roundsTurn ? round.firstEntry().getValue() : smallest());
     }
 
-    private T take(ArrayDeque<Flow<T>> round) {
-        Flow<T> flow = round.remove();
+    /** Returns the namespace with the smallest backlog; null if the queue is empty. */
+    public @Nullable String smallestBacklog() {
+        return size == 0 ? null : smallest().namespace;
+    }
+
+    /** Removes the next element of a namespace out of turn; null if it has none. */
+    public @Nullable T poll(String namespace) {
+        Flow<T> flow = round.get(namespace);
+        return flow == null ? null : take(flow);
+    }
+
+    private Flow<T> smallest() {
+        Flow<T> first = byBacklog.first();
+        while (measure.applyAsInt(first) > first.backlog) {
+            sort(first);
+            first = byBacklog.first();
+        }
+        return first;
+    }
+
+    private T take(Flow<T> flow) {
         T element = flow.elements.remove();
         size--;
         if (flow.elements.isEmpty()) {
-            flows.remove(flow.namespace);
+            round.remove(flow.namespace);
+            byBacklog.remove(flow);
         } else {
-            round.add(flow);
+            round.putLast(flow.namespace, flow);
+            sort(flow);
         }
         return element;
     }
 
     /** Returns the element of each namespace that has waited longest. */
     public Stream<T> heads() {
-        return flows.values().stream().map(flow -> flow.elements.getFirst());
+        return round.values().stream().map(flow -> flow.elements.getFirst());
     }
 
     public int size() {
         return size;
-    }
-
-    public void clear() {
-        flows.clear();
-        light.clear();
-        backlogged.clear();
-        size = 0;
     }
 }

@@ -24,7 +24,7 @@ import io.myriad.api.wait.FairQueue;
  * can be added with a delay or for a retry; the retry delay doubles with each failure until {@link #forget}.
  *
  * <p>The namespaces of {@link Namespaced} keys take turns, in a {@link FairQueue}. One worker is left to the namespaces
- * without a backlog, since the keys of the others may take long.
+ * with a small {@linkplain Backlogs backlog}, since the keys of the others may take long.
  *
  * <p>Low-priority keys wait behind all others, as in controller-runtime's queue, but cannot starve: every tenth key
  * taken is one of them.
@@ -52,6 +52,9 @@ public final class WorkQueue<K> {
     /** Fewer workers than this all serve backlogs. */
     private static final int WORKERS_TO_SPARE_ONE = 4;
 
+    /** The largest backlog that the spare worker serves: about one key of each controller that a workload concerns. */
+    private static final int SMALL_BACKLOG = 8;
+
     private enum State {
         WAITING, WAITING_LOW, WORKING, WORKING_DIRTY;
 
@@ -74,7 +77,8 @@ public final class WorkQueue<K> {
     private final Condition room = lock.newCondition();
     private final Map<K, State> states = new HashMap<>();
     private final Map<K, Long> sinceNanos = new HashMap<>();
-    private final FairQueue<K> waiting = new FairQueue<>();
+    private final Backlogs backlogs;
+    private final FairQueue<K> waiting;
     /** The number of keys that are being processed, by namespace. */
     private final Map<String, Integer> workingByNamespace = new HashMap<>();
     /** The low-priority keys. Entries that have since been promoted or taken are skipped. */
@@ -94,6 +98,12 @@ public final class WorkQueue<K> {
     private int turn;
     private boolean closed;
 
+    /** Creates a queue that shares its backlogs with no other. */
+    public WorkQueue(String name, int keysMax, Backoff retry, LongSupplier nanoTime, RandomGenerator random,
+            QueueMetrics metrics) {
+        this(name, keysMax, retry, nanoTime, random, metrics, new Backlogs());
+    }
+
     /**
      * @param name the queue's name in metrics
      * @param keysMax the capacity
@@ -101,7 +111,9 @@ public final class WorkQueue<K> {
      * @param random the source of retry jitter
      */
     public WorkQueue(String name, int keysMax, Backoff retry, LongSupplier nanoTime, RandomGenerator random,
-            QueueMetrics metrics) {
+            QueueMetrics metrics, Backlogs backlogs) {
+        this.backlogs = backlogs;
+        this.waiting = new FairQueue<>(backlogs::of);
         this.name = name;
         this.keysMax = keysMax;
         this.retry = retry;
@@ -249,6 +261,7 @@ public final class WorkQueue<K> {
                 throw new IllegalStateException("done without take: " + key);
             }
             working--;
+            backlogs.decrement(namespace(key));
             workingByNamespace.computeIfPresent(namespace(key), (_, count) -> count == 1 ? null : count - 1);
             if (state == State.WORKING_DIRTY && !closed) {
                 admit(key, State.WAITING);
@@ -313,7 +326,9 @@ public final class WorkQueue<K> {
         lock.lock();
         try {
             closed = true;
-            waiting.clear();
+            for (K key = waiting.poll(); key != null; key = waiting.poll()) {
+                backlogs.decrement(namespace(key));
+            }
             waitingLow.clear();
             lowCount = 0;
             delayed.clear();
@@ -362,7 +377,8 @@ public final class WorkQueue<K> {
 
     private void addWaiting(K key) {
         String namespace = namespace(key);
-        waiting.add(namespace, key, workingByNamespace.getOrDefault(namespace, 0));
+        backlogs.increment(namespace);
+        waiting.add(namespace, key);
     }
 
     private static String namespace(Object key) {
@@ -392,7 +408,9 @@ public final class WorkQueue<K> {
 
     private @Nullable K next() {
         if (working >= backlogWorkersMax) {
-            return waiting.pollWithoutBacklog();
+            String namespace = waiting.smallestBacklog();
+            return namespace == null || backlogs.of(namespace) > SMALL_BACKLOG
+                    || workingByNamespace.containsKey(namespace) ? null : waiting.poll(namespace);
         }
         if (lowCount == 0) {
             waitingLow.clear();
@@ -402,6 +420,7 @@ public final class WorkQueue<K> {
                 key = waitingLow.remove();
             }
             lowCount--;
+            backlogs.increment(namespace(key));
             return key;
         }
         return waiting.poll();

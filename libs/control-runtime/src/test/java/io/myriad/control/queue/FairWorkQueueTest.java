@@ -18,8 +18,13 @@ final class FairWorkQueueTest {
     private final AtomicLong nanos = new AtomicLong();
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final QueueMetrics metrics = new QueueMetrics("test", registry);
-    private final WorkQueue<ObjectKey> queue = new WorkQueue<>("test", WorkQueue.KEYS_MAX_DEFAULT,
-            WorkQueue.DEFAULT_BACKOFF, nanos::get, new Random(1), metrics);
+    private final Backlogs backlogs = new Backlogs();
+    private final WorkQueue<ObjectKey> queue = newQueue();
+
+    private WorkQueue<ObjectKey> newQueue() {
+        return new WorkQueue<>("test", WorkQueue.KEYS_MAX_DEFAULT, WorkQueue.DEFAULT_BACKOFF, nanos::get, new Random(1),
+                metrics, backlogs);
+    }
 
     private void add(String namespace, int keys) {
         IntStream.range(0, keys).forEach(i -> queue.add(new ObjectKey(namespace, Integer.toString(i))));
@@ -38,8 +43,35 @@ final class FairWorkQueueTest {
     @Test
     void backlogsTakeTurnsAndKeepTheirOrder() {
         add("a", 100);
-        add("b", 100);
-        assertThat(process(6)).containsExactly("a/0", "b/0", "a/1", "b/1", "a/2", "b/2");
+        add("b", 200);
+        List<String> taken = process(12);
+        assertThat(taken).filteredOn(key -> key.startsWith("b/")).startsWith("b/0", "b/1", "b/2");
+        assertThat(taken).filteredOn(key -> key.startsWith("a/")).startsWith("a/0", "a/1", "a/2");
+    }
+
+    @Test
+    void aBacklogInAnotherQueueCounts() {
+        WorkQueue<ObjectKey> deployments = newQueue();
+        for (int team = 0; team < 1_000; team++) {
+            add("team-" + team, 1);
+            for (int i = 0; i < 14; i++) {
+                deployments.add(new ObjectKey("team-" + team, Integer.toString(i)));
+            }
+        }
+        add("other", 1);
+        assertThat(process(2)).contains("other/0");
+
+        deployments.close();
+        assertThat(backlogs.of("team-999")).isOne();
+        process(999);
+        assertThat(backlogs.of("team-999")).isZero();
+    }
+
+    @Test
+    void aNamespaceThatHasFallenBehindStillOvertakesLargerBacklogs() {
+        IntStream.range(0, 1_000).forEach(team -> add("team-" + team, 40));
+        add("other", 20);
+        assertThat(process(40)).filteredOn(key -> key.startsWith("other")).hasSize(20);
     }
 
     @Test
@@ -53,8 +85,12 @@ final class FairWorkQueueTest {
     @Test
     void singleKeysDoNotStarveABacklog() {
         add("busy", 10);
-        IntStream.range(0, 1_000).forEach(team -> add("team-" + team, 1));
-        assertThat(process(22)).filteredOn(key -> key.startsWith("busy")).hasSize(10);
+        List<String> taken = new ArrayList<>();
+        for (int team = 0; team < 40; team++) {
+            add("team-" + team, 1);
+            taken.addAll(process(1));
+        }
+        assertThat(taken).filteredOn(key -> key.startsWith("busy")).hasSizeGreaterThan(4);
     }
 
     @Test
