@@ -42,6 +42,11 @@ final class ApiPodWriter implements PodApi {
     private static final int OBJECT_CALLS_MAX = 16;
     /** Maximum number of in-flight pod events. The store commits concurrent writes together. */
     private static final int EVENT_CALLS_MAX = 48;
+    /**
+     * The events of 20,000 production pods. A longer backlog would keep the processors busy for many minutes after a
+     * rollout, and delay new events as long, only for the API server to evict most of them.
+     */
+    private static final long QUEUED_EVENTS_MAX = 250_000;
     /** The total limit on in-flight requests. */
     static final int CALLS_MAX = NodeLoop.POD_CALLS_MAX + OBJECT_CALLS_MAX + EVENT_CALLS_MAX;
 
@@ -66,7 +71,8 @@ final class ApiPodWriter implements PodApi {
         this.watches = watches;
         this.programs = programs;
         this.objectCalls = sender.gate("object", OBJECT_CALLS_MAX, Integer.MAX_VALUE);
-        this.eventCalls = sender.gate("event", EVENT_CALLS_MAX, HeapShare.NODE_EVENTS.bytes());
+        this.eventCalls = sender.gate("event", EVENT_CALLS_MAX,
+                Math.min(HeapShare.NODE_EVENTS.bytes(), QUEUED_EVENTS_MAX * KubeletEvent.BYTES));
         registry.more().counter("hollow_events_dropped", Tags.empty(), eventCalls,
                 gate -> (double) gate.dropped() + events.failed());
     }
@@ -131,10 +137,9 @@ final class ApiPodWriter implements PodApi {
         };
         // The result serves the pods of all nodes, so it must not depend on the permissions of one.
         int reader = clients.isKubemark() ? NodeClients.NO_NODE : node;
-        sender.send(reader, objectCalls, ApiRequest.of("GET", path.named(object.name()).text()),
-                answer -> NodeInput.ObjectRead
-                        .of(node, object, answer.code(),
-                                answer.response() == null ? MissingNode.getInstance() : answer.response().tree()));
+        ApiRequest request = ApiRequest.of("GET", path.named(object.name()).text());
+        objectCalls.call(object.namespace(), () -> sender.send(reader, request, answer -> NodeInput.ObjectRead.of(node,
+                object, answer.code(), answer.response() == null ? MissingNode.getInstance() : answer.response().tree())));
     }
 
     @Override

@@ -9,11 +9,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.api.wait.FairQueue;
 import io.myriad.control.queue.SheddingQueue;
 
 /**
- * Limits the in-flight requests of one kind, and queues the others in FIFO order. The queue is bounded for kinds whose
- * requests may be dropped. Thread-safe.
+ * Limits the in-flight requests of one kind, and queues the others in FIFO order, or by namespace. The queue is bounded
+ * for kinds whose requests may be dropped. Thread-safe.
  */
 final class CallGate {
     private static final Logger log = LoggerFactory.getLogger(CallGate.class);
@@ -29,6 +30,7 @@ final class CallGate {
     private final Totals totals;
     private final int callsMax;
     private final SheddingQueue<Supplier<CompletableFuture<?>>> waiting;
+    private final FairQueue<Supplier<CompletableFuture<?>>> waitingByNamespace = new FairQueue<>();
     private int calls;
 
     /**
@@ -70,6 +72,20 @@ final class CallGate {
         start(call);
     }
 
+    /** Starts or queues a request that is never dropped. The namespaces of such requests take turns. */
+    void call(String namespace, Supplier<CompletableFuture<?>> call) {
+        synchronized (this) {
+            if (calls >= callsMax) {
+                waitingByNamespace.add(namespace, call);
+                totals.waiting.incrementAndGet();
+                return;
+            }
+            calls++;
+            totals.calls.incrementAndGet();
+        }
+        start(call);
+    }
+
     /**
      * Starts requests in a loop while they complete immediately, since recursion would overflow the stack with a long
      * queue.
@@ -91,6 +107,7 @@ final class CallGate {
     /** Returns the next queued request after one has completed, or null. */
     private synchronized @Nullable Supplier<CompletableFuture<?>> next() {
         Supplier<CompletableFuture<?>> next = waiting.poll();
+        next = next != null ? next : waitingByNamespace.poll();
         if (next == null) {
             calls--;
         }

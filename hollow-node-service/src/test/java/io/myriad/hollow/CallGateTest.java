@@ -32,6 +32,22 @@ class CallGateTest {
     }
 
     @Test
+    void aBacklogOfOneNamespaceDoesNotDelayAnother() {
+        CallGate gate = new CallGate(1, 0);
+        List<String> started = new ArrayList<>();
+        CompletableFuture<String> first = new CompletableFuture<>();
+        gate.call("busy", () -> first);
+        for (int i = 0; i <= 100; i++) {
+            String namespace = i < 100 ? "busy" : "other";
+            gate.call(namespace, () -> CompletableFuture.completedFuture(started.add(namespace)));
+        }
+        assertThat(gate.waiting()).isEqualTo(101);
+        first.complete("done");
+        assertThat(started).hasSize(101);
+        assertThat(started.indexOf("other")).isLessThan(2);
+    }
+
+    @Test
     void letsOnlySoManyCallsThroughAtATime() {
         CallGate gate = new CallGate(2, 3);
         List<CompletableFuture<String>> calls = new ArrayList<>();
