@@ -41,6 +41,7 @@ final class SliceMetrics {
     }
 
     private final Map<ObjectKey, Counts> services = new ConcurrentHashMap<>();
+    private final Map<Tags, Integer> servicesByDistribution = new HashMap<>();
     private final DistributionSummary added;
     private final DistributionSummary removed;
     private final GaugeFamily distributions;
@@ -63,23 +64,32 @@ final class SliceMetrics {
     /** Records a Service's counts after a successful sync. */
     void synced(ObjectKey service, Counts now) {
         Counts before = services.put(service, now);
-        if (before == null || !before.trafficDistribution.equals(now.trafficDistribution)) {
-            showDistributions();
-        }
+        changeDistribution(before == null ? "" : before.trafficDistribution, now.trafficDistribution);
     }
 
     void forget(ObjectKey service) {
         Counts last = services.remove(service);
-        if (last != null && !last.trafficDistribution.isEmpty()) {
-            showDistributions();
+        if (last != null) {
+            changeDistribution(last.trafficDistribution, "");
         }
     }
 
-    private synchronized void showDistributions() {
-        Map<Tags, Integer> counts = new HashMap<>();
-        services.values().stream().map(Counts::trafficDistribution).filter(wish -> !wish.isEmpty())
-                .forEach(wish -> counts.merge(Tags.of("traffic_distribution", wish), 1, Integer::sum));
-        distributions.set(counts);
+    private void changeDistribution(String from, String to) {
+        if (from.equals(to)) {
+            return;
+        }
+        synchronized (servicesByDistribution) {
+            count(from, -1);
+            count(to, 1);
+            distributions.set(Map.copyOf(servicesByDistribution));
+        }
+    }
+
+    private void count(String distribution, int change) {
+        if (!distribution.isEmpty()) {
+            servicesByDistribution.merge(Tags.of("traffic_distribution", distribution), change,
+                    (before, added) -> before + added == 0 ? null : before + added);
+        }
     }
 
     /** Records the number of endpoints that a plan adds and removes. */
