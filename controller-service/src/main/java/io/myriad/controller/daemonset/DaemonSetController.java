@@ -51,6 +51,7 @@ public final class DaemonSetController implements LoopController {
     private static final String KIND = "DaemonSet";
     /** Maximum number of pods created or deleted in one sync. */
     private static final int BURST_MAX = 500;
+    private static final int UP_TO_DATE_DELAY_FACTOR = 5;
 
     private final ControllerContext context;
     private final Informer<CachedObject> sets;
@@ -66,6 +67,8 @@ public final class DaemonSetController implements LoopController {
     private final FailureBackoff failures = new FailureBackoff();
     /** The node constraints of each DaemonSet, as of its last sync. */
     private final Map<ObjectKey, Placement> placements = new ConcurrentHashMap<>();
+    /** The DaemonSets that had a pod of the current template on each of their nodes at their last sync. */
+    private final Set<ObjectKey> upToDate = ConcurrentHashMap.newKeySet();
     private final ControlLoop<ObjectKey> loop;
 
     /** @param workers the number of objects synced concurrently */
@@ -82,7 +85,7 @@ public final class DaemonSetController implements LoopController {
         this.history = new RevisionHistory(Resources.DAEMON_SETS, KIND, DaemonPods.HASH, context, writes,
                 loop::enqueue);
         sets.addHandler(ControlLoop.enqueueing(loop));
-        pods.addHandler(new OwnerEnqueuer(KIND, sets, loop::enqueue, this::count));
+        pods.addHandler(new OwnerEnqueuer(KIND, sets, loop::enqueue, this::statusChanged));
         nodes.addHandler(new NodeHandler());
     }
 
@@ -93,6 +96,11 @@ public final class DaemonSetController implements LoopController {
 
     private void count(ObjectKey key) {
         loop.enqueueAfter(key, countDelays.millis(key));
+    }
+
+    /** Without a rolling update, the status of a pod changes little but counts, which need not be recalculated as often. */
+    private void statusChanged(ObjectKey key) {
+        loop.enqueueAfter(key, countDelays.millis(key) * (upToDate.contains(key) ? UP_TO_DATE_DELAY_FACTOR : 1));
     }
 
     /** Enqueues the DaemonSets whose placement is affected by a node change. */
@@ -128,6 +136,7 @@ public final class DaemonSetController implements LoopController {
     }
 
     private Requeue reconcile(ObjectKey key) {
+        upToDate.remove(key);
         CachedObject object = sets.get(key);
         if (object == null) {
             writes.forget(key);
@@ -174,6 +183,9 @@ public final class DaemonSetController implements LoopController {
         if (DaemonSetStatus.update(tree, situation, acts)) {
             ApiPath path = ApiPath.of(Resources.DAEMON_SETS).in(key.namespace()).named(key.name()).sub("status");
             writes.wrote(key, sets, context.client().update(path, tree));
+        }
+        if (acts && DaemonSetStatus.isUpToDate(tree)) {
+            upToDate.add(key);
         }
         if (failure != null) {
             throw failure;

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.controller.model.Node;
@@ -13,6 +14,12 @@ import io.myriad.controller.model.Pod;
 /** Computes the node counts in a DaemonSet's status from the oldest pod on each node. */
 final class DaemonSetStatus {
     private DaemonSetStatus() {}
+
+    /** Whether the status reports a pod of the current template for each node. */
+    static boolean isUpToDate(ObjectNode tree) {
+        JsonNode status = tree.path("status");
+        return status.path("updatedNumberScheduled").asLong(0) == status.path("desiredNumberScheduled").asLong(0);
+    }
 
     /**
      * Writes the current counts into the DaemonSet's status.
