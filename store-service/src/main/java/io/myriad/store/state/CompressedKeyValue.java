@@ -15,8 +15,8 @@ import io.myriad.store.mvcc.KeyVersion;
  * decompresses nothing.
  */
 final class CompressedKeyValue {
-    /** Shorter key-values stay uncompressed: they share their pages, and are loaded into memory at startup. */
-    static final int MIN_BYTES = 4096;
+    /** Shorter key-values stay uncompressed, since they share their pages with others. */
+    static final int MIN_BYTES = 2_000;
     private static final int LEVEL = 1;
     /** Compression must save at least this fraction of a key-value to be worth the cost of each read. */
     private static final int MIN_SAVING_DIVISOR = 8;
