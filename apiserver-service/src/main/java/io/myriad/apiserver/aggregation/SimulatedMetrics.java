@@ -11,13 +11,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.codec.ObjectView;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.client.SimulatedPods;
 import io.myriad.apiserver.storage.ObjectLookup;
-import io.myriad.model.simulation.SimulatedNodes;
 import io.myriad.model.simulation.SimulatedUsage;
 
 /**
@@ -27,8 +25,8 @@ import io.myriad.model.simulation.SimulatedUsage;
 public final class SimulatedMetrics {
     private static final String GROUP = "metrics.k8s.io";
     private static final String VERSION = "v1beta1";
-    private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
-    private static final GroupVersionResource NODES = new GroupVersionResource("", "v1", "nodes");
+    static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
+    static final GroupVersionResource NODES = new GroupVersionResource("", "v1", "nodes");
     private static final String WINDOW = "15s";
 
     /** The aggregated API that is published while no metrics server is available. */
@@ -42,22 +40,6 @@ public final class SimulatedMetrics {
     private final ObjectLookup.Summaries<PodUsage> pods = new ObjectLookup.Summaries<>(PodUsage::of);
 
     private final ObjectLookup.Summaries<Measured> nodes = new ObjectLookup.Summaries<>(Measured::of);
-
-    /** Whether the pods of a node have simulated metrics, as far as the Node object shows. */
-    private enum Measured {
-        YES, NO, DEPENDS_ON_LEASE;
-
-        static Measured of(ObjectNode node) {
-            ObjectView view = ObjectView.of(node);
-            if (SimulatedPods.isDown(node)) {
-                return NO;
-            }
-            if (SimulatedNodes.hasSimulatedStatus(view)) {
-                return YES;
-            }
-            return SimulatedNodes.isMarked(view) ? DEPENDS_ON_LEASE : NO;
-        }
-    }
 
     public SimulatedMetrics(ObjectLookup lookup, InstantSource clock) {
         this.lookup = lookup;
@@ -89,9 +71,31 @@ public final class SimulatedMetrics {
 
     /** Returns the metrics of all objects that a selector matches. */
     public ObjectNode list(String resource, String namespace, LabelSelector selector) {
+        return list(resource, namespace, selector, new Sample());
+    }
+
+    /**
+     * Lists the metrics of pods for a request with {@link SimulatedUsage#UNLESS_VERSION}.
+     *
+     * @param known the version of the client's last list
+     * @param current the version from {@link UsageVersions}
+     */
+    public ObjectNode listUnlessUnchanged(String namespace, LabelSelector selector, String known, String current) {
+        Sample sample = new Sample();
+        if (known.equals(current)) {
+            return typed(JsonNodes.FACTORY.objectNode(), "pods", "MetricsList").set(SimulatedUsage.UNCHANGED_AT,
+                    sample.timestamp);
+        }
+        ObjectNode list = list("pods", namespace, selector, sample);
+        if (sample.constant && !current.isEmpty()) {
+            list.withObjectProperty("metadata").put("resourceVersion", current);
+        }
+        return list;
+    }
+
+    private ObjectNode list(String resource, String namespace, LabelSelector selector, Sample sample) {
         ObjectNode list = typed(JsonNodes.FACTORY.objectNode(), resource, "MetricsList");
         list.putObject("metadata");
-        Sample sample = new Sample();
         Stream<@Nullable ObjectNode> items = resource.equals("nodes")
                 ? lookup.select(NODES, namespace, "", "").stream()
                         .filter(node -> selector.matches(ObjectLookup.labels(node))).map(sample::node)
@@ -105,19 +109,12 @@ public final class SimulatedMetrics {
                 GROUP + "/" + VERSION);
     }
 
-    private boolean isMeasured(String nodeName) {
-        Measured measured = lookup.summary(NODES, "", nodeName, nodes);
-        if (measured != Measured.DEPENDS_ON_LEASE) {
-            return measured == Measured.YES;
-        }
-        ObjectNode node = lookup.cached(NODES, "", nodeName);
-        return node != null && simulated.isReachableAndSimulated(node);
-    }
-
     /** The metrics at one point in time. */
     private final class Sample {
         private final Instant now = clock.instant();
         private final JsonNode timestamp = JsonNodes.FACTORY.stringNode(Timestamps.format(now));
+        /** Whether the usage of the pods so far changes only with a pod or a Node. */
+        private boolean constant = true;
 
         @Nullable
         ObjectNode node(ObjectNode node) {
@@ -136,10 +133,21 @@ public final class SimulatedMetrics {
 
         @Nullable
         ObjectNode pod(PodUsage pod) {
+            constant &= pod.shared().constant() != null;
             return pod.running() && isMeasured(pod.node())
                     ? described(pod.namespace(), pod.name(), pod.shared().labels()).set("containers",
                             pod.containers(now))
                     : null;
+        }
+
+        private boolean isMeasured(String nodeName) {
+            Measured measured = lookup.summary(NODES, "", nodeName, nodes);
+            if (measured != Measured.DEPENDS_ON_LEASE) {
+                return measured == Measured.YES;
+            }
+            constant = false;
+            ObjectNode node = lookup.cached(NODES, "", nodeName);
+            return node != null && simulated.isReachableAndSimulated(node);
         }
 
         private ObjectNode described(String namespace, String name, JsonNode labels) {

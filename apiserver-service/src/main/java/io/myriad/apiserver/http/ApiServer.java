@@ -33,6 +33,7 @@ import io.myriad.apiserver.aggregation.ExtensionServers;
 import io.myriad.apiserver.aggregation.Extensions;
 import io.myriad.apiserver.aggregation.SimulatedApis;
 import io.myriad.apiserver.aggregation.SimulatedMetrics;
+import io.myriad.apiserver.aggregation.UsageVersions;
 import io.myriad.apiserver.audit.AuditTrail;
 import io.myriad.apiserver.authentication.Authenticator;
 import io.myriad.apiserver.authorization.Authorizer;
@@ -202,6 +203,7 @@ public final class ApiServer implements AutoCloseable {
     private final InstantSource clock;
     private final Runnable markNotReady;
     private final MeterRegistry meters;
+    private final UsageVersions usageVersions;
     private @Nullable HttpListener listener;
 
     /**
@@ -217,6 +219,7 @@ public final class ApiServer implements AutoCloseable {
         this.clock = clock;
         this.meters = content.metrics();
         this.markNotReady = markNotReady;
+        this.usageVersions = new UsageVersions(content.catalog()::state);
         ResultWriter results = new ResultWriter(content.schema(), content.tables());
         ResourceEndpoint resources = new ResourceEndpoint(content.registry(), results, content.schema(), watches,
                 new WatchMetrics(content.metrics(), content.catalog()), interceptor, settings.minWatch().toMillis(),
@@ -248,7 +251,7 @@ public final class ApiServer implements AutoCloseable {
                 new VirtualResources(content.catalog()::state, new ReviewEndpoint(content.reviews(), results),
                         subresources, new ComponentStatuses(content.storeHealthy(), results)),
                 paths, new ExtensionEndpoint(content.extensions(), content.extensionServers(), backends,
-                        new SimulatedMetricsEndpoint(new SimulatedMetrics(content.lookup(), clock),
+                        new SimulatedMetricsEndpoint(new SimulatedMetrics(content.lookup(), clock), usageVersions,
                                 new AnnotatedMetrics(content.lookup(),
                                         name -> SimulatedApis.described(content.catalog().state(), name), clock))));
         RequestHeaderConfig proxy = access.proxy();
@@ -400,5 +403,6 @@ public final class ApiServer implements AutoCloseable {
         started.awaitDrained(Duration.ofSeconds(DRAIN_SECONDS));
         started.close();
         deadlines.close();
+        usageVersions.close();
     }
 }

@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.google.common.collect.Maps;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -14,6 +16,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.cache.Caches;
 import io.myriad.api.value.GoDuration;
 import io.myriad.api.value.Quantity;
 import io.myriad.api.value.Timestamps;
@@ -23,6 +26,7 @@ import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.Discovery;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.TransportException;
+import io.myriad.model.simulation.SimulatedUsage;
 
 /**
  * A client for the resource, custom and external metrics APIs. These are served by add-ons such as metrics-server,
@@ -37,9 +41,19 @@ final class MetricsClient {
     private static final String EXTERNAL = "external.metrics.k8s.io";
     private static final String EXTERNAL_VERSION = "v1beta1";
     private static final long WINDOW_SECONDS = 60;
+    /** The number of pods whose last usage is kept: above that of the largest cluster. */
+    private static final int REMEMBERED_PODS_MAX = 500_000;
+    private static final String NO_VERSION = "none";
+
+    private record Query(String namespace, String selector, String resource, String container) {}
+
+    private record Listed(String version, Map<String, Usage> usages) {}
 
     private final ApiClient client;
     private final Discovery discovery;
+    /** The last lists of simulated metrics; see {@link SimulatedUsage#UNLESS_VERSION}. */
+    private final Cache<Query, Listed> lists = Caches.withMaximumWeight(REMEMBERED_PODS_MAX,
+            (_, listed) -> 1 + listed.usages.size());
 
     MetricsClient(ApiClient client, Discovery discovery) {
         this.client = client;
@@ -53,8 +67,23 @@ final class MetricsClient {
      */
     Map<String, Usage> resource(String namespace, String selector, String resource, String container)
             throws MetricException {
-        JsonNode items = items(List.of(ApiPath.of(POD_METRICS).in(namespace)), Map.of("labelSelector", selector),
-                "resource");
+        Query query = new Query(namespace, selector, resource, container);
+        Listed known = lists.getIfPresent(query);
+        ObjectNode answer = get(List.of(ApiPath.of(POD_METRICS).in(namespace)), Map.of("labelSelector", selector,
+                SimulatedUsage.UNLESS_VERSION, known == null ? NO_VERSION : known.version), "resource");
+        if (known != null && answer.has(SimulatedUsage.UNCHANGED_AT)) {
+            Instant time = Timestamps.parse(answer.path(SimulatedUsage.UNCHANGED_AT).asString());
+            return Maps.transformValues(known.usages, usage -> new Usage(usage.milli(), time, usage.window()));
+        }
+        Map<String, Usage> usages = usages(items(answer, "resource"), resource, container);
+        String version = answer.path("metadata").path("resourceVersion").asString("");
+        if (!version.isEmpty()) {
+            lists.put(query, new Listed(version, usages));
+        }
+        return usages;
+    }
+
+    private static Map<String, Usage> usages(JsonNode items, String resource, String container) {
         Map<String, Usage> usages = new HashMap<>();
         for (JsonNode pod : items) {
             long sum = 0;
@@ -126,17 +155,20 @@ final class MetricsClient {
                 .toList(), query, "custom");
     }
 
-    /** @param paths the request's path in each version of the API; the first version that is served is used */
     private JsonNode items(List<ApiPath> paths, Map<String, String> query, String api) throws MetricException {
+        return items(get(paths, query, api), api);
+    }
+
+    /** @param paths the request's path in each version of the API; the first version that is served is used */
+    private ObjectNode get(List<ApiPath> paths, Map<String, String> query, String api) throws MetricException {
         ApiPath path = paths.getFirst();
-        ObjectNode answer;
         try {
-            answer = client.send(ApiRequest.of("GET", path.text()).withQuery(ApiRequest.query(query))).tree();
+            return client.send(ApiRequest.of("GET", path.text()).withQuery(ApiRequest.query(query))).tree();
         } catch (StatusException e) {
             boolean absent = e.status().reason() == StatusReason.NOT_FOUND && (e.status().details() == null
                     || e.status().details().name().isEmpty());
             if (absent && paths.size() > 1) {
-                return items(paths.subList(1, paths.size()), query, api);
+                return get(paths.subList(1, paths.size()), query, api);
             }
             throw unable(api, !absent
                     ? String.valueOf(e.getMessage())
@@ -147,6 +179,9 @@ final class MetricsClient {
         } catch (TransportException e) {
             throw unable(api, String.valueOf(e.getMessage()));
         }
+    }
+
+    private static JsonNode items(ObjectNode answer, String api) throws MetricException {
         if (answer.path("items").isEmpty()) {
             throw new MetricException("no metrics returned from " + api + " metrics API");
         }

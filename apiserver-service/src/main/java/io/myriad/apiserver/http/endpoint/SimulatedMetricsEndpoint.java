@@ -10,18 +10,22 @@ import io.myriad.api.StatusException;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.apiserver.aggregation.AnnotatedMetrics;
 import io.myriad.apiserver.aggregation.SimulatedMetrics;
+import io.myriad.apiserver.aggregation.UsageVersions;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.http.encoding.BufferedBody;
 import io.myriad.apiserver.http.encoding.OutputFormat;
 import io.myriad.apiserver.http.encoding.ResultWriter;
+import io.myriad.model.simulation.SimulatedUsage;
 
 /** Serves the resource, custom and external metrics APIs while they are simulated. */
 public final class SimulatedMetricsEndpoint {
     private final SimulatedMetrics resources;
+    private final UsageVersions versions;
     private final AnnotatedMetrics annotated;
 
-    public SimulatedMetricsEndpoint(SimulatedMetrics resources, AnnotatedMetrics annotated) {
+    public SimulatedMetricsEndpoint(SimulatedMetrics resources, UsageVersions versions, AnnotatedMetrics annotated) {
+        this.versions = versions;
         this.resources = resources;
         this.annotated = annotated;
     }
@@ -44,7 +48,7 @@ public final class SimulatedMetricsEndpoint {
             return null;
         }
         ObjectNode answer = switch (info.verb()) {
-            case "list" -> resources.list(info.resource(), info.namespace(), selector(call, "labelSelector"));
+            case "list" -> list(call, info);
             case "get" -> resources.get(info.resource(), info.namespace(), info.name());
             default -> throw ResourceEndpoint.methodNotAllowed();
         };
@@ -52,6 +56,14 @@ public final class SimulatedMetricsEndpoint {
             throw new StatusException(Status.notFound(info.resource() + "." + info.group(), info.name()));
         }
         return answer;
+    }
+
+    private ObjectNode list(HttpCall call, RequestInfo info) {
+        LabelSelector selector = selector(call, "labelSelector");
+        String known = call.query().text(SimulatedUsage.UNLESS_VERSION);
+        return known.isEmpty() || !info.resource().equals("pods")
+                ? resources.list(info.resource(), info.namespace(), selector)
+                : resources.listUnlessUnchanged(info.namespace(), selector, known, versions.of(info.namespace()));
     }
 
     /** The path is {@code RESOURCE/NAME/METRIC}, or {@code metrics/METRIC} for a metric of the namespace itself. */

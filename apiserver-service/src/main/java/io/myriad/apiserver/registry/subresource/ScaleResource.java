@@ -90,7 +90,7 @@ public final class ScaleResource implements ObjectPart {
         if (object == null) {
             throw parent.notFound(name);
         }
-        ObjectNode decoded = parent.form().decode(object);
+        ObjectNode decoded = parent.form().decodeLazily(object);
         if (lacksReplicas(decoded)) {
             throw new StatusException(
                     Status.internal("the spec replicas field \"" + replicasPath() + "\" does not exist"));

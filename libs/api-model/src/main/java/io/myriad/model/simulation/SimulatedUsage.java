@@ -17,6 +17,14 @@ import io.myriad.api.value.Quantity;
 public enum SimulatedUsage {
     CPU("cpu", "myriad.io/cpu", Quantity.parse("1m")), MEMORY("memory", "myriad.io/memory", Quantity.parse("10Mi"));
 
+    /**
+     * A query parameter for lists of pod metrics, which metrics-server ignores. With it, a list whose values do not depend
+     * on time has a resource version. If the parameter is that version, the response is only {@link #UNCHANGED_AT}.
+     */
+    public static final String UNLESS_VERSION = "myriad-unless-version";
+    /** The field with the timestamp for which the values of the previous list hold too. */
+    public static final String UNCHANGED_AT = "unchangedAt";
+
     /** The annotation that restricts the other behavior annotations to one container. */
     private static final String CONTAINER = "myriad.io/container";
 
