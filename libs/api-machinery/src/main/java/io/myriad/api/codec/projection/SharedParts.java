@@ -22,9 +22,9 @@ import io.myriad.api.schema.ObjectType;
 public final class SharedParts<T> {
     /**
      * Maximum total size of the cache keys (encoded fields). With a heap of 1 GiB, it holds the specs of thousands of
-     * large pod templates.
+     * large pod templates, and at most those of about 25,000. Pods that are listed by node miss a smaller cache nearly always.
      */
-    private static final long KEPT_BYTES_MAX = Math.clamp(Runtime.getRuntime().maxMemory() / 32, 8 << 20, 32 << 20);
+    private static final long KEPT_BYTES_MAX = Math.clamp(Runtime.getRuntime().maxMemory() / 32, 8 << 20, 192 << 20);
 
     private final ObjectType type;
     private final FieldMask part;
