@@ -88,7 +88,18 @@ final class Ownership {
     }
 
     private Comparison compare(Versioned before, Versioned after) {
-        return Comparison.of(before.object, after.object, before.type).without(writer.reset());
+        return Comparison.of(withoutResetSpec(before.object), withoutResetSpec(after.object), before.type)
+                .without(writer.reset());
+    }
+
+    /** Saves a write of the status from comparing the spec, which is most of a workload and cannot change. */
+    private ObjectNode withoutResetSpec(ObjectNode object) {
+        if (!writer.reset().has("spec") || !object.has("spec")) {
+            return object;
+        }
+        ObjectNode rest = object.objectNode().setAll(object);
+        rest.remove("spec");
+        return rest;
     }
 
     private @Nullable Comparison compareIn(String apiVersion, Versioned before, Versioned after) {
