@@ -23,6 +23,7 @@ import io.myriad.controller.model.CachedObject;
 import io.myriad.controller.model.JobPod;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.pods.OwnerEnqueuer;
+import io.myriad.controller.pods.PendingPods;
 import io.myriad.controller.pods.PodClaimer;
 import io.myriad.controller.pods.PodWriter;
 
@@ -63,7 +64,8 @@ public final class JobController implements Controller {
         PodWriter podWriter = new PodWriter(context.client(), recorder);
         this.claimer = new PodClaimer(Resources.JOBS, context.client(), pods, podWriter, writes, JobPod.FINALIZER);
         this.writer = new JobWriter(context, podWriter, recorder, writes, metrics);
-        this.loop = ControlLoop.over(jobs, context, workers, RETRY, this::reconcile);
+        this.loop = ControlLoop.over(jobs, context, workers, RETRY, this::reconcile)
+                .weighing(new PendingPods(jobs, Resources.JOBS, "parallelism", "active"));
         this.orphans = new OrphanPodFinalizerRemover(workers, podWriter, context);
         jobs.addHandler(new JobHandler());
         pods.addHandler(new OwnerEnqueuer("Job", jobs, this::podsChanged,

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,7 @@ public final class ControlLoop<K> implements Controller {
     private final ArrayDeque<Latest<K>> latest = new ArrayDeque<>();
     private volatile @Nullable WorkQueue<K> queue;
     private @Nullable Workers<K> workers;
+    private ToIntFunction<K> weigher = _ -> 1;
 
     /**
      * @param context the controller's context, whose name identifies the work queue in logs and metrics
@@ -80,6 +82,12 @@ public final class ControlLoop<K> implements Controller {
         this.reconciler = reconciler;
         this.context = context;
         this.metrics = new QueueMetrics(name, context.registry());
+    }
+
+    /** Sets how much a key adds to the {@linkplain Backlogs backlog} of its namespace. Call it before the start. */
+    public synchronized ControlLoop<K> weighing(ToIntFunction<K> newWeigher) {
+        weigher = newWeigher;
+        return this;
     }
 
     @Override
@@ -129,7 +137,7 @@ public final class ControlLoop<K> implements Controller {
     @Override
     public synchronized void start() {
         WorkQueue<K> started = new WorkQueue<>(name, WorkQueue.KEYS_MAX_DEFAULT, retry,
-                context.nanoTime(), context.random(), metrics, context.backlogs());
+                context.nanoTime(), context.random(), metrics, context.backlogs(), weigher);
         metrics.watch(started);
         queue = started;
         long now = context.nanoTime().getAsLong();

@@ -5,6 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.codec.ObjectView;
+import io.myriad.api.schema.ObjectType;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.events.ObjectReference;
@@ -40,6 +42,11 @@ public final class CachedObject {
     /** Returns a mutable copy of the whole object. */
     public ObjectNode tree() {
         return source.copy();
+    }
+
+    /** Returns a view for reading single fields without decoding the object. */
+    public ObjectView view(ObjectType type) {
+        return source.bytes().view(type);
     }
 
     /** Returns a reference to this object for events. */

@@ -32,6 +32,7 @@ import io.myriad.controller.model.Pod;
 import io.myriad.controller.pods.Availability;
 import io.myriad.controller.pods.DeletionExpectations;
 import io.myriad.controller.pods.OwnerEnqueuer;
+import io.myriad.controller.pods.PendingPods;
 import io.myriad.controller.pods.PodClaimer;
 import io.myriad.controller.pods.PodWriter;
 import io.myriad.controller.pods.StatusBatchDelays;
@@ -85,7 +86,8 @@ public final class ReplicaSetController implements LoopController {
         this.writer = new PodWriter(context.client(), context.recorder(variant.eventSource));
         this.claimer = new PodClaimer(variant.resource, context.client(), pods, writer, writes);
         this.deleted = new DeletionExpectations(context.informers().pods());
-        this.loop = ControlLoop.over(workloads, context, workers, this::reconcile);
+        this.loop = ControlLoop.over(workloads, context, workers, this::reconcile)
+                .weighing(new PendingPods(workloads, variant.resource, "replicas", "replicas"));
         workloads.addHandler(ControlLoop.enqueueing(loop));
         pods.addHandler(new OwnerEnqueuer(variant.kind, workloads, loop::enqueue, this::count));
     }

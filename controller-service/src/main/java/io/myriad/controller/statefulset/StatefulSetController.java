@@ -40,6 +40,7 @@ import io.myriad.controller.model.Pod;
 import io.myriad.controller.pods.Availability;
 import io.myriad.controller.pods.DeletionExpectations;
 import io.myriad.controller.pods.OwnerEnqueuer;
+import io.myriad.controller.pods.PendingPods;
 import io.myriad.controller.pods.PodClaimer;
 import io.myriad.controller.pods.PodWriter;
 import io.myriad.controller.pods.StatusBatchDelays;
@@ -71,7 +72,8 @@ public final class StatefulSetController implements LoopController {
         this.claimer = new PodClaimer(Resources.STATEFUL_SETS, context.client(), pods, writer, writes);
         this.claims = new PodClaims.Access(context.client(), context.informers().volumeClaims(), recorder);
         this.deleted = new DeletionExpectations(context.informers().pods());
-        this.loop = ControlLoop.over(sets, context, workers, this::reconcile);
+        this.loop = ControlLoop.over(sets, context, workers, this::reconcile)
+                .weighing(new PendingPods(sets, Resources.STATEFUL_SETS, "replicas", "replicas"));
         this.history = new RevisionHistory(Resources.STATEFUL_SETS, KIND, "controller.kubernetes.io/hash", context,
                 writes, loop::enqueue);
         sets.addHandler(ControlLoop.enqueueing(loop));

@@ -1,7 +1,6 @@
 package io.myriad.apiserver.http.overload;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -14,11 +13,12 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.wait.FairQueue;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.process.BriefLock;
 
 /**
- * Starts writes in the order of their {@link WritePriority}. It only delays them: a write that has waited too long, or
+ * Starts writes in the order of their {@link WritePriority}, within which namespaces take turns. It only delays them: a write that has waited too long, or
  * finds its queue full, starts anyway. No priority starves, and slow webhooks cannot block the gate. While requests wait
  * for a processor, writes wait longer, since starting more of them would only delay all others. Thread-safe.
  */
@@ -38,7 +38,7 @@ public final class WriteGate {
     private final int cores;
     private final LongSupplier backlog;
     private final long maxWaitNanos;
-    private final Map<WritePriority, ArrayDeque<CountDownLatch>> queues = new EnumMap<>(WritePriority.class);
+    private final Map<WritePriority, FairQueue<CountDownLatch>> queues = new EnumMap<>(WritePriority.class);
     /** The sum of the weights of the in-flight writes. They are powers of two, so it is exact. */
     private double inFlight;
 
@@ -66,13 +66,13 @@ public final class WriteGate {
     public @Nullable WritePriority enter(RequestInfo info, String level, int bodyBytes) {
         WritePriority priority = bodyBytes > LargeRequests.SMALL_BYTES ? null : order.priorityOf(info, level);
         if (priority != null) {
-            enter(priority);
+            enter(priority, info.namespace());
         }
         return priority;
     }
 
-    void enter(WritePriority priority) {
-        CountDownLatch turn = enqueue(priority);
+    void enter(WritePriority priority, String namespace) {
+        CountDownLatch turn = enqueue(priority, namespace);
         try {
             int waits = 0;
             do {
@@ -84,21 +84,21 @@ public final class WriteGate {
             Thread.currentThread().interrupt(); // the request has timed out, which its next blocking call reports
         }
         try (var _ = lock.hold()) {
-            if (queue(priority).remove(turn)) {
+            if (queue(priority).remove(namespace, turn)) {
                 inFlight += priority.weight();
             }
         }
     }
 
-    private @Nullable CountDownLatch enqueue(WritePriority priority) {
+    private @Nullable CountDownLatch enqueue(WritePriority priority, String namespace) {
         try (var _ = lock.hold()) {
-            ArrayDeque<CountDownLatch> queue = queue(priority);
+            FairQueue<CountDownLatch> queue = queue(priority);
             if (inFlight < priority.inFlightLimit(cores) || queue.size() == MAX_QUEUE_LENGTH) {
                 inFlight += priority.weight();
                 return null;
             }
             CountDownLatch turn = new CountDownLatch(1);
-            queue.add(turn);
+            queue.add(namespace, turn);
             return turn;
         }
     }
@@ -115,10 +115,10 @@ public final class WriteGate {
         try (var _ = lock.hold()) {
             inFlight -= ended.weight();
             for (WritePriority priority : PRIORITIES) {
-                ArrayDeque<CountDownLatch> queue = queue(priority);
-                if (inFlight < priority.inFlightLimit(cores) && !queue.isEmpty()) {
+                FairQueue<CountDownLatch> queue = queue(priority);
+                if (inFlight < priority.inFlightLimit(cores) && queue.size() > 0) {
                     inFlight += priority.weight();
-                    return queue.remove();
+                    return queue.poll();
                 }
             }
             return null;
@@ -131,7 +131,7 @@ public final class WriteGate {
         }
     }
 
-    private ArrayDeque<CountDownLatch> queue(WritePriority priority) {
-        return queues.computeIfAbsent(priority, _ -> new ArrayDeque<>());
+    private FairQueue<CountDownLatch> queue(WritePriority priority) {
+        return queues.computeIfAbsent(priority, _ -> new FairQueue<>());
     }
 }

@@ -35,7 +35,7 @@ class WriteGateTest {
     private static WriteGate saturated(int cores, Duration maxWait, LongSupplier backlog) {
         WriteGate gate = new WriteGate(ORDER, cores, backlog, maxWait, new SimpleMeterRegistry());
         for (int i = 0; i < 8 * 200; i++) {
-            gate.enter(WritePriority.HEARTBEAT);
+            gate.enter(WritePriority.HEARTBEAT, "a");
         }
         return gate;
     }
@@ -50,7 +50,7 @@ class WriteGateTest {
         BlockingQueue<WritePriority> started = new LinkedBlockingQueue<>();
         for (WritePriority priority : order.reversed()) {
             Thread.startVirtualThread(() -> {
-                gate.enter(priority);
+                gate.enter(priority, "a");
                 started.add(priority);
             });
             Await.until("the write waits", () -> gate.waiting(priority) == 1);
@@ -68,9 +68,31 @@ class WriteGateTest {
     }
 
     @Test
+    void aSingleWriteOvertakesTheBacklogOfAnotherNamespace() throws Exception {
+        WriteGate gate = saturated(1, Duration.ofHours(1));
+        BlockingQueue<String> started = new LinkedBlockingQueue<>();
+        for (int i = 1; i <= 10; i++) {
+            String namespace = i < 10 ? "busy" : "other";
+            int waiting = i;
+            Thread.startVirtualThread(() -> {
+                gate.enter(WritePriority.CREATION, namespace);
+                started.add(namespace);
+            });
+            Await.until("the write waits", () -> gate.waiting(WritePriority.CREATION) == waiting);
+        }
+        while (gate.waiting(WritePriority.CREATION) > 8) {
+            gate.leave(WritePriority.HEARTBEAT);
+        }
+        assertThat(List.of(started.take(), started.take())).containsExactlyInAnyOrder("busy", "other");
+        while (gate.waiting(WritePriority.CREATION) > 0) {
+            gate.leave(WritePriority.HEARTBEAT);
+        }
+    }
+
+    @Test
     void blockedWritesDelayOthersOnlyForALimitedTime() {
         WriteGate gate = saturated(2, Duration.ofMillis(1));
-        gate.enter(WritePriority.EVENT);
+        gate.enter(WritePriority.EVENT, "a");
         assertThat(gate.waiting(WritePriority.EVENT)).isZero();
     }
 
@@ -79,7 +101,7 @@ class WriteGateTest {
     void writesWaitLongerWhileTheProcessorsAreBusy(int busyChecks, int expectedChecks) {
         AtomicInteger checks = new AtomicInteger();
         saturated(1, Duration.ofMillis(1), () -> checks.incrementAndGet() <= busyChecks ? WriteGate.BUSY_BACKLOG : 0)
-                .enter(WritePriority.EVENT);
+                .enter(WritePriority.EVENT, "a");
         assertThat(checks).hasValue(expectedChecks);
     }
 

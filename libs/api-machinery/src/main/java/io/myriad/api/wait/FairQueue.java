@@ -95,6 +95,21 @@ public final class FairQueue<T> {
 
     private T take(Flow<T> flow) {
         T element = flow.elements.remove();
+        removedFrom(flow);
+        return element;
+    }
+
+    /** Removes an element that no longer waits, and returns whether it was in the queue. */
+    public boolean remove(String namespace, T element) {
+        Flow<T> flow = round.get(namespace);
+        if (flow == null || !flow.elements.remove(element)) {
+            return false;
+        }
+        removedFrom(flow);
+        return true;
+    }
+
+    private void removedFrom(Flow<T> flow) {
         size--;
         if (flow.elements.isEmpty()) {
             round.remove(flow.namespace);
@@ -103,7 +118,6 @@ public final class FairQueue<T> {
             round.putLast(flow.namespace, flow);
             sort(flow);
         }
-        return element;
     }
 
     /** Returns the element of each namespace that has waited longest. */

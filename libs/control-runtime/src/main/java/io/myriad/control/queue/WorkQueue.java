@@ -2,12 +2,15 @@ package io.myriad.control.queue;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.DoubleStream;
 
@@ -23,8 +26,9 @@ import io.myriad.api.wait.FairQueue;
  * <p>A key that is added while it is being processed is queued again after {@link #done}, so no change is lost. Keys
  * can be added with a delay or for a retry; the retry delay doubles with each failure until {@link #forget}.
  *
- * <p>The namespaces of {@link Namespaced} keys take turns, in a {@link FairQueue}. One worker is left to the namespaces
- * with a small {@linkplain Backlogs backlog}, since the keys of the others may take long.
+ * <p>The namespaces of {@link Namespaced} keys take turns, in a {@link FairQueue}. Since keys may take long, there are
+ * spare workers for the namespaces with the smallest {@linkplain Backlogs backlogs}. The fewer of them are idle, the
+ * smaller a backlog must be to get one, so some always remain for a namespace with less work than the others.
  *
  * <p>Low-priority keys wait behind all others, as in controller-runtime's queue, but cannot starve: every tenth key
  * taken is one of them.
@@ -49,11 +53,14 @@ public final class WorkQueue<K> {
     /** Delays are capped at this value, so that due times can be compared by subtraction. */
     private static final long DELAY_NANOS_MAX = Long.MAX_VALUE / 4;
 
-    /** Fewer workers than this all serve backlogs. */
-    private static final int WORKERS_TO_SPARE_ONE = 4;
+    /** A queue with fewer workers than this has no spare ones, since its keys may be meant to run one at a time. */
+    private static final int WORKERS_FOR_SPARES = 4;
 
-    /** The largest backlog that the spare worker serves: about one key of each controller that a workload concerns. */
-    private static final int SMALL_BACKLOG = 8;
+    /** A namespace gets a spare worker if its backlog is at most this much for each idle one. */
+    private static final int BACKLOG_PER_IDLE_SPARE = 2;
+
+    /** Keeps the sum of the weights within an integer. */
+    private static final int WEIGHT_MAX = 500;
 
     private enum State {
         WAITING, WAITING_LOW, WORKING, WORKING_DIRTY;
@@ -78,9 +85,11 @@ public final class WorkQueue<K> {
     private final Map<K, State> states = new HashMap<>();
     private final Map<K, Long> sinceNanos = new HashMap<>();
     private final Backlogs backlogs;
+    private final ToIntFunction<K> weigher;
+    /** The weights of the keys that count in the backlogs. */
+    private final Map<K, Integer> weights = new HashMap<>();
     private final FairQueue<K> waiting;
-    /** The number of keys that are being processed, by namespace. */
-    private final Map<String, Integer> workingByNamespace = new HashMap<>();
+    private final Set<K> withSpareWorkers = new HashSet<>();
     /** The low-priority keys. Entries that have since been promoted or taken are skipped. */
     private final ArrayDeque<K> waitingLow = new ArrayDeque<>();
     private final Map<K, Delayed<K>> delayedByKey = new HashMap<>();
@@ -92,16 +101,17 @@ public final class WorkQueue<K> {
     private long sequence;
     /** The one waiting thread that times the next delayed key; the others wait for a signal. */
     private @Nullable Thread timerThread;
-    private int backlogWorkersMax = Integer.MAX_VALUE;
+    private int regularWorkers = Integer.MAX_VALUE;
+    private int spareWorkers;
     private int working;
     private int lowCount;
     private int turn;
     private boolean closed;
 
-    /** Creates a queue that shares its backlogs with no other. */
+    /** Creates a queue whose keys weigh the same, and that shares its backlogs with no other. */
     public WorkQueue(String name, int keysMax, Backoff retry, LongSupplier nanoTime, RandomGenerator random,
             QueueMetrics metrics) {
-        this(name, keysMax, retry, nanoTime, random, metrics, new Backlogs());
+        this(name, keysMax, retry, nanoTime, random, metrics, new Backlogs(), _ -> 1);
     }
 
     /**
@@ -109,9 +119,11 @@ public final class WorkQueue<K> {
      * @param keysMax the capacity
      * @param nanoTime a monotonic clock
      * @param random the source of retry jitter
+     * @param weigher estimates the work that a key causes, such as a number of pods, when it starts to wait
      */
     public WorkQueue(String name, int keysMax, Backoff retry, LongSupplier nanoTime, RandomGenerator random,
-            QueueMetrics metrics, Backlogs backlogs) {
+            QueueMetrics metrics, Backlogs backlogs, ToIntFunction<K> weigher) {
+        this.weigher = weigher;
         this.backlogs = backlogs;
         this.waiting = new FairQueue<>(backlogs::of);
         this.name = name;
@@ -126,11 +138,13 @@ public final class WorkQueue<K> {
         return name;
     }
 
-    /** Tells the queue how many workers take its keys. */
-    void setWorkers(int count) {
+    /** Sets the number of regular workers, and returns the number of spare ones that must take keys too. */
+    int setWorkers(int count) {
         lock.lock();
         try {
-            backlogWorkersMax = count < WORKERS_TO_SPARE_ONE ? count : count - 1;
+            regularWorkers = count;
+            spareWorkers = count < WORKERS_FOR_SPARES ? 0 : count;
+            return spareWorkers;
         } finally {
             lock.unlock();
         }
@@ -240,7 +254,6 @@ public final class WorkQueue<K> {
             if (key != null) {
                 states.put(key, State.WORKING);
                 working++;
-                workingByNamespace.merge(namespace(key), 1, Integer::sum);
                 Long since = sinceNanos.put(key, now);
                 metrics.taken(since == null ? 0 : Math.max(0, now - since));
             }
@@ -261,8 +274,8 @@ public final class WorkQueue<K> {
                 throw new IllegalStateException("done without take: " + key);
             }
             working--;
-            backlogs.decrement(namespace(key));
-            workingByNamespace.computeIfPresent(namespace(key), (_, count) -> count == 1 ? null : count - 1);
+            leaveBacklog(key);
+            withSpareWorkers.remove(key);
             if (state == State.WORKING_DIRTY && !closed) {
                 admit(key, State.WAITING);
             } else {
@@ -327,7 +340,7 @@ public final class WorkQueue<K> {
         try {
             closed = true;
             for (K key = waiting.poll(); key != null; key = waiting.poll()) {
-                backlogs.decrement(namespace(key));
+                leaveBacklog(key);
             }
             waitingLow.clear();
             lowCount = 0;
@@ -376,9 +389,17 @@ public final class WorkQueue<K> {
     }
 
     private void addWaiting(K key) {
-        String namespace = namespace(key);
-        backlogs.increment(namespace);
-        waiting.add(namespace, key);
+        int weight = Math.clamp(weigher.applyAsInt(key), 1, WEIGHT_MAX);
+        weights.put(key, weight);
+        backlogs.add(namespace(key), weight);
+        waiting.add(namespace(key), key);
+    }
+
+    private void leaveBacklog(K key) {
+        Integer weight = weights.remove(key);
+        if (weight != null) {
+            backlogs.add(namespace(key), -weight);
+        }
     }
 
     private static String namespace(Object key) {
@@ -407,10 +428,8 @@ public final class WorkQueue<K> {
     }
 
     private @Nullable K next() {
-        if (working >= backlogWorkersMax) {
-            String namespace = waiting.smallestBacklog();
-            return namespace == null || backlogs.of(namespace) > SMALL_BACKLOG
-                    || workingByNamespace.containsKey(namespace) ? null : waiting.poll(namespace);
+        if (working - withSpareWorkers.size() >= regularWorkers) {
+            return nextForSpareWorker();
         }
         if (lowCount == 0) {
             waitingLow.clear();
@@ -420,10 +439,20 @@ public final class WorkQueue<K> {
                 key = waitingLow.remove();
             }
             lowCount--;
-            backlogs.increment(namespace(key));
             return key;
         }
         return waiting.poll();
+    }
+
+    private @Nullable K nextForSpareWorker() {
+        String namespace = waiting.smallestBacklog();
+        int idle = spareWorkers - withSpareWorkers.size();
+        if (namespace == null || namespace.isEmpty() || backlogs.of(namespace) > idle * BACKLOG_PER_IDLE_SPARE) {
+            return null;
+        }
+        K key = waiting.poll(namespace);
+        withSpareWorkers.add(key);
+        return key;
     }
 
     private void delay(K key, long delayNanos) {

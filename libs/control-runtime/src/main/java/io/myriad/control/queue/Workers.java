@@ -34,7 +34,7 @@ public final class Workers<K> {
         this.reconciler = reconciler;
     }
 
-    /** Starts {@code count} workers on a queue. */
+    /** Starts {@code count} workers on a queue, and its spare ones. */
     public static <K> Workers<K> start(WorkQueue<K> queue, int count, Reconciler<K> reconciler) {
         return start(queue, count, reconciler, (key, failure) -> {});
     }
@@ -46,8 +46,8 @@ public final class Workers<K> {
     public static <K> Workers<K> start(WorkQueue<K> queue, int count, Reconciler<K> reconciler,
             BiConsumer<K, Throwable> onDefect) {
         Workers<K> workers = new Workers<>(queue, reconciler, onDefect);
-        queue.setWorkers(count);
-        for (int i = 0; i < count; i++) {
+        int total = count + queue.setWorkers(count);
+        for (int i = 0; i < total; i++) {
             CompletableFuture<Void> exit = new CompletableFuture<>();
             workers.exits.add(exit);
             workers.threads.add(Thread.ofVirtual().name(queue.name() + "-" + i).start(() -> {

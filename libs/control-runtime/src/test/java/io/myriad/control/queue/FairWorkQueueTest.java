@@ -23,7 +23,7 @@ final class FairWorkQueueTest {
 
     private WorkQueue<ObjectKey> newQueue() {
         return new WorkQueue<>("test", WorkQueue.KEYS_MAX_DEFAULT, WorkQueue.DEFAULT_BACKOFF, nanos::get, new Random(1),
-                metrics, backlogs);
+                metrics, backlogs, key -> key.name().startsWith("large") ? 80 : 1);
     }
 
     private void add(String namespace, int keys) {
@@ -93,22 +93,42 @@ final class FairWorkQueueTest {
         assertThat(taken).filteredOn(key -> key.startsWith("busy")).hasSizeGreaterThan(4);
     }
 
-    @Test
-    void aBacklogLeavesOneWorkerToOtherNamespaces() {
-        queue.setWorkers(8);
+    private List<ObjectKey> takeAll() {
         List<ObjectKey> working = new ArrayList<>();
-        // Each key is taken at once, so the backlog consists of keys in progress.
-        for (int i = 0; i < 7; i++) {
-            queue.add(new ObjectKey("busy", "slow-" + i));
-            working.add(queue.poll());
+        for (ObjectKey key = queue.poll(); key != null; key = queue.poll()) {
+            working.add(key);
         }
-        add("busy", 1);
-        assertThat(queue.poll()).isNull();
+        return working;
+    }
 
-        add("other", 1);
-        assertThat(process(1)).containsExactly("other/0");
+    @Test
+    void aLargeBacklogLeavesTheSpareWorkersToOtherNamespaces() {
+        queue.setWorkers(8);
+        add("busy", 100);
+        List<ObjectKey> working = takeAll();
+        assertThat(working).hasSize(8);
+        add("other", 3);
+        assertThat(takeAll()).map(ObjectKey::namespace).containsExactly("other", "other", "other");
         queue.done(working.getFirst());
-        assertThat(process(1)).containsExactly("busy/0");
+        assertThat(takeAll()).map(ObjectKey::toString).containsExactly("busy/8");
+    }
+
+    @Test
+    void manyModerateBacklogsLeaveSpareWorkersToASmallerOne() {
+        queue.setWorkers(32);
+        IntStream.range(0, 900).forEach(team -> add("team-" + team, 16));
+        assertThat(takeAll()).hasSizeBetween(33, 63);
+        add("other", 5);
+        assertThat(takeAll()).map(ObjectKey::namespace).hasSize(5).containsOnly("other");
+    }
+
+    @Test
+    void aFewLargeKeysAreALargerBacklogThanManySmallOnes() {
+        queue.setWorkers(32);
+        IntStream.range(0, 900).forEach(team -> queue.add(new ObjectKey("team-" + team, "large")));
+        assertThat(takeAll()).hasSize(32);
+        add("other", 20);
+        assertThat(takeAll()).map(ObjectKey::namespace).hasSize(20).containsOnly("other");
     }
 
     @Test
