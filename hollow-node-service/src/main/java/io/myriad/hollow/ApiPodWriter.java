@@ -139,7 +139,8 @@ final class ApiPodWriter implements PodApi {
         int reader = clients.isKubemark() ? NodeClients.NO_NODE : node;
         ApiRequest request = ApiRequest.of("GET", path.named(object.name()).text());
         objectCalls.call(object.namespace(), () -> sender.send(reader, request, answer -> NodeInput.ObjectRead.of(node,
-                object, answer.code(), answer.response() == null ? MissingNode.getInstance() : answer.response().tree())));
+                object, answer.code(),
+                answer.response() == null ? MissingNode.getInstance() : answer.response().tree())));
     }
 
     @Override

@@ -22,7 +22,8 @@ public final class PendingPods implements ToIntFunction<ObjectKey> {
      * @param desired the field of the spec with the desired number of pods
      * @param current the field of the status with their current number
      */
-    public PendingPods(Informer<CachedObject> workloads, GroupVersionResource resource, String desired, String current) {
+    public PendingPods(Informer<CachedObject> workloads, GroupVersionResource resource, String desired,
+            String current) {
         this.workloads = workloads;
         this.type = Objects.requireNonNull(Schema.builtin().resource(resource)).type();
         this.desired = desired;

@@ -175,7 +175,8 @@ public final class Company implements Workloads {
         ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("spec").set("template", StoredObjects.stamp(++updates));
         updatedWorkloads = updated.size() * Team.WORKLOADS;
-        Requests.sendAll(Applications.AT_A_TIME, "updating a workload", updated.stream().flatMap(team -> team.workloads().stream()).toList(),
+        Requests.sendAll(Applications.AT_A_TIME, "updating a workload",
+                updated.stream().flatMap(team -> team.workloads().stream()).toList(),
                 path -> client.patchAsync(path, PatchType.MERGE, patch));
     }
 
