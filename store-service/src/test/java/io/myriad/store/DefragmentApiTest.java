@@ -3,9 +3,11 @@ package io.myriad.store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.store.api.CompactionRequest;
@@ -22,7 +24,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 final class DefragmentApiTest {
 
     private static final int KEYS = 600;
-    private static final String VALUE = "x".repeat(20_000);
+    /** Random, so that it still fills pages after compression. */
+    private static final String VALUE = new Random(1).ints(20_000, '!', '~')
+            .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
 
     @TempDir
     Path directory = Path.of("");
@@ -83,6 +87,7 @@ final class DefragmentApiTest {
     }
 
     @Test
+    @Timeout(120)
     void byItself() throws IOException {
         try (TestStore store = TestStore.start(directory, "--snapshot-count=10", "--defragmentation-rate=100000000")) {
             fillAndEmpty(store);
