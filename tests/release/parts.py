@@ -203,6 +203,10 @@ def compare(*arguments: str, limits: tuple[str, ...] = ()) -> Callable[[Workspac
     return lambda work: run_bench(work, ("compare", *arguments), chosen("--rounds", *limits))
 
 
+def day(*arguments: str) -> Callable[[Workspace], Measurement]:
+    return lambda work: run_bench(work, ("day", *arguments), chosen("--timeout", "--duration"))
+
+
 def large_rollout(work: Workspace) -> Measurement:
     with work.cluster("--nodes", "50000", "--wait", "10m") as cluster:
         return run_bench(work, ("rollout", "--deployments", "500", "--replicas", "1000", "--skip-update", "--keep", *KUBECTL),
@@ -307,6 +311,10 @@ BENCHMARKS = {
     "bench-production-separate": Part("the same with separate services and standbys, and a handover", ("kubectl",),
                                       production_rollout("--controllers", "2", "--schedulers", "2", then=("handover",))),
     "bench-large": Part("500,000 bare pods on 50,000 nodes in one process", ("kubectl",), large_rollout),
+    "bench-day": Part("a working day of 900 teams with 200,000 pods on 10,000 nodes in one process", ("kubectl",),
+                      day("--nodes", "10000", "--teams", "900", *KUBECTL)),
+    "bench-day-compare": Part("a working day of 10 teams on 1,000 nodes, beside the real programs with KWOK", KWOK,
+                              day("--compare", "--nodes", "1000", "--teams", "10", *KUBECTL)),
     "bench-upgrade": Part("a rolling upgrade of a replicated cluster with 40,000 production-sized pods on 10,000 nodes", (), upgrade(*UPGRADED)),
     "bench-upgrade-bare": Part("the same with 200,000 bare pods", (), upgrade("--nodes", "10000", "--pods", "200000")),
     "bench-upgrade-kill": Part("each process killed during a rollout of 40,000 production-sized pods, and one member's data deleted", (),

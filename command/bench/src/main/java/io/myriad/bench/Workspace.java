@@ -35,7 +35,8 @@ public final class Workspace implements AutoCloseable {
     private static final List<GroupVersionResource> KINDS = List.of(Resources.CUSTOM_RESOURCE_DEFINITIONS,
             Resources.DEPLOYMENTS, Resources.REPLICA_SETS, Resources.PODS, Resources.SERVICES,
             Resources.POD_DISRUPTION_BUDGETS, Resources.LEASES, Resources.EVENTS, Resources.CONFIG_MAPS,
-            Resources.SECRETS, Resources.NODES, Resources.SERVICE_ACCOUNTS, Resources.NAMESPACES);
+            Resources.SECRETS, Resources.NODES, Resources.SERVICE_ACCOUNTS, Resources.NAMESPACES,
+            Resources.PERSISTENT_VOLUMES);
     /** The smallest name suffix with four base-36 digits. */
     private static final int SUFFIX_MIN = 36 * 36 * 36;
     private static final int DELETIONS_AT_A_TIME = 64;

@@ -607,6 +607,8 @@ final class MyriadTest {
         assertThat(complaint("bench", "lease", "--rate", "0"))
                 .isEqualTo("myriad: --rate: '0' is not a number from 1 to 20000\n");
         assertThat(complaint("bench", "list", "--kubeconfig", "/none")).startsWith("myriad: /none does not exist");
+        assertThat(complaint("bench", "day", "--kwok", "kwok")).contains("--kwok needs --compare");
+        assertThat(complaint("bench", "day", "--compare", "--nodes", "1")).contains("need at least --nodes 19");
         assertThat(complaint("bench", "upgrade", "--command", "true")).contains("--command needs --kubeconfig");
         assertThat(complaint("bench", "upgrade", "--kill", "--pods", "0")).contains("--pods must be at least 1");
         assertThat(complaint("bench", "upgrade", "--nodes", "1")).contains("need at least --nodes 10");

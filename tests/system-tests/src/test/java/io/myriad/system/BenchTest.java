@@ -11,6 +11,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.testing.Peers;
 
@@ -133,6 +135,19 @@ class BenchTest {
                 Peers.program("kwokctl").toString())).contains("\"ratio\"", "\"system\": \"upstream\"")
                 .doesNotContain("rolling update", "did not become ready");
         assertThat(chart).content().contains("6 pods on 2 nodes");
+    }
+
+    @Test
+    @Tag("peers")
+    void comparesADayWithKwokctl() throws IOException, InterruptedException {
+        String output = bench("day", "--compare", "--nodes", "6", "--teams", "1",
+                "--duration", "2s", "--linger", "10s", "--timeout", "3m", "--kwokctl",
+                Peers.program("kwokctl").toString());
+        JsonNode report = JsonMapper.shared().readTree(output.substring(output.indexOf("{")));
+
+        assertThat(report.path("figures").valueStream().filter(figure -> figure.has("ratio")))
+                .map(figure -> figure.path("name").asString()).contains("fill, all pods ready", "idle, cores",
+                        "update, a tenth of the teams updated", "deletion, a tenth of the teams deleted");
     }
 
     @Test

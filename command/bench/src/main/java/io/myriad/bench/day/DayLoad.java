@@ -71,7 +71,7 @@ public final class DayLoad {
         this.local = LocalCluster.find(settings, target.server());
     }
 
-    public Report run() throws IOException, InterruptedException {
+    public DayResult run() throws IOException, InterruptedException {
         List<Workspace> workspaces = new ArrayList<>();
         try (PeakMemory memory = new PeakMemory(processes); DiskUsage disk = local.map(DiskUsage::new).orElse(null)) {
             workspaces.add(target.workspace());
@@ -87,7 +87,7 @@ public final class DayLoad {
                 Cleanup.of(client, workspaces, true).ifPresent(report::add);
             }
         }
-        return Report.of(target.server().toString(), Load.DAY, report);
+        return new DayResult(target.server().toString(), report);
     }
 
     private boolean runSteps(Workspace ofCompany, Workspace ofClients) throws IOException, InterruptedException {

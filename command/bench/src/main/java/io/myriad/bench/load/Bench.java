@@ -17,6 +17,7 @@ import io.myriad.bench.Settings;
 import io.myriad.bench.Target;
 import io.myriad.bench.Workspace;
 import io.myriad.bench.day.DayLoad;
+import io.myriad.bench.day.DayResult;
 import io.myriad.bench.rollout.ProductionNodes;
 import io.myriad.bench.rollout.RolloutLoad;
 import io.myriad.bench.rollout.RolloutResult;
@@ -92,7 +93,7 @@ public final class Bench {
                 }
                 case ROLLOUT -> rollout(target);
                 case UPGRADE -> new UpgradeLoad(settings, terminal, consent).run(target);
-                case DAY -> new DayLoad(target, settings, progress).run();
+                case DAY -> day(target);
                 case COMPARE -> compare(target);
                 default -> Report.of(target.server().toString(), load,
                         progress.step(load.key() + ": " + target.server(),
@@ -110,6 +111,14 @@ public final class Bench {
         if (settings.has(Settings.RESULT)) {
             result.write(settings.file(Settings.RESULT));
             progress.line(result.report().table());
+        }
+        return result.report();
+    }
+
+    private Report day(Target target) throws IOException, InterruptedException {
+        DayResult result = new DayLoad(target, settings, progress).run();
+        if (settings.has(Settings.RESULT)) {
+            result.write(settings.file(Settings.RESULT));
         }
         return result.report();
     }

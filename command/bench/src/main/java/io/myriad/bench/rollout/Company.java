@@ -37,6 +37,7 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.control.informer.InformerFactory;
 import io.myriad.control.informer.InformerSpec;
+import io.myriad.model.storage.StorageClass;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
 
@@ -86,6 +87,11 @@ public final class Company implements Workloads {
                     .select(Selection.labels(Workspace.LABEL + "=" + workspace.name()))).addHandler(states);
         }
         informers.start();
+        if (!provisionsVolumes()) {
+            Requests.sendAll(Applications.AT_A_TIME, "creating a PersistentVolume",
+                    teams.stream().flatMap(team -> team.volumes().stream()).toList(),
+                    volume -> client.sendAsync(request(volume)));
+        }
         long startNanos = System.nanoTime();
         ExecutorService creators = Executors.newFixedThreadPool(Applications.AT_A_TIME, Thread.ofVirtual().factory());
         try {
@@ -111,6 +117,11 @@ public final class Company implements Workloads {
         return (System.nanoTime() - startNanos) / 1e9;
     }
 
+    private boolean provisionsVolumes() {
+        return Lists.all(client, ApiPath.of(Resources.STORAGE_CLASSES), Selection.ALL,
+                storageClass -> StorageClass.of(storageClass.content())).stream().anyMatch(StorageClass::isDefault);
+    }
+
     private List<Team.Creation> daemonSets() {
         List<Team.Creation> creations = new ArrayList<>();
         for (int i = 0; i < DAEMON_SETS; i++) {
@@ -128,13 +139,17 @@ public final class Company implements Workloads {
     private void create(List<Team.Creation> creations, CompletableFuture<Void> failure) {
         try {
             for (Team.Creation creation : creations) {
-                client.send(ApiRequest.of("POST", creation.collection().text())
-                        .withBody(ApiRequest.JSON, JsonWriter.write(creation.object())).withAccept(ApiRequest.PROTOBUF)
-                        .withTimeoutMillis(Applications.REQUEST_LIMIT.toMillis()));
+                client.send(request(creation));
             }
         } catch (RuntimeException e) {
             failure.completeExceptionally(e);
         }
+    }
+
+    private static ApiRequest request(Team.Creation creation) {
+        return ApiRequest.of("POST", creation.collection().text())
+                .withBody(ApiRequest.JSON, JsonWriter.write(creation.object())).withAccept(ApiRequest.PROTOBUF)
+                .withTimeoutMillis(Applications.REQUEST_LIMIT.toMillis());
     }
 
     public int readyPods() {
@@ -200,12 +215,14 @@ public final class Company implements Workloads {
                 .filter(deletedNamespaces()::contains).count();
     }
 
-    /** Returns how many volumes and cluster IPs still belong to the deleted namespaces. */
+    /** Returns how many volumes and cluster IPs still belong to the deleted namespaces, other than the load's own. */
     public long leftovers() {
         Set<String> deleted = deletedNamespaces();
         return DEPENDENTS.entrySet().stream()
-                .flatMap(dependent -> Lists.all(client, ApiPath.of(dependent.getKey()), Selection.ALL,
-                        object -> object.content().at(dependent.getValue()).asString("")).stream())
+                .flatMap(dependent -> Lists
+                        .all(client, ApiPath.of(dependent.getKey()), Selection.labels("!" + Workspace.LABEL),
+                                object -> object.content().at(dependent.getValue()).asString(""))
+                        .stream())
                 .filter(deleted::contains).count();
     }
 

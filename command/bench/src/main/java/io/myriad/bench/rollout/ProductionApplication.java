@@ -108,6 +108,18 @@ final class ProductionApplication {
         return set;
     }
 
+    /** Returns a volume that is reserved for the claim of one pod of the {@link #statefulSet}. */
+    ObjectNode volume(String namespace, int ordinal) {
+        String claim = "data-" + name + "-" + ordinal;
+        ObjectNode volume = objects.object("v1", "PersistentVolume", namespace + "-" + claim);
+        ObjectNode spec = volume.putObject("spec");
+        spec.putArray("accessModes").add("ReadWriteOnce");
+        spec.putObject("capacity").put("storage", "1Gi");
+        spec.putObject("claimRef").put("namespace", namespace).put("name", claim);
+        spec.putObject("hostPath").put("path", "/tmp/" + namespace + "-" + claim);
+        return volume;
+    }
+
     /** Returns the application as a DaemonSet. Its pods need no spreading. */
     ObjectNode daemonSet() {
         ObjectNode set = deployment(0).put("kind", "DaemonSet");

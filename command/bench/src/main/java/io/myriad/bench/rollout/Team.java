@@ -47,6 +47,14 @@ record Team(StoredObjects objects, String namespace, int number) {
         return creations;
     }
 
+    /** Returns a volume for each claim of the StatefulSets, for clusters that do not provision any. */
+    List<Creation> volumes() {
+        return IntStream.range(DEPLOYMENTS.size(), WORKLOADS).boxed()
+                .flatMap(i -> IntStream.range(0, STATEFUL_SETS.get(i - DEPLOYMENTS.size()))
+                        .mapToObj(ordinal -> application(i).volume(namespace, ordinal)))
+                .map(volume -> new Creation(ApiPath.of(Resources.PERSISTENT_VOLUMES), volume)).toList();
+    }
+
     /** Returns the paths of the Deployments and StatefulSets. */
     List<ApiPath> workloads() {
         return IntStream.range(0, WORKLOADS).mapToObj(

@@ -3,6 +3,7 @@ package io.myriad.bench.rollout;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,19 @@ final class TeamTest {
                         "PodDisruptionBudget", 16L, "ConfigMap", 16L, "Secret", 16L));
         assertThat(team.creations()).map(creation -> creation.collection()
                 .named(creation.object().at("/metadata/name").asString())).containsAll(team.workloads());
+    }
+
+    @Test
+    void reservesAVolumeForEachClaimOfItsStatefulSets() {
+        List<String> claims = team.creations().stream().map(Team.Creation::object)
+                .filter(object -> object.has("spec") && object.path("spec").has("volumeClaimTemplates"))
+                .flatMap(set -> IntStream.range(0, set.at("/spec/replicas").asInt())
+                        .mapToObj(ordinal -> set.at("/spec/volumeClaimTemplates/0/metadata/name").asString() + "-"
+                                + set.at("/metadata/name").asString() + "-" + ordinal))
+                .toList();
+
+        assertThat(team.volumes()).hasSize(6).map(volume -> volume.object().at("/spec/claimRef/name").asString())
+                .isEqualTo(claims);
     }
 
     @ParameterizedTest

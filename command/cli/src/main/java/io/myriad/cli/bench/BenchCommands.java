@@ -26,6 +26,7 @@ public final class BenchCommands {
     static final String KEEP = "--keep";
     static final String SKIP_UPDATE = "--skip-update";
     static final String SEPARATE = "--separate";
+    static final String COMPARE = "--compare";
     static final String CHART = "--chart";
     static final String ETCD = "--etcd";
     static final String KUBECTL = "--kubectl";
@@ -53,8 +54,7 @@ public final class BenchCommands {
                 case ROLLOUT -> addRolloutOptions(spec, "").addOption(program(KUBECTL))
                         .addOption(flag(KEEP, "keep the Deployments in the cluster"));
                 case UPGRADE -> addUpgradeOptions(spec);
-                case DAY -> spec.addOption(program(KUBECTL))
-                        .addOption(flag(KEEP, "keep the objects in the cluster of --kubeconfig"));
+                case DAY -> addDayOptions(spec);
                 case COMPARE -> addCompareOptions(spec);
                 default -> {
                     // The other loads have only the common options.
@@ -102,9 +102,15 @@ public final class BenchCommands {
                 .addOption(text(BenchUpgradeCommand.SERVERS, "URL,URL",
                         "addresses of the API servers (those of a local cluster, or the kubeconfig's)"))
                 .addOption(flag(KEEP, "keep the objects in the cluster of --kubeconfig"))
-                .addOption(flag(BenchUpgradeCommand.COMPARE,
+                .addOption(flag(COMPARE,
                         "use only stores and API servers, and compare with three members of etcd and two kube-apiservers"))
                 .addOption(program(ETCD)).addOption(program(KUBE_APISERVER));
+    }
+
+    private static void addDayOptions(CommandSpec spec) {
+        spec.addOption(flag(KEEP, "keep the objects in the cluster of --kubeconfig"))
+                .addOption(flag(COMPARE, "run the steps on a whole cluster of kwokctl too, and compare"));
+        KwokCluster.PROGRAMS.forEach(name -> spec.addOption(program("--" + name)));
     }
 
     private static void addCompareOptions(CommandSpec spec) {

@@ -8,10 +8,17 @@ import picocli.CommandLine.ParseResult;
 
 import io.myriad.bench.Load;
 import io.myriad.bench.LoadOption;
+import io.myriad.bench.Report;
+import io.myriad.bench.day.DayResult;
+import io.myriad.bench.load.Bench;
+import io.myriad.bench.peer.KwokCluster;
 import io.myriad.bench.rollout.Company;
+import io.myriad.bench.rollout.RolloutComparison.Side;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.command.CommandRunner;
+import io.myriad.cli.command.ProgramFailure;
+import io.myriad.cli.command.Undo;
 import io.myriad.local.lifecycle.Session;
 import io.myriad.terminal.UserError;
 
@@ -21,20 +28,46 @@ record BenchDayCommand(CommandRunner myriad) implements Action {
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
         BenchUpgradeCommand.require(arguments, Arguments.KUBECONFIG, BenchCommands.KEEP);
         Arguments.refuseBoth(Arguments.KUBECONFIG, LoadOption.NODES.flag(), arguments);
+        Arguments.refuseBoth(BenchCommands.COMPARE, Arguments.KUBECONFIG, arguments);
+        KwokCluster.PROGRAMS.stream().map(name -> "--" + name).filter(flag -> !flag.equals(BenchCommands.KUBECTL))
+                .forEach(flag -> BenchUpgradeCommand.require(arguments, BenchCommands.COMPARE, flag));
         Map<String, String> settings = BenchCommand.settings(Load.DAY, arguments);
         BenchCommand.addKubectlIfAny(settings, arguments, session);
-        new DisruptiveLoad(myriad, Load.DAY).run(arguments, () -> clusterFlags(arguments), settings, session);
+        if (Arguments.isSet(arguments, BenchCommands.COMPARE)) {
+            compare(arguments, settings, session);
+        } else {
+            new DisruptiveLoad(myriad, Load.DAY).run(arguments,
+                    () -> List.of("--nodes=" + nodes(arguments), "--wait=30m"), settings, session);
+        }
     }
 
-    private static List<String> clusterFlags(ParseResult arguments) {
+    private void compare(ParseResult arguments, Map<String, String> settings, Session session)
+            throws IOException, InterruptedException {
+        try (Undo undo = new Undo()) {
+            WholeClusters clusters = new WholeClusters(myriad, arguments, session, Load.DAY, settings,
+                    nodes(arguments), undo);
+            DayResult ours = DayResult.read(clusters.run(Side.MYRIAD));
+            Report report = ours.report();
+            try {
+                report = ours.beside(DayResult.read(clusters.run(Side.UPSTREAM)));
+            } finally { // Myriad's results are reported even if the other cluster fails.
+                session.terminal().out().print(report.text(Arguments.output(arguments) == Arguments.OutputFormat.json));
+            }
+            if (!report.isMet()) {
+                throw new ProgramFailure(Bench.MISSED);
+            }
+        }
+    }
+
+    private static int nodes(ParseResult arguments) {
         long nodes = BenchCommand.value(Load.DAY, arguments, LoadOption.NODES);
         long teams = BenchCommand.value(Load.DAY, arguments, LoadOption.TEAMS);
         // Half of the room stays free for rolling updates and for the outage of a zone.
-        long room = BenchCompareRollout.PODS_PER_NODE / 2 - Company.pods(0, 1);
+        long room = WholeClusters.PODS_PER_NODE / 2 - Company.pods(0, 1);
         long needed = Math.ceilDiv(Company.pods(teams, 0), room);
         if (nodes < needed) {
             throw new UserError(teams + " teams need at least --nodes " + needed);
         }
-        return List.of("--nodes=" + nodes, "--wait=30m");
+        return Math.toIntExact(nodes);
     }
 }

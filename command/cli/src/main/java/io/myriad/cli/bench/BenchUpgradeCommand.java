@@ -26,7 +26,6 @@ final class BenchUpgradeCommand implements Action {
     static final String KILL = "--kill";
     static final String COMMAND = "--command";
     static final String SERVERS = "--servers";
-    static final String COMPARE = "--compare";
 
     private final CommandRunner myriad;
 
@@ -45,7 +44,7 @@ final class BenchUpgradeCommand implements Action {
         if (arguments.hasMatchedOption(SERVERS)) {
             settings.put(Settings.SERVERS, servers(arguments.matchedOptionValue(SERVERS, "")));
         }
-        if (Arguments.isSet(arguments, COMPARE)) {
+        if (Arguments.isSet(arguments, BenchCommands.COMPARE)) {
             settings.put(Settings.ETCD,
                     BenchCommand.program(arguments, BenchCommands.ETCD, session).toAbsolutePath().toString());
             settings.put(Settings.KUBE_APISERVER,
@@ -56,11 +55,11 @@ final class BenchUpgradeCommand implements Action {
 
     private static void validate(ParseResult arguments) {
         require(arguments, Arguments.KUBECONFIG, COMMAND, SERVERS, BenchCommands.KEEP);
-        require(arguments, COMPARE, BenchCommands.ETCD, BenchCommands.KUBE_APISERVER);
+        require(arguments, BenchCommands.COMPARE, BenchCommands.ETCD, BenchCommands.KUBE_APISERVER);
         Arguments.refuseBoth(Arguments.KUBECONFIG, LoadOption.NODES.flag(), arguments);
         Arguments.refuseBoth(KILL, COMMAND, arguments);
         Stream.of(KILL, Shape.FLAG, Arguments.KUBECONFIG)
-                .forEach(flag -> Arguments.refuseBoth(COMPARE, flag, arguments));
+                .forEach(flag -> Arguments.refuseBoth(BenchCommands.COMPARE, flag, arguments));
         if (Arguments.isSet(arguments, KILL) && BenchCommand.value(Load.UPGRADE, arguments, LoadOption.PODS) == 0) {
             throw new UserError(KILL + " kills processes during a rollout, so --pods must be at least 1");
         }
@@ -93,14 +92,14 @@ final class BenchUpgradeCommand implements Action {
 
     private static List<String> clusterFlags(ParseResult arguments) {
         long nodes = BenchCommand.value(Load.UPGRADE, arguments, LoadOption.NODES);
-        if (Arguments.isSet(arguments, COMPARE)) {
+        if (Arguments.isSet(arguments, BenchCommands.COMPARE)) {
             // The load stores its own Nodes. The simulated ones only make the JVMs those of a cluster of that size.
             return List.of("--stores=3", "--apiservers=2", "--controllers=0", "--schedulers=0", "--wait=30m",
                     "--nodes=" + Math.min(nodes, JavaCommand.SMALL_CLUSTER_NODES + 1L));
         }
         long pods = BenchCommand.value(Load.UPGRADE, arguments, LoadOption.PODS);
-        if (pods >= nodes * BenchCompareRollout.PODS_PER_NODE) {
-            throw new UserError(pods + " pods need at least --nodes " + (pods / BenchCompareRollout.PODS_PER_NODE + 1));
+        if (pods >= nodes * WholeClusters.PODS_PER_NODE) {
+            throw new UserError(pods + " pods need at least --nodes " + (pods / WholeClusters.PODS_PER_NODE + 1));
         }
         return Stream.concat(UpgradeLoad.CLUSTER_FLAGS.stream(), Stream.of("--nodes=" + nodes, "--wait=30m")).toList();
     }
