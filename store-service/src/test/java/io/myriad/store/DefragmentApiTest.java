@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
+import com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,12 +25,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 final class DefragmentApiTest {
 
     private static final int KEYS = 600;
-    /** Random, so that it still fills pages after compression. */
-    private static final String VALUE = new Random(1).ints(20_000, '!', '~')
-            .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
+    private static final ByteString VALUE = incompressible(20_000);
 
     @TempDir
     Path directory = Path.of("");
+
+    private static ByteString incompressible(int length) {
+        byte[] bytes = new byte[length];
+        new Random(1).nextBytes(bytes);
+        return ByteString.copyFrom(bytes);
+    }
 
     private long fileBytes() throws IOException {
         return Files.size(directory.resolve("raft/state.pages"));
@@ -42,7 +47,7 @@ final class DefragmentApiTest {
     /** Leaves a tenth of the keys, at the end of the file. */
     private static void fillAndEmpty(TestStore store) {
         for (int key = 0; key < KEYS; key++) {
-            store.kv().put(put("key" + (1000 + key), VALUE));
+            store.kv().put(put("key" + (1000 + key), "").toBuilder().setValue(VALUE).build());
         }
         assertThat(store.maintenance().status(StatusRequest.getDefaultInstance()).getDbSizeInUse())
                 .as("what no checkpoint has written counts").isGreaterThan(KEYS * 20_000);
@@ -105,6 +110,6 @@ final class DefragmentApiTest {
                     .isEqualTo(key < KEYS * 9 / 10 ? 0 : 1);
         }
         assertThat(store.kv().range(get("key" + (1000 + KEYS - 1))).getKvs(0).getValue())
-                .isEqualTo(Requests.bytes(VALUE));
+                .isEqualTo(VALUE);
     }
 }
