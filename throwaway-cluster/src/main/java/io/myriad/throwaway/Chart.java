@@ -63,6 +63,13 @@ public record Chart(Path path, Path built, String name) {
                 fields.path("name").asString(""));
     }
 
+    /** Returns a chart in a directory as a temporary copy, whose {@link #built} files may be changed. */
+    public Chart copy(Helm helm) throws IOException {
+        Path copy = Files.createTempDirectory(Files.createDirectories(helm.scratch()), "copy");
+        ChartDependencies.copyFiles(built, copy);
+        return new Chart(path, copy, name);
+    }
+
     /** Parses a description of a chart or of its dependencies. */
     static JsonNode description(Path chart, String text) {
         try {

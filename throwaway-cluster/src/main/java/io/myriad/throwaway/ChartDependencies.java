@@ -76,7 +76,7 @@ final class ChartDependencies {
                 .path("dependencies").findValuesAsString("repository");
     }
 
-    private static void copyFiles(Path from, Path to) throws IOException {
+    static void copyFiles(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from, FileVisitOption.FOLLOW_LINKS)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path target = to.resolve(from.relativize(file));

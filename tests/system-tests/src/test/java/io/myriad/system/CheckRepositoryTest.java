@@ -103,6 +103,38 @@ class CheckRepositoryTest extends CheckManifestsFixture {
     }
 
     @Test
+    void aChangedBranchIsExaminedOnlyIfSomeValuesReachIt() throws Exception {
+        String map = """
+                apiVersion: v1
+                kind: ConfigMap
+                metadata: {name: settings}
+                data:
+                  {{- if .Release.IsUpgrade }}
+                  upgraded: %s
+                  {{- end }}
+                  {{- with .Values.extra }}
+                  extra: %1$s
+                  {{- else }}
+                  plain: %1$s
+                  {{- end }}
+                """;
+        chart("shop", "");
+        write("shop/templates/map.yaml", map.formatted("one"));
+        commit();
+        write("shop/templates/map.yaml", map.formatted("two"));
+
+        assertThat(findings(checkAll(3)))
+                .containsExactly("not-examined File shop/templates/map.yaml shop/templates/map.yaml:8");
+
+        write("shop/ci/plain-values.yaml", "extra: false");
+        write("shop/ci/extra-values.yaml", "extra: true");
+        commit();
+        write("shop/templates/map.yaml", map.formatted("three"));
+
+        assertThat(findings(checkAll(0))).isEmpty();
+    }
+
+    @Test
     void aChartIsPulledOnlyIfTheFlagAllowsIt() throws Exception {
         Path published = Files.createDirectory(home.resolve("published"));
         Program packer = inRepository(Peers.program("helm"), List.of());

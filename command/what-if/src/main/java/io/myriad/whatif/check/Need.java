@@ -24,7 +24,7 @@ public record Need(Manifest from, Key object, String key, boolean essential) {
     private static final String RBAC = ".rbac.authorization.k8s.io";
 
     /** Returns the references of a manifest that has a namespace exactly if its kind has. */
-    static List<Need> allOf(Manifest from) {
+    public static List<Need> allOf(Manifest from) {
         List<Need> needs = new ArrayList<>();
         BiConsumer<Key, Boolean> add = (object, essential) -> needs.add(new Need(from, object, "", essential));
         String namespace = from.namespace();

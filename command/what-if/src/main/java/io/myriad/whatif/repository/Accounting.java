@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -30,6 +31,7 @@ final class Accounting {
     private static final Pattern OF_SUBCHART = Pattern.compile(".*/charts/[^/]+/((templates|crds)/.*)");
 
     private final Revisions revisions;
+    private final BranchCoverage coverage;
     /** The inputs of what was checked. */
     private final Set<Path> read = new HashSet<>();
     /** Those of them that are read as they are, and so must have yielded an object. */
@@ -41,8 +43,9 @@ final class Accounting {
     /** The files of the charts whose real values are known. */
     private final Set<Path> configured = new HashSet<>();
 
-    Accounting(Revisions revisions) {
+    Accounting(Revisions revisions, BranchCoverage coverage) {
         this.revisions = revisions;
+        this.coverage = coverage;
     }
 
     /** Records that a revision was checked, or found to change nothing, with these objects. */
@@ -84,7 +87,9 @@ final class Accounting {
             Report.ChangedFile.State state = Report.ChangedFile.State.NOT_EXAMINED;
             if (versions.stream().map(Tree::real).noneMatch(reported::contains)) {
                 if (isExamined(change, versions)) {
-                    state = Report.ChangedFile.State.EXAMINED;
+                    OptionalInt line = coverage.firstUnreached(change.path());
+                    line.ifPresent(number -> findings.accept(unreached(name, change.path(), number)));
+                    state = line.isEmpty() ? Report.ChangedFile.State.EXAMINED : state;
                 } else if (!isRelevant(change, versions)) {
                     state = Report.ChangedFile.State.NO_MANIFEST;
                 } else if (hasOld || !isInProject(change.path())) {
@@ -139,6 +144,12 @@ final class Accounting {
         return new Finding(isTest || configured.contains(file) ? Finding.Severity.WARNING : Finding.Severity.UNKNOWN,
                 Code.NOT_EXAMINED, "File " + name, Place.of(name),
                 isTest ? "the tests of a chart are not run" : cause(file));
+    }
+
+    private Finding unreached(String name, Path file, int line) {
+        return new Finding(configured.contains(file) ? Finding.Severity.WARNING : Finding.Severity.UNKNOWN,
+                Code.NOT_EXAMINED, "File " + name, new Place(name, line, ""),
+                "a changed branch of this template is not rendered with the values that were checked");
     }
 
     private String cause(Path file) {

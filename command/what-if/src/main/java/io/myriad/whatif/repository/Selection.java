@@ -1,5 +1,6 @@
 package io.myriad.whatif.repository;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ public final class Selection {
     private static final int VARIANTS_MAX = 100;
 
     private final Revisions revisions;
+    private final BranchCoverage coverage;
     private final Accounting accounting;
     private final Traversal traversal;
     /** The pairs of each variant. Environments that come out the same share one. */
@@ -58,7 +60,8 @@ public final class Selection {
      */
     public Selection(Revisions revisions, Helm helm, KubernetesVersion version) throws InterruptedException {
         this.revisions = revisions;
-        this.accounting = new Accounting(revisions);
+        this.coverage = new BranchCoverage(revisions, helm, version);
+        this.accounting = new Accounting(revisions, coverage);
         Renderer renderer = new Renderer(helm, version, revisions.request().pullCharts());
         this.traversal = new Traversal(revisions, renderer);
         Inputs inputs = new Inputs(revisions.tree(), revisions.remotes());
@@ -209,8 +212,12 @@ public final class Selection {
                 new Place(revisions.shown(place.file()), place.line(), place.template()),
                 "the change removes it" + (claims.isEmpty() ? "" : ", with the claims " + String.join(", ", claims))));
         if (!gone.objects().isEmpty()) {
-            runs.add(new Report.Run("removal of " + unit.name(), true, false,
-                    changes(gone, ObjectChange.Result.DELETED), List.of()));
+            Report.Run removal = new Report.Run("removal of " + unit.name(), true, false,
+                    changes(gone, ObjectChange.Result.DELETED), List.of());
+            runs.add(removal);
+            revisions.toNew(Tree.fileOf(place)).ifPresent(
+                    file -> new Dependents(revisions).findings(List.of(removal), Set.of(), file)
+                            .forEach(findings::add));
         }
     }
 
@@ -232,12 +239,15 @@ public final class Selection {
 
     /** Records that a variant was checked, and the objects that its revisions had. */
     public void checked(Variant variant, List<Report.Run> itsRuns, List<String> itsAssumptions,
-            List<Manifest> objects) {
+            List<Manifest> objects) throws IOException, InterruptedException {
         runs.addAll(itsRuns);
         assumed.addAll(itsAssumptions);
         for (Pair pair : pairsOf(variant)) {
             Stream.of(pair.old(), pair.current()).filter(Objects::nonNull)
                     .forEach(rendition -> accounting.examined(rendition, objects));
+            coverage.add(pair);
+            new Dependents(revisions).findings(itsRuns, pair.files(), Tree.fileOf(pair.current().place()))
+                    .forEach(findings::add);
         }
         if (objects.isEmpty() && variant.current() instanceof Content.Release) {
             findings.add(new Finding(Finding.Severity.UNKNOWN, Code.NOT_EXAMINED,

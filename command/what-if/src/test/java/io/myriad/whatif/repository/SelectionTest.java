@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.myriad.analysis.Workload;
 import io.myriad.api.version.KubernetesVersion;
 import io.myriad.terminal.UserError;
 import io.myriad.terminal.Verdict;
@@ -29,6 +30,7 @@ import io.myriad.whatif.check.Report;
 import io.myriad.whatif.input.Content;
 import io.myriad.whatif.input.Variant;
 import io.myriad.whatif.launch.ManifestCheckRequest;
+import io.myriad.whatif.manifest.ObjectChange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -103,15 +105,42 @@ final class SelectionTest {
     }
 
     /** Returns the report as it is if no variant has a finding. */
-    private static Report report(Selection selection) {
-        selection.variants().forEach(variant -> selection.checked(variant, List.of(), List.of(),
-                Stream.concat(objects(variant.old()).stream(), objects(variant.current()).stream()).toList()));
+    private static Report report(Selection selection) throws Exception {
+        for (Variant variant : selection.variants()) {
+            List<ObjectChange> deletions = objects(variant.old()).stream()
+                    .filter(old -> objects(variant.current()).stream().noneMatch(one -> one.name().equals(old.name())))
+                    .map(old -> new ObjectChange(new Workload(old.kind(), old.namespace(), old.name()), "",
+                            ObjectChange.Result.DELETED, "", List.of()))
+                    .toList();
+            selection.checked(variant, List.of(new Report.Run("upgrade", true, false, deletions, List.of())), List.of(),
+                    Stream.concat(objects(variant.old()).stream(), objects(variant.current()).stream()).toList());
+        }
         return selection.report(List.of());
     }
 
-    private Stream<String> findings(Selection selection) {
+    private Stream<String> findings(Selection selection) throws Exception {
         return report(selection).findings().stream()
                 .map(one -> one.severity().text() + " " + one.code().text() + " " + relative(one.object()));
+    }
+
+    @Test
+    void deletingWhatAnotherUnitNeedsIsAnUnknownUnlessItsEnvironmentHasItsOwn() throws Exception {
+        for (String environment : List.of("prod", "staging")) {
+            write(environment + "/shared/settings.yaml", MAP.formatted("settings", "one"));
+            write(environment + "/shared/same.yaml", MAP.formatted("same", "one"));
+            write(environment + "/web/same.yaml", MAP.formatted("same", "one"));
+            write(environment + "/web/pod.yaml", "{apiVersion: v1, kind: Pod, metadata: {name: " + environment
+                    + "}, spec: {containers: [{name: app, envFrom: [{configMapRef: {name: settings}}]}]}}");
+        }
+        commit();
+        Files.delete(top.resolve("staging/shared/settings.yaml"));
+        assertThat(findings(select("."))).containsExactly("unknown deleted-reference Pod staging");
+
+        Files.delete(top.resolve("staging/shared/same.yaml"));
+        assertThat(findings(select("."))).contains("unknown deleted-reference Pod staging");
+
+        write("staging/web/settings.yaml", MAP.formatted("settings", "one"));
+        assertThat(findings(select("."))).noneMatch(finding -> finding.contains("deleted-reference"));
     }
 
     @Test
