@@ -29,6 +29,9 @@ REQUESTS = {
 # Figures that only help to interpret others. They are in the record, but not in the manual.
 DETAILS = re.compile(r".*: (size of .*|pods|objects|.*first tenth.*|kubectl create deployment, .*|Events, all pods ready|memory of the server"
                      r"|disk space, after .*|.*, SIGTERM to .*|.*, log per heartbeat|.* against .*|.*, while pods start)")
+# What the clients of a working day report for each step. Of these, the manual has only the slowest pod and any failure.
+DAY_DETAILS = re.compile(r".*, (new pod ready, p50|new pods that .*|acknowledged writes.*|failed requests|longest pause of writes|slowest write"
+                         r"|relists|missed events|nodes that became NotReady)")
 STORE_METRICS = {"RATE": "per second", "MEGABYTES_PER_SECOND": "MB/s", "SERVER_MICROS": "server CPU per request, µs",
                  "P99_MILLIS": "p99, ms", "MEMORY": "resident memory, MiB", "EXTRA_MEMORY": "peak memory growth, MiB",
                  "SECONDS": "seconds until reads are served"}
@@ -123,6 +126,19 @@ def charted_rollout(attempts: list[Attempt]) -> list[str]:
 def loads(attempts: list[Attempt], configuration: str, *names: str) -> list[str]:
     """Returns the figures of some of a part's loads on Myriad alone."""
     return table(attempts, ("quantity", "Myriad"), load_rows(names, "value"), configuration)
+
+
+def day_rows(*keys: str) -> Callable[[Figures], list[str]]:
+    """Failures are not rows, since they are among the remarks below the table."""
+    return lambda figures: load_rows(("day",), *keys)({name: figure for name, figure in figures.items() if not DAY_DETAILS.fullmatch(name)})
+
+
+def day(attempts: list[Attempt]) -> list[str]:
+    return table(attempts, ("step and quantity", "Myriad"), day_rows("value"), ONE_PROCESS)
+
+
+def compared_day(attempts: list[Attempt]) -> list[str]:
+    return table(attempts, ("step and quantity", "Myriad", "real programs with KWOK", "ratio"), day_rows("value", "upstream", "ratio"), ONE_PROCESS)
 
 
 def custom_resources(attempts: list[Attempt]) -> list[str]:
