@@ -107,7 +107,7 @@ class ExaminedObjectsTest {
             await(Resources.RESOURCE_QUOTAS, "idle", "q0",
                     quota -> quota.path("status").path("hard").path("pods").asString("").equals(limit));
         }
-        assertThat(plane.lists("resourcequotas") - before).isBetween(periods - 1L, quotas * periods / 3L);
+        assertThat(plane.lists("resourcequotas") - before).isBetween(periods - 1L, (long) quotas * periods / 3);
     }
 
     private double examinedPerPod(Load load, int applications) {
