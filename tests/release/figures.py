@@ -44,6 +44,7 @@ SCHEDULER = {
 LINTERS = ("kubeconform", "kubectl-validate")
 PAIRS = {"safe": "`safe`", "confirmed problems": "`problems`, and true", "false problems": "`problems`, but false",
          "inconclusive": "`inconclusive`", "error": "none, because of an error"}
+COMMITS = PAIRS | {"needs a chart repository": "`inconclusive`, and needs a chart repository", "unaccounted": "`safe`, but a changed file is not listed"}
 NO_RUN = "There is no recorded run."
 
 Figures = dict[str, Figure]
@@ -189,11 +190,16 @@ def manifest_failures(attempts: list[Attempt]) -> list[str]:
     return table(attempts, ("failure", "Myriad", *LINTERS), rows, "`tests/upstream/manifests/run failures`")
 
 
-def manifest_releases(attempts: list[Attempt]) -> list[str]:
-    def rows(figures: Figures) -> list[str]:
-        return [row(title, number(figures.get(outcome, {"value": 0}), "value")) for outcome, title in PAIRS.items()]
+def outcome_rows(titles: dict[str, str]) -> Callable[[Figures], list[str]]:
+    return lambda figures: [row(title, number(figures.get(outcome, {"value": 0}), "value")) for outcome, title in titles.items()]
 
-    return table(attempts, ("verdict", "pairs of releases"), rows, "`tests/upstream/manifests/run releases`")
+
+def manifest_releases(attempts: list[Attempt]) -> list[str]:
+    return table(attempts, ("verdict", "pairs of releases"), outcome_rows(PAIRS), "`tests/upstream/manifests/run releases`")
+
+
+def manifest_commits(attempts: list[Attempt]) -> list[str]:
+    return table(attempts, ("verdict", "commits"), outcome_rows(COMMITS), "`tests/upstream/manifests/run commits`")
 
 
 def manifest_times(attempts: list[Attempt]) -> list[str]:

@@ -128,7 +128,7 @@ def manifest_failures(results: str) -> Measurement:
 
 
 def manifest_releases(results: str) -> Measurement:
-    """The figures are the numbers of pairs by outcome."""
+    """The figures are the numbers of changes by outcome."""
     summary = json.loads(results) if results else {"goals": {}, "results": {}}
     counts = collections.Counter(result["outcome"] for result in summary["results"].values())
     return Measurement({outcome: {"value": count} for outcome, count in counts.items()}, missed(summary["goals"]))

@@ -331,6 +331,8 @@ BENCHMARKS = {
                                ("kubectl", "helm", "helm@4", "kubeconform", "kubectl-validate"), manifests("failures", outputs.manifest_failures)),
     "manifests-releases": Part("`check manifests` on consecutive public releases", ("kubectl", "helm"),
                                manifests("releases", outputs.manifest_releases)),
+    "manifests-commits": Part("`check manifests` on the latest commits of whole public repositories", ("kubectl", "helm"),
+                              manifests("commits", outputs.manifest_releases)),
     "bench-manifests": Part("`check manifests` with 20 and 1,000 objects", ("kubectl", "helm"), manifests_benchmark),
     "operator-reports": Part("`check operator` on public bug reports", (), operator_reports),
     "operators-public": Part("`check operator` on public operators", public_operators.PEERS, public_operators.verdicts),

@@ -1,5 +1,6 @@
 package io.myriad.system;
 
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -100,6 +101,17 @@ class CheckRepositoryTest extends CheckManifestsFixture {
                 "not-examined File shop/templates/off.yaml shop/templates/off.yaml");
         assertThat(findings(report(3, check("helm").call("library", "--since", "HEAD"))))
                 .containsExactly("not-examined Path library library");
+    }
+
+    @Test
+    void aChartOfAKustomizationIsANamedUnknown() throws Exception {
+        String kustomization = "helmCharts: [{name: shop, valuesInline: {replicas: %d}}]";
+        write("prod/kustomization.yaml", kustomization.formatted(1));
+        commit();
+        write("prod/kustomization.yaml", kustomization.formatted(2));
+
+        assertThat(checkAll(3).path("findings").findValuesAsString("cause")).singleElement(STRING)
+                .startsWith("its generator helmCharts is not run");
     }
 
     @Test

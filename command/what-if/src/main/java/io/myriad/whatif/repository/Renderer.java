@@ -100,7 +100,11 @@ final class Renderer {
 
         Rendition failed(String cause) {
             Set<String> external = Inputs.kustomizations(unit.recipe()).external();
-            return failed(new Rendition.Failure(Code.NOT_RENDERED, cause,
+            // Kustomize's own message quotes all values of the chart.
+            return failed(new Rendition.Failure(Code.NOT_RENDERED,
+                    external.contains("helmCharts") && cause.contains("--enable-helm")
+                            ? "its generator helmCharts is not run; check the output of 'kubectl kustomize --enable-helm'"
+                            : cause,
                     external.isEmpty() && downloads().isEmpty() && !allGuessed));
         }
 
