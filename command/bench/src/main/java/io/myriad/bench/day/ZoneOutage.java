@@ -32,10 +32,10 @@ record ZoneOutage(ApiClient client, Set<String> nodes, String healthyZone) {
     /** Returns nothing unless the cluster has simulated nodes in at least two zones. */
     static Optional<ZoneOutage> plan(ApiClient client) {
         TreeMap<String, Set<String>> zones = new TreeMap<>();
-        Lists.all(client, ApiPath.of(Resources.NODES), new Selection(ProductionNodes.ZONE_LABEL, "", true),
-                node -> Map.entry(node.name(), SimulatedNodes.isMarked(node.labels(), node.annotations())
-                        ? node.labels().getOrDefault(ProductionNodes.ZONE_LABEL, "")
-                        : ""))
+        // Nodes with only KWOK's annotation may belong to KWOK, which ignores the request for an outage.
+        Selection simulated = new Selection(ProductionNodes.ZONE_LABEL + "," + SimulatedNodes.LABEL + "=true", "", true);
+        Lists.all(client, ApiPath.of(Resources.NODES), simulated,
+                node -> Map.entry(node.name(), node.labels().getOrDefault(ProductionNodes.ZONE_LABEL, "")))
                 .forEach(node -> zones.computeIfAbsent(node.getValue(), _ -> new HashSet<>()).add(node.getKey()));
         zones.remove("");
         return zones.size() < 2
