@@ -199,6 +199,8 @@ def manifest_releases(attempts: list[Attempt]) -> list[str]:
 
 
 def manifest_commits(attempts: list[Attempt]) -> list[str]:
+    if not attempts:
+        return ["There is no recorded run of `tests/upstream/manifests/run commits`."]
     return table(attempts, ("verdict", "commits"), outcome_rows(COMMITS), "`tests/upstream/manifests/run commits`")
 
 
