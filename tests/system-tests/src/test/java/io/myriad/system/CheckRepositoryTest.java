@@ -1,6 +1,5 @@
 package io.myriad.system;
 
-import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 import io.myriad.testing.Peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 /** {@code check manifests} on whole repositories. */
 @Tag("imports")

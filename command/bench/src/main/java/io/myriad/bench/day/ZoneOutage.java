@@ -33,7 +33,8 @@ record ZoneOutage(ApiClient client, Set<String> nodes, String healthyZone) {
     static Optional<ZoneOutage> plan(ApiClient client) {
         TreeMap<String, Set<String>> zones = new TreeMap<>();
         // Nodes with only KWOK's annotation may belong to KWOK, which ignores the request for an outage.
-        Selection simulated = new Selection(ProductionNodes.ZONE_LABEL + "," + SimulatedNodes.LABEL + "=true", "", true);
+        Selection simulated = new Selection(ProductionNodes.ZONE_LABEL + "," + SimulatedNodes.LABEL + "=true", "",
+                true);
         Lists.all(client, ApiPath.of(Resources.NODES), simulated,
                 node -> Map.entry(node.name(), node.labels().getOrDefault(ProductionNodes.ZONE_LABEL, "")))
                 .forEach(node -> zones.computeIfAbsent(node.getValue(), _ -> new HashSet<>()).add(node.getKey()));
