@@ -100,7 +100,8 @@ class CheckRepositoryTest extends CheckManifestsFixture {
         assertThat(findings(report)).containsExactly("refused Deployment default/web shop/templates/web.yaml",
                 "not-examined File shop/templates/off.yaml shop/templates/off.yaml");
         assertThat(findings(report(3, check("helm").call("library", "--since", "HEAD"))))
-                .containsExactly("not-examined Path library library");
+                .containsExactly("not-examined File library/templates/_app.tpl library/templates/_app.tpl:1",
+                        "not-examined Path library library");
     }
 
     @Test
