@@ -64,7 +64,9 @@ class InfrastructureControllersTest extends ControllersFixture {
         simulatedClaim(ns, "clone", "{'kind':'PersistentVolumeClaim','name':'original'}");
         simulatedClaim(ns, "restored", "{'apiGroup':'snapshot.storage.k8s.io','kind':'VolumeSnapshot','name':'s'}");
         String failed = "failed to provision volume with StorageClass \"sources\": error getting handle for DataSource Type ";
+        // The binder reports a missing StorageClass with the same reason if its cache gets a claim before the class.
         Await.until("two warnings", () -> list(Resources.EVENTS, ns, "").stream()
+                .filter(event -> event.path("source").path("component").asString().equals("simulated.myriad.io"))
                 .filter(event -> event.path("reason").asString().equals("ProvisioningFailed"))
                 .map(event -> event.path("message").asString()).sorted().toList()
                 .equals(List.of(failed + "PersistentVolumeClaim by Name original: the source claim does not exist",
