@@ -8,7 +8,6 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.store.mvcc.KeyVersion;
 import io.myriad.store.page.PageReader;
-import io.myriad.store.page.PageTransaction;
 import io.myriad.store.value.ExternalValues;
 import io.myriad.store.value.ValueStoreUnavailableException;
 
@@ -24,7 +23,7 @@ import io.myriad.store.value.ValueStoreUnavailableException;
 interface CheckpointValues {
 
     /** Writes the entry of a version. */
-    void put(PageTransaction transaction, long modRevision, int subRevision, byte[] keyValue, boolean tombstone)
+    void put(VersionWriter writer, long modRevision, int subRevision, byte[] keyValue, boolean tombstone)
             throws IOException;
 
     /** Flushes the values to the value store. To be called before the transaction commits. */
@@ -50,15 +49,10 @@ interface CheckpointValues {
 
     /** Stores all values in the page file, the large ones compressed. */
     final class InFile implements CheckpointValues {
-        private static final int BUFFER_BYTES = 64 << 10;
-
-        private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
-
         @Override
-        public void put(PageTransaction transaction, long modRevision, int subRevision, byte[] keyValue,
+        public void put(VersionWriter writer, long modRevision, int subRevision, byte[] keyValue,
                 boolean tombstone) throws IOException {
-            transaction.put(StateEntries.versionKey(modRevision, subRevision),
-                    StateEntries.compressedVersion(keyValue, tombstone, buffer));
+            writer.put(modRevision, subRevision, keyValue, tombstone);
         }
 
         @Override
@@ -90,11 +84,13 @@ interface CheckpointValues {
                 keys[i] = StateEntries.versionKey(modRevisions[i], subRevisions[i]);
             }
             byte[][] values = new byte[keys.length][];
-            file.getAll(keys, (index, value) -> {
-                if (value != null) {
-                    values[index] = StateEntries.keyValue(value);
-                }
-            });
+            try (VersionReader reader = new VersionReader(file)) {
+                file.getAll(keys, (index, value) -> {
+                    if (value != null) {
+                        values[index] = reader.keyValue(value);
+                    }
+                });
+            }
             return values;
         }
     }
@@ -104,8 +100,6 @@ interface CheckpointValues {
         private static final Logger log = LoggerFactory.getLogger(CheckpointValues.class);
 
         private final ExternalValues values;
-        private final InFile file = new InFile();
-        private final ByteBuffer buffer = ByteBuffer.allocate(InFile.BUFFER_BYTES);
         private RemovedVersions toDelete = new RemovedVersions();
         /**
          * Whether the value store is full, so that values go to the page file. Compaction can free space there only
@@ -118,11 +112,11 @@ interface CheckpointValues {
         }
 
         @Override
-        public void put(PageTransaction transaction, long modRevision, int subRevision, byte[] keyValue,
+        public void put(VersionWriter writer, long modRevision, int subRevision, byte[] keyValue,
                 boolean tombstone) throws IOException {
             byte[] reference = tombstone || full ? keyValue : KeyVersion.reference(keyValue);
             if (reference == keyValue) {
-                file.put(transaction, modRevision, subRevision, keyValue, tombstone);
+                writer.put(modRevision, subRevision, keyValue, tombstone);
                 return;
             }
             try {
@@ -130,8 +124,7 @@ interface CheckpointValues {
             } catch (ValueStoreUnavailableException e) {
                 throw noted(e);
             }
-            transaction.put(StateEntries.versionKey(modRevision, subRevision),
-                    StateEntries.reference(reference, buffer));
+            writer.putReference(modRevision, subRevision, reference);
         }
 
         @Override
@@ -199,12 +192,14 @@ interface CheckpointValues {
         @Override
         public byte[][] read(PageReader from, long[] modRevisions, int[] subRevisions) throws IOException {
             byte[][] found = values.getAll(modRevisions, subRevisions);
-            for (int i = 0; i < found.length; i++) {
-                ByteBuffer entry = found[i] != null
-                        ? null
-                        : from.get(StateEntries.versionKey(modRevisions[i], subRevisions[i]));
-                if (entry != null && !StateEntries.isReference(entry)) {
-                    found[i] = StateEntries.keyValue(entry);
+            try (VersionReader reader = new VersionReader(from)) {
+                for (int i = 0; i < found.length; i++) {
+                    ByteBuffer entry = found[i] != null
+                            ? null
+                            : from.get(StateEntries.versionKey(modRevisions[i], subRevisions[i]));
+                    if (entry != null && !StateEntries.isReference(entry)) {
+                        found[i] = reader.keyValue(entry);
+                    }
                 }
             }
             return found;

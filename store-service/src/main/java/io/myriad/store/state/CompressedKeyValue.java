@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdCompressCtx;
+import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
 import com.github.luben.zstd.util.Native;
 
@@ -17,7 +19,6 @@ import io.myriad.store.mvcc.KeyVersion;
 final class CompressedKeyValue {
     /** Shorter key-values stay uncompressed, since they share their pages with others. */
     static final int MIN_BYTES = 2_000;
-    private static final int LEVEL = 1;
     /** Compression must save at least this fraction of a key-value to be worth the cost of each read. */
     private static final int MIN_SAVING_DIVISOR = 8;
 
@@ -43,16 +44,16 @@ final class CompressedKeyValue {
      *
      * @return false if the key-value is better stored as it is; the buffer's content is then undefined
      */
-    static boolean write(byte[] keyValue, ByteBuffer target) {
+    static boolean write(byte[] keyValue, ZstdCompressCtx compressor, ByteBuffer target) {
         byte[] reference = KeyVersion.reference(keyValue);
         if (reference.length == keyValue.length) {
             return false;
         }
         int start = target.position();
         target.putInt(reference.length).put(reference);
-        long frameBytes = Zstd.compressByteArray(target.array(), target.arrayOffset() + target.position(),
-                target.remaining(), keyValue, 0, keyValue.length, LEVEL);
-        target.position(target.position() + Math.toIntExact(frameBytes));
+        int frameBytes = compressor.compressByteArray(target.array(), target.arrayOffset() + target.position(),
+                target.remaining(), keyValue, 0, keyValue.length);
+        target.position(target.position() + frameBytes);
         return target.position() - start <= keyValue.length - keyValue.length / MIN_SAVING_DIVISOR;
     }
 
@@ -64,11 +65,11 @@ final class CompressedKeyValue {
     }
 
     /** Consumes the compressed form and returns the key-value. */
-    static byte[] read(ByteBuffer compressed) throws IOException {
+    static byte[] read(ByteBuffer compressed, ZstdDecompressCtx decompressor) throws IOException {
         byte[] keyValue = new byte[KeyVersion.sizeOf(reference(compressed))];
         byte[] frame = StateEntries.bytes(compressed);
         try {
-            long length = Zstd.decompressByteArray(keyValue, 0, keyValue.length, frame, 0, frame.length);
+            int length = decompressor.decompressByteArray(keyValue, 0, keyValue.length, frame, 0, frame.length);
             if (length != keyValue.length) {
                 throw new IOException("a compressed value has " + length + " bytes instead of " + keyValue.length);
             }

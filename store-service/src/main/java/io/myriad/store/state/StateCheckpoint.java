@@ -211,12 +211,12 @@ public final class StateCheckpoint implements AutoCloseable {
         public void write() throws IOException {
             synchronized (changes) {
                 Failpoint.BEFORE_START_DB_TXN.hit();
-                try (PageTransaction transaction = begin()) {
+                try (PageTransaction transaction = begin(); VersionWriter writer = new VersionWriter(transaction)) {
                     Failpoint.AFTER_START_DB_TXN.hit();
                     if (generation != captured) {
                         throw new IOException(path + " was replaced after this checkpoint was captured");
                     }
-                    put(transaction);
+                    put(transaction, writer);
                     values.flush();
                     Failpoint.BEFORE_COMMIT.hit();
                     commit(transaction);
@@ -240,10 +240,10 @@ public final class StateCheckpoint implements AutoCloseable {
             commitNanos.accept(System.nanoTime() - restedNanos() - start);
         }
 
-        private void put(PageTransaction transaction) throws IOException {
+        private void put(PageTransaction transaction, VersionWriter writer) throws IOException {
             SnapshotSource.Sink put = version -> {
                 unthrottleIfBehind(transaction);
-                values.put(transaction, version.modRevision(), version.subRevision(), version.keyValue(),
+                values.put(writer, version.modRevision(), version.subRevision(), version.keyValue(),
                         version.isTombstone());
             };
             if (since < 0) {
@@ -493,13 +493,13 @@ public final class StateCheckpoint implements AutoCloseable {
     }
 
     private void overwrite(Source source) throws IOException {
-        try (PageTransaction transaction = begin()) {
+        try (PageTransaction transaction = begin(); VersionWriter writer = new VersionWriter(transaction)) {
             transaction.unthrottle(); // No throttling: no client is served until the restore has finished.
             transaction.deleteRange(new byte[0], null);
             long appliedIndex = source.read((key, value) -> {
                 if (StateEntries.isVersion(key)) {
-                    values.put(transaction, StateEntries.modRevision(key), StateEntries.subRevision(key),
-                            StateEntries.keyValue(value), StateEntries.isTombstone(value));
+                    values.put(writer, StateEntries.modRevision(key), StateEntries.subRevision(key),
+                            StateEntries.uncompressedKeyValue(value), StateEntries.isTombstone(value));
                 } else {
                     transaction.put(StateEntries.bytes(key), value);
                 }

@@ -3,6 +3,7 @@ package io.myriad.store.state;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
+import com.github.luben.zstd.ZstdCompressCtx;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.store.lease.LeaseTable;
@@ -15,15 +16,18 @@ import io.myriad.store.page.PageTransaction;
  *
  * <table>
  * <tr><th>Key</th><th>Value</th></tr>
+ * <tr><td>0, number (1)</td><td>a compression dictionary of {@link VersionWriter}</td></tr>
  * <tr><td>1</td><td>revision (8), compacted revision (8)</td></tr>
  * <tr><td>2, lease ID (8)</td><td>TTL in seconds (8); remaining TTL (8) if the lease has a checkpoint</td></tr>
  * <tr><td>4, section number (1)</td><td>a section of {@link StateSections}</td></tr>
  * <tr><td>5, revision (8), sub-revision (4)</td><td>flags (1; 1 = tombstone, 2 = the value is in the value store,
- * 4 = compressed), then the {@code mvccpb.KeyValue}, its reference form or a {@link CompressedKeyValue}</td></tr>
+ * 4 = compressed; the upper five bits are the number of the dictionary, 0 for none), then the {@code mvccpb.KeyValue},
+ * its reference form or a {@link CompressedKeyValue}</td></tr>
  * </table>
  */
 final class StateEntries {
 
+    private static final byte DICTIONARY = 0;
     private static final byte REVISIONS = 1;
     private static final byte LEASE = 2;
     private static final byte SECTION = 4;
@@ -31,8 +35,18 @@ final class StateEntries {
     private static final byte TOMBSTONE_FLAG = 1;
     private static final byte REFERENCE_FLAG = 2;
     private static final byte COMPRESSED_FLAG = 4;
+    private static final int DICTIONARY_SHIFT = 3;
 
     private StateEntries() {}
+
+    static byte[] dictionaryKey(int number) {
+        return new byte[]{DICTIONARY, (byte) number};
+    }
+
+    /** Whether an entry's key is that of a dictionary. */
+    static boolean isDictionary(ByteBuffer key) {
+        return key.get(key.position()) == DICTIONARY;
+    }
 
     static byte[] revisionsKey() {
         return new byte[]{REVISIONS};
@@ -86,13 +100,16 @@ final class StateEntries {
         return flagged(tombstone ? TOMBSTONE_FLAG : 0, keyValue, buffer);
     }
 
-    /** Like {@link #version}, but compresses a large key-value. Such an entry must not leave the page file. */
-    static ByteBuffer compressedVersion(byte[] keyValue, boolean tombstone, ByteBuffer buffer) {
-        if (tombstone || keyValue.length < CompressedKeyValue.MIN_BYTES) {
-            return version(keyValue, tombstone, buffer);
-        }
-        ByteBuffer value = cleared(buffer, 1 + CompressedKeyValue.maxBytes(keyValue.length)).put(COMPRESSED_FLAG);
-        return CompressedKeyValue.write(keyValue, value) ? value.flip() : version(keyValue, false, value);
+    /**
+     * Like {@link #version}, but compresses the key-value if that saves enough.
+     *
+     * @param dictionary the number of the dictionary that the compressor uses
+     */
+    static ByteBuffer compressedVersion(byte[] keyValue, ZstdCompressCtx compressor, int dictionary,
+            ByteBuffer buffer) {
+        ByteBuffer value = cleared(buffer, 1 + CompressedKeyValue.maxBytes(keyValue.length))
+                .put((byte) (COMPRESSED_FLAG | dictionary << DICTIONARY_SHIFT));
+        return CompressedKeyValue.write(keyValue, compressor, value) ? value.flip() : version(keyValue, false, value);
     }
 
     /** Encodes the entry value of a version whose value is in the value store. */
@@ -141,10 +158,22 @@ final class StateEntries {
         return versionKey.getInt(versionKey.position() + 1 + Long.BYTES);
     }
 
-    /** Extracts the key-value, or its reference form, from the entry value of a version. */
-    static byte[] keyValue(ByteBuffer value) throws IOException {
-        ByteBuffer content = value.slice(value.position() + 1, value.remaining() - 1);
-        return isCompressed(value) ? CompressedKeyValue.read(content) : bytes(content);
+    /** Returns the number of the dictionary with which the entry value of a version is compressed; 0 for none. */
+    static int dictionary(ByteBuffer value) {
+        return Byte.toUnsignedInt(value.get(value.position())) >>> DICTIONARY_SHIFT;
+    }
+
+    /** Returns what follows the flags in the entry value of a version. */
+    static ByteBuffer content(ByteBuffer value) {
+        return value.slice(value.position() + 1, value.remaining() - 1);
+    }
+
+    /** Extracts the key-value, or its reference form, from the entry value of a version that is not compressed. */
+    static byte[] uncompressedKeyValue(ByteBuffer value) throws IOException {
+        if (isCompressed(value)) {
+            throw new IOException("unexpected compressed value");
+        }
+        return bytes(content(value));
     }
 
     /** Copies the remaining bytes of a buffer. */
@@ -177,6 +206,7 @@ final class StateEntries {
         /** Adds the entry whose key and value are the buffers' remaining bytes. */
         void add(ByteBuffer key, ByteBuffer value) throws IOException {
             switch (key.get()) {
+                case DICTIONARY -> {} // read together with the values that need it
                 case REVISIONS -> loader = machine.loader(value.getLong(), value.getLong(), storedBytes);
                 case LEASE -> lease(key.getLong(), value).addTo(leases);
                 case SECTION -> sections = sections.with(key.get(), bytes(value));

@@ -55,12 +55,16 @@ final class StateExport {
         out.writeInt(MAGIC);
         out.writeInt(FORMAT);
         out.writeLong(state.appliedIndex());
-        PlainEntries plain = new PlainEntries(state, values, entries);
-        state.visit(new byte[0], null, (key, value) -> {
-            plain.accept(key, value);
-            return true;
-        });
-        plain.resolve();
+        try (VersionReader reader = new VersionReader(state)) {
+            PlainEntries plain = new PlainEntries(state, reader, values, entries);
+            state.visit(new byte[0], null, (key, value) -> {
+                if (!StateEntries.isDictionary(key)) {
+                    plain.accept(key, value);
+                }
+                return true;
+            });
+            plain.resolve();
+        }
         out.writeInt(-1);
         out.writeLong(checked.getChecksum().getValue());
         out.flush();
@@ -72,6 +76,7 @@ final class StateExport {
         private static final int MAX_BYTES = 4 << 20;
 
         private final PageReader state;
+        private final VersionReader reader;
         private final CheckpointValues values;
         private final Sink target;
         private final long[] modRevisions = new long[MAX_REFERENCES];
@@ -80,8 +85,9 @@ final class StateExport {
         private int count;
         private long bytes;
 
-        PlainEntries(PageReader state, CheckpointValues values, Sink target) {
+        PlainEntries(PageReader state, VersionReader reader, CheckpointValues values, Sink target) {
             this.state = state;
+            this.reader = reader;
             this.values = values;
             this.target = target;
         }
@@ -91,12 +97,12 @@ final class StateExport {
             if (!StateEntries.isReference(key, value)) {
                 resolve();
                 boolean compressed = StateEntries.isVersion(key) && StateEntries.isCompressed(value);
-                target.accept(key, compressed ? uncompressed(StateEntries.keyValue(value)) : value);
+                target.accept(key, compressed ? uncompressed(reader.keyValue(value)) : value);
                 return;
             }
             modRevisions[count] = StateEntries.modRevision(key);
             subRevisions[count++] = StateEntries.subRevision(key);
-            bytes += KeyVersion.sizeOf(StateEntries.keyValue(value));
+            bytes += KeyVersion.sizeOf(reader.keyValue(value));
             if (count == MAX_REFERENCES || bytes >= MAX_BYTES) {
                 resolve();
             }

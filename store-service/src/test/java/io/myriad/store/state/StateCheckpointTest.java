@@ -35,6 +35,8 @@ import io.myriad.store.mvcc.ValueBudget;
 import io.myriad.store.mvcc.WriteView;
 import io.myriad.store.operation.Command;
 import io.myriad.store.operation.ResponseHeader;
+import io.myriad.store.page.PageFile;
+import io.myriad.store.page.PageReader;
 import io.myriad.store.value.InMemoryValues;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -135,7 +137,7 @@ final class StateCheckpointTest {
         } else {
             WriteView write = machine.store().begin();
             for (int operation = random.nextInt(3); operation >= 0; operation--) {
-                byte[] key = ("key" + random.nextInt(keys)).getBytes(StandardCharsets.UTF_8);
+                byte[] key = ("/registry/pods/" + random.nextInt(keys)).getBytes(StandardCharsets.UTF_8);
                 if (random.nextInt(4) == 0) {
                     write.deleteRange(KeyRange.single(key));
                 } else {
@@ -264,6 +266,77 @@ final class StateCheckpointTest {
             receiver.restore("the export", new ByteArrayInputStream(export.toByteArray()), export.size());
             assertThat(Files.size(receiver.path())).isLessThan(count * bytes / 10);
         }
+    }
+
+    @Test
+    void similarPodsShareADictionaryAcrossCheckpointsAndRestarts() throws IOException {
+        byte[] template = compressible(6_000);
+        checkpoint = new StateCheckpoint(directory.resolve("state.pages"), machine, ValueBudget.UNLIMITED, null);
+        keepHistory();
+        putSimilar("/registry/pods/a/", 400, template);
+        long first = Files.size(checkpoint.path());
+        assertThat(first).isLessThan(400 * 1_000);
+
+        List<String> expected = contents(machine);
+        checkpoint.close();
+        machine = machine();
+        checkpoint = new StateCheckpoint(directory.resolve("state.pages"), machine, new ValueBudget(0, Long.MAX_VALUE),
+                null);
+        keepHistory();
+        checkpoint.restore();
+        assertThat(contents(machine)).isEqualTo(expected);
+
+        putSimilar("/registry/replicasets/a/", 400, template);
+        assertThat(Files.size(checkpoint.path()) - first).isLessThan(400 * 1_000);
+        assertThat(dictionaries()).isEqualTo(1);
+
+        putSimilar("/registry/pods/b/", 400, compressible(6_000));
+        assertThat(dictionaries()).isEqualTo(2);
+        goOnFromDisk(true);
+    }
+
+    @Test
+    void onlyPodsBecomeDictionaries() throws IOException {
+        checkpoint = new StateCheckpoint(directory.resolve("state.pages"), machine, ValueBudget.UNLIMITED, null);
+        keepHistory();
+        putSimilar("/registry/secrets/a/", 100, compressible(6_000));
+        assertThat(dictionaries()).isZero();
+
+        byte[] encrypted = new byte[6_000];
+        random.nextBytes(encrypted);
+        putSimilar("/registry/pods/a/", 100, encrypted);
+        assertThat(dictionaries()).isZero();
+    }
+
+    /** Returns random bytes followed by as many zeros. */
+    private byte[] compressible(int randomBytes) {
+        byte[] bytes = new byte[randomBytes];
+        random.nextBytes(bytes);
+        return Arrays.copyOf(bytes, 2 * randomBytes);
+    }
+
+    private void putSimilar(String prefix, int count, byte[] template) throws IOException {
+        for (int i = 0; i < count; i++) {
+            byte[] value = template.clone();
+            value[random.nextInt(value.length)]++;
+            WriteView write = machine.store().begin();
+            write.put((prefix + i).getBytes(StandardCharsets.UTF_8), Slice.of(value), 0);
+            write.commit();
+        }
+        machine.publish();
+        try (StateCheckpoint.Captured state = checkpoint.capture(++index, 1)) {
+            state.write();
+        }
+    }
+
+    private int dictionaries() throws IOException {
+        int[] count = {0};
+        Path copy = Files.copy(checkpoint.path(), directory.resolve("dictionaries.pages"));
+        try (PageFile file = PageFile.open(copy); PageReader reader = file.read()) {
+            reader.visit(new byte[0], StateEntries.revisionsKey(), (key, value) -> ++count[0] > 0);
+        }
+        Files.delete(copy);
+        return count[0];
     }
 
     @Test

@@ -1,0 +1,50 @@
+package io.myriad.store.state;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+
+import com.github.luben.zstd.ZstdDecompressCtx;
+
+import io.myriad.store.page.PageReader;
+
+/** Decodes the entries of versions in one state of the page file, with the dictionaries of that state. */
+final class VersionReader implements AutoCloseable {
+    private final PageReader state;
+    /** By the number of their dictionary, of which there are at most {@link VersionWriter#MAX_DICTIONARIES}. */
+    private final Map<Integer, ZstdDecompressCtx> decompressors = new HashMap<>();
+
+    VersionReader(PageReader state) {
+        this.state = state;
+    }
+
+    /** Extracts the key-value, or its reference form, from the entry value of a version. */
+    byte[] keyValue(ByteBuffer value) throws IOException {
+        return StateEntries.isCompressed(value)
+                ? CompressedKeyValue.read(StateEntries.content(value), decompressor(StateEntries.dictionary(value)))
+                : StateEntries.uncompressedKeyValue(value);
+    }
+
+    private ZstdDecompressCtx decompressor(int dictionary) throws IOException {
+        ZstdDecompressCtx decompressor = decompressors.get(dictionary);
+        if (decompressor == null) {
+            decompressor = dictionary == 0 ? new ZstdDecompressCtx() : withDictionary(dictionary);
+            decompressors.put(dictionary, decompressor);
+        }
+        return decompressor;
+    }
+
+    private ZstdDecompressCtx withDictionary(int number) throws IOException {
+        ByteBuffer dictionary = state.get(StateEntries.dictionaryKey(number));
+        if (dictionary == null) {
+            throw new IOException("compression dictionary " + number + " is missing");
+        }
+        return new ZstdDecompressCtx().loadDict(StateEntries.bytes(dictionary));
+    }
+
+    @Override
+    public void close() {
+        decompressors.values().forEach(ZstdDecompressCtx::close);
+    }
+}
