@@ -110,6 +110,29 @@ class ExaminedObjectsTest {
         assertThat(plane.lists("resourcequotas") - before).isBetween(periods - 1L, (long) quotas * periods / 3);
     }
 
+    @Test
+    void anAutoscalerSelectsItsPodsAgainOnlyAfterAChange() {
+        int replicas = 40;
+        App app = new App("scaled", "app", 0, "all");
+        create(Resources.NAMESPACES, "Namespace", "", app.namespace, "'spec':{}");
+        await(Resources.SERVICE_ACCOUNTS, app.namespace, "default", _ -> true);
+        create(Resources.REPLICA_SETS, "ReplicaSet", app,
+                "'replicas':" + replicas + "," + app.selector() + "," + app.template(""));
+        await(Resources.REPLICA_SETS, app.namespace, app.name,
+                set -> set.path("status").path("replicas").asInt(0) == replicas);
+        create(Resources.HORIZONTAL_POD_AUTOSCALERS, "HorizontalPodAutoscaler", app,
+                "'maxReplicas':99,'scaleTargetRef':{'apiVersion':'apps/v1','kind':'ReplicaSet','name':'app'}");
+        long before = plane.examined();
+        for (int sync = 0; sync < 20; sync++) {
+            JsonNode changed = plane.client.patch(
+                    ApiPath.of(Resources.HORIZONTAL_POD_AUTOSCALERS).in(app.namespace).named(app.name),
+                    PatchType.MERGE, Samples.json("{'spec':{'maxReplicas':" + (100 + sync) + "}}"));
+            await(Resources.HORIZONTAL_POD_AUTOSCALERS, app.namespace, app.name, autoscaler -> autoscaler.path("status")
+                    .path("observedGeneration").asLong(0) == changed.path("metadata").path("generation").asLong());
+        }
+        assertThat(plane.examined() - before).isLessThan(10L * replicas);
+    }
+
     private double examinedPerPod(Load load, int applications) {
         String namespace = load.name().toLowerCase(Locale.ROOT).replace('_', '-') + "-" + applications;
         create(Resources.NAMESPACES, "Namespace", "", namespace, "'spec':{}");
