@@ -12,6 +12,9 @@ import com.sun.management.HotSpotDiagnosticMXBean;
  * <p>G1's own trigger is a fraction of the committed heap. It marks continuously if that is kept small, and otherwise
  * lets the heap grow to several times the live objects.
  *
+ * <p>The fraction follows what the last marking has freed. A heap that grows with live objects, as while caches are
+ * loaded, is marked less often than one that fills with garbage.
+ *
  * <p>G1 resizes the heap at the end of marking, by ratios that ignore the young generation, and then confines that to the
  * free regions. The ratios are therefore set before each marking, so that the young generation keeps its size.
  *
@@ -21,7 +24,10 @@ final class MarkingTrigger implements Runnable {
     private static final long INTERVAL_MILLIS = 250;
     /** An idle process is marked this often, which returns the memory of its last peak. */
     private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(5);
-    private static final double GROWTH = 0.3;
+    /** The garbage that a marking should find, as a fraction of the live objects. */
+    private static final double GARBAGE = 0.15;
+    private static final double MIN_GROWTH = 0.2;
+    private static final double MAX_GROWTH = 0.5;
     /** Marking starts early enough to finish before the heap is full: after this share of the remaining room. */
     private static final double ROOM_SHARE = 0.25;
 
@@ -57,18 +63,23 @@ final class MarkingTrigger implements Runnable {
         long maxBytes = Runtime.getRuntime().maxMemory();
         // The lowest usage since the last marking. The mixed collections that follow it free the garbage gradually.
         long liveBytes = old.getUsage().getUsed();
+        long liveBytesBefore = liveBytes;
+        long markedBytes = liveBytes;
         long markedNanos = System.nanoTime();
         try {
             while (true) {
                 Thread.sleep(INTERVAL_MILLIS);
                 long used = old.getUsage().getUsed();
                 liveBytes = Math.min(liveBytes, used);
-                boolean grown = used > threshold(liveBytes, youngBytes, maxBytes);
+                double garbageShare = garbageShare(liveBytesBefore, markedBytes, liveBytes);
+                boolean grown = used > threshold(liveBytes, garbageShare, youngBytes, maxBytes);
                 if (grown || System.nanoTime() - markedNanos > IDLE_NANOS) {
-                    // The garbage that marking finds makes room for the other half of the next growth.
-                    long growth = grown ? (threshold(used, youngBytes, maxBytes) - used) / 2 : 0;
-                    mark(vm, youngBytes + growth, used);
-                    liveBytes = old.getUsage().getUsed();
+                    // The garbage that marking finds makes room for its share of the next growth.
+                    long growth = grown ? threshold(used, garbageShare, youngBytes, maxBytes) - used : 0;
+                    mark(vm, youngBytes + (long) (growth * (1 - garbageShare)), used);
+                    liveBytesBefore = liveBytes;
+                    markedBytes = old.getUsage().getUsed();
+                    liveBytes = markedBytes;
                     markedNanos = System.nanoTime();
                 }
             }
@@ -86,9 +97,15 @@ final class MarkingTrigger implements Runnable {
         System.gc(); // concurrent with -XX:+ExplicitGCInvokesConcurrent; returns when marking is complete
     }
 
+    /** Returns how much of the old generation's growth up to the last marking was garbage, from 0 to 1. */
+    static double garbageShare(long liveBytesBefore, long markedBytes, long liveBytes) {
+        return liveBytes <= liveBytesBefore ? 1 : (double) (markedBytes - liveBytes) / (markedBytes - liveBytesBefore);
+    }
+
     /** Returns the usage of the old generation at which marking starts. */
-    static long threshold(long liveBytes, long youngBytes, long maxBytes) {
-        double growth = Math.max(liveBytes * GROWTH, (double) youngBytes);
+    static long threshold(long liveBytes, double garbageShare, long youngBytes, long maxBytes) {
+        double fraction = Math.clamp(GARBAGE / garbageShare, MIN_GROWTH, MAX_GROWTH);
+        double growth = Math.max(liveBytes * fraction, (double) youngBytes);
         return liveBytes + (long) Math.min(growth, (maxBytes - liveBytes) * ROOM_SHARE);
     }
 }

@@ -15,9 +15,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class MarkingTriggerTest {
     @ParameterizedTest
-    @CsvSource({"50,150", "1000,1300", "9000,9250"})
-    void garbageIsLimitedByLiveObjectsAndByTheRemainingHeap(long live, long threshold) {
-        assertThat(MarkingTrigger.threshold(live, 100, 10_000)).isEqualTo(threshold);
+    @CsvSource({"50,0.5,150", "1000,0.5,1300", "9000,0.5,9250", "1000,1,1200", "1000,0.1,1500", "1000,0,1500"})
+    void garbageIsLimitedByLiveObjectsAndByTheRemainingHeap(long live, double garbageShare, long threshold) {
+        assertThat(MarkingTrigger.threshold(live, garbageShare, 100, 10_000)).isEqualTo(threshold);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000,1400,1400,0", "1000,1400,1100,0.75", "1000,1400,900,1", "1000,1000,1000,1"})
+    void theShareOfGarbageIsWhatMarkingFreedOfTheGrowth(long before, long marked, long live, double share) {
+        assertThat(MarkingTrigger.garbageShare(before, marked, live)).isEqualTo(share);
     }
 
     @Test
