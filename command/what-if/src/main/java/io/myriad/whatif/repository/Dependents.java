@@ -2,9 +2,13 @@ package io.myriad.whatif.repository;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.myriad.throwaway.Manifest;
 import io.myriad.whatif.check.Code;
@@ -20,6 +24,10 @@ import io.myriad.whatif.manifest.ObjectChange;
 final class Dependents {
     private final Revisions revisions;
     private final Tree tree;
+    /** What the manifests below the paths need, by the name of the object. Read at the first deletion. */
+    private @Nullable Map<String, List<FileNeed>> needs;
+
+    private record FileNeed(Path file, Need need) {}
 
     /** An object that a unit deletes. */
     private record Deletion(ObjectChange change, Set<Path> filesOfUnit, Path place) {
@@ -49,10 +57,16 @@ final class Dependents {
     }
 
     private Optional<Need> firstNeed(Deletion deletion) {
-        return revisions.paths().stream().filter(Path::isAbsolute)
-                .flatMap(path -> tree.files(path).stream().filter(file -> !Tree.isHidden(path, file)))
-                .filter(file -> FileTypes.hasManifestExtension(file) && !deletion.filesOfUnit.contains(file))
-                .flatMap(file -> tree.objects(file).stream()).flatMap(object -> Need.allOf(object).stream())
+        if (needs == null) {
+            needs = revisions.paths().stream().filter(Path::isAbsolute)
+                    .flatMap(path -> tree.files(path).stream().filter(file -> !Tree.isHidden(path, file)))
+                    .filter(FileTypes::hasManifestExtension)
+                    .flatMap(file -> tree.objects(file).stream().flatMap(object -> Need.allOf(object).stream())
+                            .map(need -> new FileNeed(file, need)))
+                    .collect(Collectors.groupingBy(one -> one.need.object().name()));
+        }
+        return needs.getOrDefault(deletion.change.object().name(), List.of()).stream()
+                .filter(one -> !deletion.filesOfUnit.contains(one.file)).map(FileNeed::need)
                 .filter(need -> deletion.isOf(need.object().shortKind(), need.object().namespace(),
                         need.object().name()) && !hasAnotherSource(need.from(), deletion))
                 .findFirst();

@@ -85,6 +85,11 @@ final class Renderer {
             if (unit.recipe() instanceof Recipe.Opaque opaque) {
                 return Optional.of(new Rendition.Failure(Code.NOT_FOLLOWED, opaque.reason(), false));
             }
+            if (external().contains("helmCharts")) {
+                return Optional.of(new Rendition.Failure(Code.NOT_RENDERED,
+                        "its generator helmCharts is not run; check the output of 'kubectl kustomize --enable-helm'",
+                        false));
+            }
             return Optional.of(downloads()).filter(names -> !names.isEmpty() && !mayPull && !unit.named())
                     .map(names -> new Rendition.Failure(Code.NOT_PULLED,
                             "it needs " + String.join(", ", names) + " from a chart repository", false));
@@ -98,14 +103,13 @@ final class Renderer {
             };
         }
 
+        private Set<String> external() {
+            return Inputs.kustomizations(unit.recipe()).external();
+        }
+
         Rendition failed(String cause) {
-            Set<String> external = Inputs.kustomizations(unit.recipe()).external();
-            // Kustomize's own message quotes all values of the chart.
-            return failed(new Rendition.Failure(Code.NOT_RENDERED,
-                    external.contains("helmCharts") && cause.contains("--enable-helm")
-                            ? "its generator helmCharts is not run; check the output of 'kubectl kustomize --enable-helm'"
-                            : cause,
-                    external.isEmpty() && downloads().isEmpty() && !allGuessed));
+            return failed(new Rendition.Failure(Code.NOT_RENDERED, cause,
+                    external().isEmpty() && downloads().isEmpty() && !allGuessed));
         }
 
         Rendition failed(Rendition.Failure failure) {
