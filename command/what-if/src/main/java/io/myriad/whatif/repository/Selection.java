@@ -43,6 +43,7 @@ public final class Selection {
     private final BranchCoverage coverage;
     private final Accounting accounting;
     private final Traversal traversal;
+    private final Dependents dependents;
     /** The pairs of each variant. Environments that come out the same share one. */
     private final IdentityHashMap<Variant, List<Pair>> variants = new IdentityHashMap<>();
     private final Map<List<Object>, Variant> byContent = new LinkedHashMap<>();
@@ -60,6 +61,7 @@ public final class Selection {
      */
     public Selection(Revisions revisions, Helm helm, KubernetesVersion version) throws InterruptedException {
         this.revisions = revisions;
+        this.dependents = new Dependents(revisions);
         this.coverage = new BranchCoverage(revisions, helm, version);
         this.accounting = new Accounting(revisions, coverage);
         Renderer renderer = new Renderer(helm, version, revisions.request().pullCharts());
@@ -216,7 +218,7 @@ public final class Selection {
                     changes(gone, ObjectChange.Result.DELETED), List.of());
             runs.add(removal);
             revisions.toNew(Tree.fileOf(place)).ifPresent(
-                    file -> new Dependents(revisions).findings(List.of(removal), Set.of(), file)
+                    file -> dependents.findings(List.of(removal), Set.of(), file)
                             .forEach(findings::add));
         }
     }
@@ -246,7 +248,7 @@ public final class Selection {
             Stream.of(pair.old(), pair.current()).filter(Objects::nonNull)
                     .forEach(rendition -> accounting.examined(rendition, objects));
             coverage.add(pair);
-            new Dependents(revisions).findings(itsRuns, pair.files(), Tree.fileOf(pair.current().place()))
+            dependents.findings(itsRuns, pair.files(), Tree.fileOf(pair.current().place()))
                     .forEach(findings::add);
         }
         if (objects.isEmpty() && variant.current() instanceof Content.Release) {
