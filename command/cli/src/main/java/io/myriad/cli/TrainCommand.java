@@ -45,7 +45,7 @@ final class TrainCommand implements Action {
     /** Overrides the number of training pods, for tests that need no warm profiles. */
     private static final String PODS_VARIABLE = "MYRIAD_TRAINING_PODS";
     private static final String PODS = "1000";
-    /** The Deployments of the training: one of bare pods, and an application with large pods. */
+    /** The Deployments of the training: one of minimal pods, and an application with large pods. */
     private static final List<String> WORKLOADS = List.of("training-deployment.json", "training-application.json");
     private static final int NODES = JavaCommand.SMALL_CLUSTER_NODES + 1;
 

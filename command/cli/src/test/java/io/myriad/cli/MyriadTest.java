@@ -622,7 +622,7 @@ final class MyriadTest {
         assertThat(complaint("bench", "compare", "custom", "--pods", "5")).contains("--pods does not apply");
         assertThat(complaint("bench", "compare", "custom", "--shape", "bare")).contains("--shape applies only to");
         assertThat(complaint("bench", "compare", "rollout", "--shape", "big"))
-                .isEqualTo("myriad: --shape: 'big' is not bare, production or company\n");
+                .isEqualTo("myriad: --shape: 'big' is not minimal, production or company\n");
         assertThat(complaint("bench", "compare", "rollout", "--pods", "5")).contains("--pods does not apply");
         assertThat(complaint("bench", "compare", "rollout", "--timeout", "soon")).contains("is not a duration");
         assertThat(complaint("bench", "compare", "rollout", "--nodes", "90"))

@@ -75,7 +75,7 @@ public final class RolloutComparison {
         return new TimeChart(List.of("Myriad", "Kubernetes with KWOK (kwokctl)"), List.of(),
                 List.of(new TimeChart.Panel(
                         String.format(Locale.ROOT, "Ready pods in a rollout of %,d %s on %,d nodes", pods,
-                                shape == Shape.BARE ? "pods" : "production-sized pods", nodes),
+                                shape == Shape.MINIMAL ? "pods" : "production-sized pods", nodes),
                         List.of(line(Side.MYRIAD), line(Side.UPSTREAM)))))
                 .svg();
     }

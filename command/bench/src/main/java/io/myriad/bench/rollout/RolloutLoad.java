@@ -72,7 +72,7 @@ public final class RolloutLoad {
         this.client = target.client();
         this.settings = settings;
         this.progress = progress;
-        this.shape = Shape.parse(settings.text(Settings.SHAPE, Shape.BARE.key()));
+        this.shape = Shape.parse(settings.text(Settings.SHAPE, Shape.MINIMAL.key()));
         this.deployments = settings.count(LoadOption.DEPLOYMENTS);
         this.pods = deployments * settings.count(LoadOption.REPLICAS);
         this.timeout = Duration.ofMillis(settings.get(LoadOption.TIMEOUT));

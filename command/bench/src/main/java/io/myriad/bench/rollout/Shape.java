@@ -13,7 +13,7 @@ import io.myriad.terminal.UserError;
 /** What a rollout deploys. */
 public enum Shape {
     /** Deployments whose pods have one container with nothing but resource requests. */
-    BARE,
+    MINIMAL,
     /** {@link ProductionApplication}s, on {@link ProductionNodes}. */
     PRODUCTION,
     /** Many {@link Team}s with such applications. It has no single kind of Deployment, so a rollout cannot use it. */
@@ -21,6 +21,7 @@ public enum Shape {
 
     /** The flag that selects a shape. */
     public static final String FLAG = "--shape";
+    private static final String MINIMAL_ALIAS = "bare";
 
     /** Returns the flag's value for this shape. */
     public String key() {
@@ -28,14 +29,14 @@ public enum Shape {
     }
 
     ObjectNode deployment(StoredObjects objects, int number, int replicas) {
-        return this == BARE
+        return this == MINIMAL
                 ? objects.deployment(number, replicas)
                 : new ProductionApplication(objects, number).deployment(replicas);
     }
 
     /** Returns the objects that are created before a Deployment. */
     Map<GroupVersionResource, ObjectNode> dependencies(StoredObjects objects, int number) {
-        return this == BARE ? Map.of() : new ProductionApplication(objects, number).dependencies();
+        return this == MINIMAL ? Map.of() : new ProductionApplication(objects, number).dependencies();
     }
 
     /**
@@ -44,7 +45,8 @@ public enum Shape {
      * @throws UserError if there is no such shape
      */
     public static Shape parse(String text) {
-        return Stream.of(values()).filter(shape -> shape.key().equals(text)).findFirst()
-                .orElseThrow(() -> new UserError(FLAG + ": '" + text + "' is not bare, production or company"));
+        String key = text.equals(MINIMAL_ALIAS) ? MINIMAL.key() : text;
+        return Stream.of(values()).filter(shape -> shape.key().equals(key)).findFirst()
+                .orElseThrow(() -> new UserError(FLAG + ": '" + text + "' is not minimal, production or company"));
     }
 }

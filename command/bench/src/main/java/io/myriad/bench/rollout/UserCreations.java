@@ -79,7 +79,7 @@ final class UserCreations implements AutoCloseable {
     UserCreations(Target target, Settings settings, Workspace workspace, Shape shape, int applications) {
         this.client = target.connectWithoutRetries(REQUEST_LIMIT);
         this.numbers = new AtomicInteger(applications);
-        if (shape == Shape.BARE) {
+        if (shape == Shape.MINIMAL) {
             return;
         }
         ways.add(new Way("a user's request to create a Deployment", number -> ApiClient.await(workspace.create(client,

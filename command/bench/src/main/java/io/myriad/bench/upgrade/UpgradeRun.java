@@ -53,7 +53,7 @@ final class UpgradeRun {
     }
 
     List<Figure> run() throws IOException, InterruptedException {
-        Shape shape = Shape.parse(settings.text(Settings.SHAPE, Shape.BARE.key()));
+        Shape shape = Shape.parse(settings.text(Settings.SHAPE, Shape.MINIMAL.key()));
         int pods = settings.count(LoadOption.PODS);
         List<Workspace> workspaces = new ArrayList<>();
         try {
@@ -73,7 +73,7 @@ final class UpgradeRun {
             }
         } finally {
             if (!settings.isSet(Settings.KEEP)) {
-                Cleanup.of(target.client(), workspaces, shape != Shape.BARE && pods > 0).ifPresent(report::add);
+                Cleanup.of(target.client(), workspaces, shape != Shape.MINIMAL && pods > 0).ifPresent(report::add);
             }
         }
         return report;

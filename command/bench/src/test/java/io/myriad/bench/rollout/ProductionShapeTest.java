@@ -38,7 +38,8 @@ final class ProductionShapeTest {
 
     @Test
     void theBareShapeIsADeploymentAlone() {
-        assertThat(Shape.BARE.dependencies(OBJECTS, 0)).isEmpty();
+        assertThat(Shape.parse("bare")).isSameAs(Shape.parse("minimal")).isSameAs(Shape.MINIMAL);
+        assertThat(Shape.MINIMAL.dependencies(OBJECTS, 0)).isEmpty();
         assertThat(Shape.PRODUCTION.dependencies(OBJECTS, 0).values()).extracting(object -> object.get("kind"))
                 .map(JsonNode::asString).containsExactly("ConfigMap", "Secret", "Service", "PodDisruptionBudget");
     }

@@ -45,7 +45,7 @@ final class RolloutComparisonTest {
                 """);
         assertThat(JsonMapper.shared().readTree(comparison.text(true)).at("/runs/3/readyPods/1/seconds").asDouble())
                 .isEqualTo(120);
-        assertThat(comparison.chart(Shape.BARE)).contains("10,000 pods on 1,000 nodes", "\"start\">6 s<",
+        assertThat(comparison.chart(Shape.MINIMAL)).contains("10,000 pods on 1,000 nodes", "\"start\">6 s<",
                 "\"start\">120 s<");
     }
 
@@ -61,7 +61,7 @@ final class RolloutComparisonTest {
         add(Side.MYRIAD, 599, 10_000);
         add(Side.UPSTREAM, 600, 10_000);
 
-        assertThat(comparison.chart(Shape.BARE)).contains("\"end\">599 s<", "\"start\">600 s<", ">10 min<");
+        assertThat(comparison.chart(Shape.MINIMAL)).contains("\"end\">599 s<", "\"start\">600 s<", ">10 min<");
     }
 
     @Test
@@ -69,7 +69,7 @@ final class RolloutComparisonTest {
         add(Side.MYRIAD, 6, 10_000);
         add(Side.UPSTREAM, 60, 4_000);
         assertThat(comparison.text(false)).containsPattern("missing +0 +6,000");
-        assertThat(comparison.chart(Shape.BARE)).contains(">stopped<");
+        assertThat(comparison.chart(Shape.MINIMAL)).contains(">stopped<");
         assertThat(comparison.isMet()).isTrue();
 
         add(Side.MYRIAD, 60, 0);

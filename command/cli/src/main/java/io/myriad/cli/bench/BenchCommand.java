@@ -84,7 +84,7 @@ final class BenchCommand implements Action {
     }
 
     static Shape shape(ParseResult arguments) {
-        return Shape.parse(arguments.matchedOptionValue(Shape.FLAG, Shape.BARE.key()));
+        return Shape.parse(arguments.matchedOptionValue(Shape.FLAG, Shape.MINIMAL.key()));
     }
 
     /** Lets a rollout measure kubectl if there is one. One that the user has named must exist. */

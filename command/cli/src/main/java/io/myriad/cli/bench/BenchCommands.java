@@ -88,13 +88,14 @@ public final class BenchCommands {
     }
 
     private static OptionSpec shape(String prefix) {
-        return text(Shape.FLAG, "bare|production", prefix + "pods with one small container, or whole "
-                + "applications with large pods, on simulated nodes that get images and zones (bare)");
+        return text(Shape.FLAG, "minimal|production", prefix + "pods with one small container, or whole "
+                + "applications with large pods, on simulated nodes that get images and zones (minimal)");
     }
 
     private static void addUpgradeOptions(CommandSpec spec) {
-        spec.addOption(text(Shape.FLAG, "bare|production|company", "pods with one small container, whole applications "
-                + "with large pods, or teams of 200 such pods in namespaces of their own (bare)"))
+        spec.addOption(text(Shape.FLAG, "minimal|production|company",
+                "pods with one small container, whole applications "
+                        + "with large pods, or teams of 200 such pods in namespaces of their own (minimal)"))
                 .addOption(flag(BenchUpgradeCommand.KILL,
                         "kill each process during a rolling update of the pods, then delete one store member's data"))
                 .addOption(text(BenchUpgradeCommand.COMMAND, "COMMAND", "shell command that replaces the processes, "
