@@ -444,3 +444,35 @@ tests:
               summary: Store member c has been more than 1,000 entries behind the leader for five minutes
               runbook: docs/runbook.md#storememberbehind
       - {eval_time: 10m, alertname: StoreMemberBehind}
+
+  - name: late heartbeats, a failing webhook and a Service that shares its address; a single repair is no alert
+    interval: 1m
+    input_series:
+      - {series: 'myriad_node_heartbeats_late{job="controller",release="r",instance="a"}', values: 0 1 1 1 0x20}
+      - {series: 'myriad_failing_dependencies{job="apiserver",release="r",instance="a"}', values: 1x12 0x20}
+      - {series: 'myriad_repair_warnings_total{job="apiserver",release="r",instance="a"}', values: 0 1x14 2+1x20}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: HeartbeatsLate}
+      - eval_time: 3m
+        alertname: HeartbeatsLate
+        exp_alerts:
+          - exp_labels: {severity: warning, job: controller, release: r}
+            exp_annotations:
+              summary: Most heartbeats of nodes have been late for a minute
+              runbook: docs/runbook.md#heartbeatslate
+      - {eval_time: 9m, alertname: ApiServerDependencyFailing}
+      - eval_time: 11m
+        alertname: ApiServerDependencyFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, job: apiserver, release: r}
+            exp_annotations:
+              summary: A webhook, APIService, store or stored object has been failing for ten minutes
+              runbook: docs/runbook.md#apiserverdependencyfailing
+      - {eval_time: 12m, alertname: ServiceAllocationDamaged}
+      - eval_time: 30m
+        alertname: ServiceAllocationDamaged
+        exp_alerts:
+          - exp_labels: {severity: warning, job: apiserver, release: r}
+            exp_annotations:
+              summary: The repair of cluster IPs and node ports keeps finding damage
+              runbook: docs/runbook.md#serviceallocationdamaged

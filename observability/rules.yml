@@ -160,6 +160,20 @@ groups:
         annotations:
           summary: The aggregated APIService {{ $labels.name }} is unavailable
           runbook: docs/runbook.md#extensionserverdown
+      - alert: ApiServerDependencyFailing
+        expr: max by (job, release) (myriad_failing_dependencies{job="apiserver"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: A webhook, APIService, store or stored object has been failing for ten minutes
+          runbook: docs/runbook.md#apiserverdependencyfailing
+      - alert: ServiceAllocationDamaged
+        expr: sum by (job, release) (increase(myriad_repair_warnings_total{job="apiserver"}[5m])) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The repair of cluster IPs and node ports keeps finding damage
+          runbook: docs/runbook.md#serviceallocationdamaged
       - alert: ClientCertificateExpiresSoon
         # The bound is spelled differently on /metrics and /actuator/prometheus.
         expr: |
@@ -197,6 +211,13 @@ groups:
         annotations:
           summary: The controller replicas have lost the leadership {{ $value }} times in 15 minutes
           runbook: docs/runbook.md#manyleaderchanges
+      - alert: HeartbeatsLate
+        expr: max by (job, release) (myriad_node_heartbeats_late{job="controller"}) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: Most heartbeats of nodes have been late for a minute
+          runbook: docs/runbook.md#heartbeatslate
       - alert: WorkQueueGrows
         expr: workqueue_depth{job="controller"} > 100
         for: 10m

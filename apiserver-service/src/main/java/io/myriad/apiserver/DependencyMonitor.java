@@ -8,6 +8,8 @@ import java.util.TreeMap;
 
 import com.google.common.collect.MapDifference;
 import com.google.common.collect.Maps;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,11 +33,13 @@ final class DependencyMonitor implements AutoCloseable {
     private final ReconcileLoop loop = ReconcileLoop.every(PERIOD, "check dependencies", this::check);
     private volatile Map<String, String> failures = Map.of();
 
-    DependencyMonitor(Stores stores, Storages storages, WebhookClient webhooks, @Nullable Aggregator aggregator) {
+    DependencyMonitor(Stores stores, Storages storages, WebhookClient webhooks, @Nullable Aggregator aggregator,
+            MeterRegistry metrics) {
         this.storages = storages;
         this.webhooks = webhooks.failures();
         this.aggregator = aggregator;
         stores.overrides().forEach((resource, store) -> overrides.put(resource, new StoreProbe(store)));
+        Gauge.builder("myriad_failing_dependencies", () -> failures.size()).register(metrics);
     }
 
     void start() {

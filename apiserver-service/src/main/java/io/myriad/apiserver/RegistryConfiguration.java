@@ -9,6 +9,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -129,8 +130,10 @@ final class RegistryConfiguration {
 
     @Bean
     AllocationRepair allocationRepair(PortBitmap nodePorts, RegistryWriter writer) {
-        return new AllocationRepair(catalog.state(), addresses(writer), nodePorts, writer,
+        AllocationRepair repair = new AllocationRepair(catalog.state(), addresses(writer), nodePorts, writer,
                 options.serving().requestTimeout(), clock, System::nanoTime);
+        FunctionCounter.builder("myriad_repair_warnings", repair, AllocationRepair::warnings).register(metrics);
+        return repair;
     }
 
     private AddressObjects addresses(ObjectWriter writer) {

@@ -70,6 +70,11 @@ public final class AllocationRepair implements AutoCloseable {
         loop.start();
     }
 
+    /** Returns the number of warnings that repairs have reported. */
+    public long warnings() {
+        return events.count();
+    }
+
     /** Returns the delay until the next run. */
     Duration run() {
         if (nanoTime.getAsLong() - periodStartNanos >= PERIOD.toNanos()) {

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +36,7 @@ final class RepairEvents {
     private final InstantSource clock;
     private final Set<Warning> known = new HashSet<>();
     private final Queue<Warning> pending = new ArrayDeque<>();
+    private final AtomicLong count = new AtomicLong();
 
     RepairEvents(ObjectWriter writer, InstantSource clock) {
         this.writer = writer;
@@ -49,7 +51,13 @@ final class RepairEvents {
                     subject.namespace.isEmpty() ? subject.name : subject.namespace + "/" + subject.name,
                     warning.message);
             pending.add(warning);
+            count.incrementAndGet();
         }
+    }
+
+    /** Returns the number of warnings so far. Any thread may call it. */
+    long count() {
+        return count.get();
     }
 
     /** Lets lasting problems be reported again, since Events expire. */

@@ -119,6 +119,11 @@ final class Heartbeats {
         }
     }
 
+    /** Whether most heartbeats were late at the last {@link #checkOverload}. */
+    boolean isOverloaded() {
+        return overloaded;
+    }
+
     void heard(String node) {
         long now = nanoTime.getAsLong();
         listen(now);

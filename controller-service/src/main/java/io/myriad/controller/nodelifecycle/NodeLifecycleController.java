@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.micrometer.core.instrument.Gauge;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ArrayNode;
@@ -98,6 +99,8 @@ public final class NodeLifecycleController implements Controller {
                 this::reconcile);
         this.zoneLoop = new ControlLoop<>(context.named(context.name() + "-zones"), 1, () -> List.of(ALL),
                 key -> updateZoneStates());
+        Gauge.builder("myriad_node_heartbeats_late", () -> leading && heartbeats.isOverloaded() ? 1 : 0)
+                .register(context.registry());
         leases.addHandler(heartbeats.ofLeases());
         nodes.addHandler(heartbeats.ofNodes());
         nodes.addHandler(new NodeHandler());
