@@ -43,6 +43,18 @@ final class FlagReferenceTest {
     /** These set Spring Boot's own properties, or replace the other flags. */
     private static final Set<String> WITHOUT_COMPONENT = Set.of("management-port", "logging-format", "v", "log-level",
             "config-file");
+    private static final String INTRODUCTION = """
+            # Flags
+
+            <!-- Generated from the services' flags.txt by FlagReferenceTest; see CONTRIBUTING.md. -->
+
+            Names, types and meanings are upstream's, except under "Myriad". Each flag is also a property and an environment
+            variable: see [Configuration](configuration.md). `create cluster` passes flags on with `--apiserver-flag` and its
+            siblings. A flag that is not listed is rejected.
+
+            Some of upstream's flags are accepted only so that existing command lines work. Their descriptions begin with
+            `[no effect]`, or with the values that are accepted: `[default only]` or `[only ...]`.
+            """;
 
     @ParameterizedTest
     @FieldSource("SERVICES")
@@ -99,7 +111,23 @@ final class FlagReferenceTest {
 
     @Test
     void theReferenceHasEveryFlag() throws IOException {
-        verify("docs/flags.md", FlagsPage.of(SERVICES));
+        StringBuilder page = new StringBuilder(INTRODUCTION);
+        for (Services.Entry service : SERVICES) {
+            ServiceFlags flags = service.flags().get();
+            page.append("\n## %s\n\nProperties: `%s.*`.\n".formatted(service.name(), flags.prefix()));
+            String section = "";
+            for (Flag flag : flags.table().flags()) {
+                if (!flag.section().equals(section)) {
+                    section = flag.section();
+                    page.append("\n### %s\n\n| flag | type | default | description |\n|---|---|---|---|\n"
+                            .formatted(section));
+                }
+                page.append("| `--%s` | %s | %s | %s |\n".formatted(flag.name(), flag.type(),
+                        flag.byDefault().isEmpty() ? "" : "`" + flag.byDefault() + "`",
+                        flag.description().replace("|", "\\|").replace("<", "&lt;").replace("*", "\\*")));
+            }
+        }
+        verify("docs/flags.md", page.toString());
     }
 
     @Test

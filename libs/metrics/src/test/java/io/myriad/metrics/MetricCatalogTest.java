@@ -4,11 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,7 +29,6 @@ class MetricCatalogTest {
     private static final Pattern REGISTRATION = Pattern.compile(
             "\\b(?:builder|counter|gauge|timer|summary|count|GaugeFamily)\\(\\s*(?:registry,\\s*)?(?:\\w+ \\+ )?"
                     + "\"([a-z]+_[a-z0-9_]*[a-z0-9])\"");
-    private static final Pattern OWN_PREFIX = Pattern.compile("myriad_|hollow_|informer_|events_");
     private static final Pattern LITERAL = Pattern.compile("\"([a-z_][a-z0-9_]{4,})\"");
 
     @Test
@@ -85,27 +82,20 @@ class MetricCatalogTest {
     void theReferenceIsUpToDate() throws IOException {
         String actual = Files.readString(REFERENCE);
         StringBuilder expected = new StringBuilder(actual.substring(0, actual.indexOf(GENERATED))).append(GENERATED);
-        MetricCatalog.all().stream()
-                .collect(Collectors.groupingBy(Metric::section, LinkedHashMap::new, Collectors.toList()))
-                .forEach((title, metrics) -> expected.append(section(title, metrics)));
+        String section = "";
+        for (Metric metric : MetricCatalog.all()) {
+            if (!metric.section().equals(section)) {
+                section = metric.section();
+                expected.append("\n## ").append(section)
+                        .append("\n\n| name | type | labels | help |\n|---|---|---|---|\n");
+            }
+            String labels = metric.labels().stream().map(label -> "`" + label + "`").collect(Collectors.joining(", "));
+            expected.append("| `%s` | %s | %s | %s |\n".formatted(metric.name(), metric.type(), labels, metric.help()));
+        }
         if (Boolean.getBoolean("update")) {
             Files.writeString(REFERENCE, expected);
         }
         assertThat(REFERENCE).as("run this test with -Dupdate=true to regenerate").hasContent(expected.toString());
-    }
-
-    private static String section(String title, List<Metric> metrics) {
-        Predicate<Metric> own = metric -> OWN_PREFIX.matcher(metric.name()).lookingAt();
-        String names = code(metrics.stream().filter(own.negate()).map(Metric::name));
-        String rows = metrics.stream().filter(own).map(metric -> "| `%s` | %s | %s | %s |\n".formatted(metric.name(),
-                metric.type(), code(metric.labels().stream()), metric.help())).collect(Collectors.joining());
-        return "\n## " + title + "\n"
-                + (rows.isEmpty() ? "" : "\n| name | type | labels | help |\n|---|---|---|---|\n" + rows)
-                + (names.isEmpty() ? "" : "\n" + names + "\n");
-    }
-
-    private static String code(Stream<String> names) {
-        return names.map(name -> "`" + name + "`").collect(Collectors.joining(", "));
     }
 
     private static boolean endsWith(String name, String part) {
