@@ -3,6 +3,7 @@ import math
 import re
 import textwrap
 from collections.abc import Callable, Iterable
+from typing import NamedTuple
 
 from parts import BENCHMARKS, STORE_LOADS
 from record import Attempt, Figure, Measurement, Record
@@ -64,9 +65,8 @@ def number(figure: Figure, key: str) -> str:
     return f"{f'{value:g}' if unit == '%' else formatted(value)} {unit}".strip() if math.isfinite(value) else ""
 
 
-def tested(attempts: list[Attempt], *, with_commit: bool = True) -> str:
-    commit = f", commit {attempts[-1].commit}" if with_commit else ""
-    return attempts[-1].version + commit + (f", the last of {len(attempts)} attempts" if len(attempts) > 1 else "")
+def tested(attempts: list[Attempt]) -> str:
+    return f"{attempts[-1].version}, commit {attempts[-1].commit}" + (f", the last of {len(attempts)} attempts" if len(attempts) > 1 else "")
 
 
 def row(*cells: str) -> str:
@@ -127,6 +127,10 @@ def charted_rollout(attempts: list[Attempt]) -> list[str]:
 def loads(attempts: list[Attempt], configuration: str, *names: str) -> list[str]:
     """Returns the figures of some of a part's loads on Myriad alone."""
     return table(attempts, ("quantity", "Myriad"), load_rows(names, "value"), configuration)
+
+
+def compared_upgrade(attempts: list[Attempt]) -> list[str]:
+    return table(attempts, ("quantity", "Myriad", "etcd and kube-apiserver"), load_rows(("upgrade",), "value", "upstream"), "separate processes")
 
 
 def day_rows(*keys: str) -> Callable[[Figures], list[str]]:
@@ -208,54 +212,59 @@ def manifest_times(attempts: list[Attempt]) -> list[str]:
     return table(attempts, ("upgrade of", "median time"), load_rows(("manifests",), "value"), "`tests/benchmarks/manifests`")
 
 
-HEADLINES = {
-    "bench-rollout": ("With all services in one process, [100 applications of 50 pods](docs/performance/cluster.md) in the shape\n"
-                      "  [`production`](docs/performance/bench.md#shapes), on 1,000 nodes, are ready in {}:\n"
-                      "  {} times as fast as on the real control plane with KWOK, in {} instead of {}",
-                      [("rollout: all pods ready", "value"), ("rollout: all pods ready", "ratio"),
-                       ("rollout: memory, all pods ready", "value"), ("rollout: memory, all pods ready", "upstream")]),
-    "bench-production": ("[200,000 pods of the shape `production` on 10,000 nodes](docs/performance/cluster.md#10000-nodes-and-200000-pods)\n"
-                         "  are ready in {}, with {} of processor time each, in {}",
-                         [("rollout: all pods ready", "value"), ("rollout: processor time per pod, all pods ready", "value"),
-                          ("rollout: memory, all pods ready", "value")]),
-    "bench-large": ("In one process, [500,000 bare pods on 50,000 nodes](docs/performance/cluster.md#50000-nodes-and-500000-pods)\n"
-                    "  are ready in {}, in {}",
-                    [("rollout: all pods ready", "value"), ("rollout: memory, all pods ready", "value")]),
-    "bench-requests": ("[A list of 50,000 pods](docs/performance/bench.md#requests) as protobuf is {} times as fast as from kube-apiserver",
-                       [("list: protobuf, p50", "ratio")]),
-    "bench-custom": ("[100,000 custom resources](docs/performance/bench.md#custom-resources) are created and given a status {} times as fast\n"
-                     "  as with kube-apiserver and etcd, in {} instead of {}",
-                     [("custom: all objects have a status", "ratio"), ("custom: memory, API server and store", "value"),
-                      ("custom: memory, API server and store", "upstream")]),
-    "bench-store": ("With one member, [the store](docs/performance/store.md) takes {} times as many writes per second as etcd",
-                    [("put: RATE", "ratio")]),
-}
-"""For each benchmark, a sentence of the README and the numbers that fill it in."""
+class Headline(NamedTuple):
+    """A row of the README. The numbers of `values`, each a figure and its key, fill the placeholders of `myriad` and then of `other`."""
+
+    part: str
+    subject: str
+    myriad: str
+    other: str
+    values: tuple[tuple[str, str], ...]
 
 
-def headline(part: str, attempts: list[Attempt]) -> str:
+HEADLINES = (
+    Headline("bench-day", "[200,000 production-sized pods on 10,000 nodes](docs/performance/cluster.md#a-working-day)", "ready in {}, in {}",
+             "Alibaba: as many nodes and pods", (("day: fill, all pods ready", "value"), ("day: memory, peak", "value"))),
+    Headline("bench-rollout", "[5,000 such pods on 1,000 nodes](docs/performance/cluster.md)", "ready in {}", "Kubernetes with KWOK: {}",
+             (("rollout: all pods ready", "value"), ("rollout: all pods ready", "upstream"))),
+    Headline("bench-upgrade-compare", "[A rolling upgrade of stores and API servers](docs/performance/failover.md#beside-etcd-and-kube-apiserver)",
+             "{} failed requests; writes pause for {}", "etcd and kube-apiserver: {}; {}",
+             tuple((f"upgrade: upgrade, {name}", key) for key in ("value", "upstream") for name in ("failed requests", "longest pause of writes"))),
+    Headline("bench-production-separate", "[The controllers' handover to a standby](docs/performance/cluster.md#separate-processes), with 200,000 pods",
+             "{}", "Alibaba: under 2 s", (("handover: controller, old leader's last write to new leader's first", "value"),)),
+    Headline("bench-day", "[`kubectl describe node`](docs/performance/cluster.md#a-working-day), with 200,000 pods", "{}", "Alibaba: 0.3 s",
+             (("day: describe node, slowest call", "value"),)),
+    Headline("bench-requests", "[A list of 50,000 pods](docs/performance/bench.md#requests) as protobuf", "{}", "kube-apiserver: {}",
+             (("list: protobuf, p50", "value"), ("list: protobuf, p50", "upstream"))),
+    Headline("bench-store", "[Writes per second to a store of one member](docs/performance/store.md)", "{}", "etcd: {}",
+             (("put: RATE", "myriad"), ("put: RATE", "etcd"))),
+)
+
+
+def headline(result: Headline, attempts: list[Attempt]) -> str:
     """States the figures of the last attempt, if both compared systems finished it."""
-    sentence, wanted = HEADLINES[part]
     last = attempts[-1].outcome if attempts else Measurement({})
-    values = [number(last.figures.get(name, {}), key) for name, key in wanted]
+    values = [number(last.figures.get(name, {}), key) for name, key in result.values]
     if last.error or not all(values):
-        return f"- There is no complete recorded run of {BENCHMARKS[part].title}."
-    notes = ["one round"] if last.options.get("--rounds") == "1" else []
+        return row(result.subject, "no complete recorded run", "")
+    return row(result.subject, f"{result.myriad} | {result.other}".format(*values))
+
+
+def limits(part: str, attempts: list[Attempt]) -> list[str]:
+    """Returns a sentence for each failure that the last attempt has seen."""
+    last = attempts[-1].outcome
+    found = remarks(last)
     if not_ready := float(last.figures.get("rollout: most nodes NotReady", {}).get("value", 0)):
-        notes.append(f"up to {formatted(not_ready)} of the nodes became NotReady at a time")
-    notes += remarks(last)
-    return f"- {sentence.format(*values)}" + (f"\n  ({'; '.join(notes)})." if notes else ".")
-
-
-def provenance(parts: list[list[Attempt]]) -> list[str]:
-    """Returns a paragraph with the code and the machines of some parts. It names a commit only if all of them last ran on it."""
-    if not parts:
-        return []
-    versions = " and ".join(sorted({attempts[-1].version for attempts in parts}))
-    commits = {attempts[-1].commit for attempts in parts}
-    code = f"commit {commits.pop()}" if len(commits) == 1 else f"at {len(commits)} commits that the linked pages name"
-    return ["", f"Measured with version {versions}, {code}, on {machines(attempts[-1] for attempts in parts)}."]
+        found.insert(0, f"up to {formatted(not_ready)} of the nodes became NotReady at a time")
+    return [f"In the benchmark of {BENCHMARKS[part].title}, {'; '.join(found)}."] if found else []
 
 
 def headlines(record: Record) -> list[str]:
-    return [*(headline(part, record.get(part, [])) for part in HEADLINES), *provenance([record[part] for part in HEADLINES if part in record])]
+    """The linked pages name the commits and attempts."""
+    recorded = {result.part: record[result.part] for result in HEADLINES if result.part in record}
+    lines = [row("", "Myriad", "compared with"), "|---|---|---|", *(headline(result, record.get(result.part, [])) for result in HEADLINES)]
+    if not recorded:
+        return lines
+    versions = " and ".join(sorted({attempts[-1].version for attempts in recorded.values()}))
+    return [*lines, "", f"Measured with version {versions} on {machines(attempts[-1] for attempts in recorded.values())}. Most are single runs.",
+            *(sentence for part, attempts in recorded.items() for sentence in limits(part, attempts))]

@@ -9,7 +9,6 @@ from record import RECORD, Attempt, Exceptions, Record, ReleaseError
 
 BEGIN = f"<!-- Generated from {RECORD} by tests/release/run --pages. -->"
 END = "<!-- End of generated text. -->"
-HEADLINES = ("conformance-simulated", "conformance-real", "kubectl", "charts")
 TWO_PROCESSES = "the API server and the store in separate processes"
 STANDBYS = "each service in its own process, and two controllers and two schedulers"
 
@@ -32,21 +31,25 @@ def listed(heading: str, items: list[str]) -> list[str]:
     return ["", heading, "", *(f"- {item}" for item in items)] if items else []
 
 
-def table(parts: tuple[str, ...], record: Record, *, with_commits: bool = False) -> list[str]:
+def table(parts: tuple[str, ...], record: Record) -> list[str]:
     failed = [f"{SUITES[part].title}, at commit {attempt.commit}: {', '.join(f'`{test}`' for test in tests)}"
               for part in parts for attempt in record.get(part, []) if (tests := attempt.outcome.failed + attempt.outcome.repeated)]
     return ["| suite | result | version |", "|---|---|---|",
-            *(figures.row(SUITES[part].title, verdict(record.get(part, [])),
-                          figures.tested(record[part], with_commit=with_commits) if part in record else "")
+            *(figures.row(SUITES[part].title, verdict(record.get(part, [])), figures.tested(record[part]) if part in record else "")
               for part in parts),
             *listed("Tests that failed on these versions, by attempt:", failed)]
+
+
+def conformance(record: Record) -> list[str]:
+    simulated, real = (verdict(record.get(part, [])) for part in ("conformance-simulated", "conformance-real"))
+    return [f"Of Kubernetes' conformance tests that run on simulated nodes, {simulated}. Of those that need containers, {real} on real nodes."]
 
 
 def details(record: Record, exceptions: Exceptions) -> list[str]:
     suites = {part: attempts for part, attempts in record.items() if part in SUITES}
     reasons = [f"{SUITES[part].title}, `{test}`: {reason}" for part, attempts in suites.items()
                for test, reason in exceptions.get(part, {}).items() if test in attempts[-1].outcome.failed]
-    return [*table(tuple(SUITES), suites, with_commits=True), *figures.hardware(attempts[-1] for attempts in suites.values()),
+    return [*table(tuple(SUITES), suites), *figures.hardware(attempts[-1] for attempts in suites.values()),
             *listed("Accepted exceptions:", reasons)]
 
 
@@ -77,7 +80,7 @@ def generated(root: Path, record: Record, exceptions: Exceptions) -> dict[Path, 
     def of(part: str) -> list[Attempt]:
         return record.get(part, [])
 
-    passages = {"README.md": [table(HEADLINES, record), figures.headlines(record)],
+    passages = {"README.md": [figures.headlines(record), conformance(record)],
                 "docs/compatibility.md": [details(record, exceptions)],
                 "docs/check-manifests.md": [[*figures.manifest_failures(of("manifests-failures")), "",
                                              *figures.manifest_releases(of("manifests-releases")), "",
@@ -98,6 +101,7 @@ def generated(root: Path, record: Record, exceptions: Exceptions) -> dict[Path, 
                                                 figures.loads(of("bench-production-separate"), STANDBYS, "rollout", "handover"),
                                                 figures.loads(of("bench-large"), figures.ONE_PROCESS, "rollout"),
                                                 figures.clusterloader(of("clusterloader"))],
+                "docs/performance/failover.md": [figures.compared_upgrade(of("bench-upgrade-compare"))],
                 "docs/performance/bench.md": [figures.requests(of("bench-requests")), figures.custom_resources(of("bench-custom"))],
                 "docs/performance/store.md": [figures.store(of("bench-store"))]}
     return {root / page: with_passages(root / page, texts) for page, texts in passages.items()}

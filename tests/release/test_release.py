@@ -45,42 +45,43 @@ class ManualTest(unittest.TestCase):
         self.assertNotIn("run_c", text)
 
     def test_an_unfinished_rollout_is_no_headline(self):
-        self.assertIn("ready in 14 s:\n  15 times as fast", figures.headline("bench-rollout", attempts(rollout(14.2, 15.43))))
+        def headlines(*outcomes):
+            return "\n".join(figures.headlines({"bench-rollout": attempts(*outcomes)}))
+
+        self.assertIn("| ready in 14 s | Kubernetes with KWOK: 219 s |", headlines(rollout(14.2, 15.43)))
         without_upstream = Measurement(rollout(3, 70).figures | {"rollout: all pods ready": {"value": 3, "unit": "s"}})
         for unfinished in (rollout(3, 70, error="exit code 2"), without_upstream):
-            self.assertIn("no complete recorded run", figures.headline("bench-rollout", attempts(rollout(17, 15.9), unfinished)))
+            self.assertNotIn("ready in", headlines(rollout(17, 15.9), unfinished))
 
     def test_a_headline_reports_nodes_that_became_not_ready_and_remarks(self):
-        def headline(count, *remarks):
+        def headlines(count, *remarks):
             measured = rollout(14.2, 15.43).figures | {"rollout: most nodes NotReady": {"value": count}}
-            return figures.headline("bench-large", attempts(Measurement(measured, list(remarks))))
+            return "\n".join(figures.headlines({"bench-rollout": attempts(Measurement(measured, list(remarks)))}))
 
-        self.assertIn("(up to 366 of the nodes became NotReady at a time; too slow)", headline(366, "too slow"))
-        self.assertNotIn("NotReady", headline(0))
+        self.assertIn("up to 366 of the nodes became NotReady at a time; too slow.", headlines(366, "too slow"))
+        self.assertNotIn("NotReady", headlines(0))
 
     def test_figures_are_those_of_the_last_attempt(self):
         runs = attempts(rollout(17, 15.9), rollout(3, 70, error="exit code 2"), rollout(26, 11.2))
-        self.assertIn("in 26 s:\n  11 times", figures.headline("bench-rollout", runs))
+        self.assertIn("ready in 26 s", "".join(figures.headlines({"bench-rollout": runs})))
         self.assertRegex("\n".join(figures.rollout(runs)), r"(?s)\| all pods ready \| 26 s \| 219 s \| 11 \|.*the last of 3 attempts, on 2 cores.$")
 
     def test_a_part_without_a_result_shows_none_of_another(self):
         text = "".join(pages.generated(ROOT, {"bench-rollout-bare": attempts(rollout(14.2, 15.43))}, {}).values())
         self.assertEqual(text.count("| 14 s |"), 1)
-        self.assertIn("- There is no complete recorded run of 100 production-sized applications", text)
+        self.assertIn("(docs/performance/cluster.md) | no complete recorded run |", text)
         self.assertNotIn("](rollout.svg)", text)
 
     def test_options_are_stated(self):
         runs = attempts(rollout(14.2, 15.43, options={"--rounds": "1", "--settle": "30s"}))
         self.assertIn("This run had `--rounds 1 --settle 30s`.", figures.rollout(runs))
-        self.assertIn("(one round)", figures.headline("bench-rollout", runs))
 
-    def test_the_readme_names_a_commit_once_and_only_if_the_figures_share_it(self):
-        runs = attempts(rollout(14.2, 15.43))
-        for commit, count, code in (("abc", 1, "commit abc"), ("def", 0, "at 2 commits")):
-            recorded = {"kubectl": attempts(Outcome(1)), "bench-rollout": runs, "bench-large": [dataclasses.replace(runs[0], commit=commit)]}
-            text = pages.generated(ROOT, recorded, {})[ROOT / "README.md"]
-            self.assertEqual(text.count("commit abc"), count)
-            self.assertIn(f"version 1.2.3, {code}", text)
+    def test_the_readme_names_failures_but_no_commits_or_attempts(self):
+        recorded = {"conformance-simulated": attempts(Outcome(159, ["pods"])), "bench-rollout": attempts(rollout(17, 15.9), rollout(14.2, 15.43))}
+        text = pages.generated(ROOT, recorded, {})[ROOT / "README.md"]
+        self.assertIn("159 pass, **1 does not**", text)
+        self.assertIn("version 1.2.3 on 2 cores", text)
+        self.assertNotRegex(text, "commit|attempt")
 
     def test_percentages_are_not_rounded_up_to_100(self):
         outcome = Measurement({"availability": {"value": 99.87, "unit": "%", "limit": 99.5}})
@@ -102,8 +103,8 @@ class ManualTest(unittest.TestCase):
 
     def test_tests_that_failed_on_the_version_are_named_with_their_commits(self):
         first, last = attempts(Outcome(92, ["run_a", "run_b"]), Outcome(93, ["run_b"], repeated=["run_c"]))
-        lines = pages.table(pages.HEADLINES, {"kubectl": [first, dataclasses.replace(last, commit="def")]})
-        self.assertIn("| 93 pass, **1 does not**; **2 failed earlier** | 1.2.3, the last of 2 attempts |", "\n".join(lines))
+        lines = pages.table(("kubectl",), {"kubectl": [first, dataclasses.replace(last, commit="def")]})
+        self.assertIn("| 93 pass, **1 does not**; **2 failed earlier** | 1.2.3, commit def, the last of 2 attempts |", "\n".join(lines))
         self.assertEqual([line.partition(", at ")[2] for line in lines[-2:]], ["commit abc: `run_a`, `run_b`", "commit def: `run_b`, `run_c`"])
 
     def test_one_test_is_singular(self):
