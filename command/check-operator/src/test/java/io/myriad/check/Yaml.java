@@ -21,7 +21,8 @@ public final class Yaml {
     public static Snapshot snapshot(String... objects) {
         return Snapshot.of(Stream.of(objects).map(text -> manifests(text).getFirst())
                 .map(manifest -> new Snapshot.Item(
-                        new ObjectKey("", manifest.kind().toLowerCase(Locale.ROOT) + "s", "", manifest.name()),
+                        new ObjectKey("", manifest.kind().toLowerCase(Locale.ROOT) + "s", manifest.namespace(),
+                                manifest.name()),
                         manifest.object(), manifest.type().group().equals("example.com"), false))
                 .toList());
     }

@@ -83,7 +83,7 @@ final class CleansUp {
                         orders.add("in the order of their files");
                     }
                     reportDeletion(plan, run);
-                    findObsolete(clean, run.applied().getLast());
+                    findObsolete(clean, run);
                 });
     }
 
@@ -166,13 +166,19 @@ final class CleansUp {
                     + String.join(", ", end.state().blockingFinalizers(key))));
         }
         // What a remaining object owns is not deleted before it.
+        List<ObjectKey> left = new ArrayList<>();
         for (ObjectKey key : findings.isEmpty() ? Remains.leftBehind(run) : List.<ObjectKey>of()) {
             if (Remains.keepsData(key)) {
                 evidence.notes.add(key + " remains, which keeps its data");
             } else if (!existsWithoutSamples(key)) {
-                findings.add(remaining(run, key, "left", " is left behind"));
+                left.add(key);
             }
         }
+        // The finding for a namespace covers its contents, some of which the control plane creates.
+        Set<String> namespaces = left.stream().filter(key -> key.groupResource().equals("namespaces"))
+                .map(ObjectKey::name).collect(Collectors.toSet());
+        left.stream().filter(key -> !namespaces.contains(key.namespace()))
+                .forEach(key -> findings.add(remaining(run, key, "left", " is left behind")));
         return findings.stream().distinct().toList();
     }
 
@@ -197,7 +203,8 @@ final class CleansUp {
         return withoutSamples.steps().stream().anyMatch(step -> step.state().objects().containsKey(key));
     }
 
-    private void findObsolete(Run clean, Run.Step direct) throws IOException, InterruptedException {
+    private void findObsolete(Run clean, Run directRun) throws IOException, InterruptedException {
+        Run.Step direct = directRun.applied().getLast();
         Remains.obsolete(clean, direct.state()).stream().filter(Remains::isKeptOnPurpose)
                 .forEach(key -> evidence.notes.add(key + " remains from an earlier revision"));
         if (obsolete(clean, direct.state()).isEmpty()) {
@@ -210,9 +217,11 @@ final class CleansUp {
                         soFar -> soFar.applied().size() == revisions && !obsolete(soFar, direct.state()).isEmpty()
                                 ? Plan.Status.OUTSTANDING
                                 : Goals.clean(soFar)));
-        // The direct run lacks objects if its samples have not become ready.
+        // The direct run lacks objects if the operator has failed in it, or its samples have not become ready.
+        Obstacles ofDirect = Obstacles.of(directRun, runs.assumptions);
         evidence.add(evidence.repeated(repetition -> obsolete(repetition ? clean : patient, direct.state())),
-                obstacles.blocked() || (!direct.unready().isEmpty() && clean.applied().getLast().unready().isEmpty()));
+                obstacles.blocked() || ofDirect.lacksSomething() || ofDirect.has(Unknown.Kind.ERRORS)
+                        || (!direct.unready().isEmpty() && clean.applied().getLast().unready().isEmpty()));
     }
 
     private static List<Finding> obsolete(Run run, Snapshot direct) {

@@ -100,8 +100,13 @@ record Obstacles(List<Unknown> unknowns, List<String> optional, boolean exited, 
     }
 
     /** Whether the operator may need something that the cluster does not provide: a permission, or a server. */
+    boolean lacksSomething() {
+        return has(Unknown.Kind.SERVERS) || has(Unknown.Kind.FORBIDDEN);
+    }
+
+    /** Whether it lacks something, or has exited. */
     boolean blocked() {
-        return exited || has(Unknown.Kind.SERVERS) || has(Unknown.Kind.FORBIDDEN);
+        return exited || lacksSomething();
     }
 
     /** Whether it is blocked, and has visibly not done its work. */

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -61,13 +62,21 @@ public final class Runs {
         this.progress = progress;
     }
 
-    /** Returns the first run without faults, or its repetition. */
+    /** Returns the first run without faults, or its repetition. An exit during the deletion leaves the earlier steps valid. */
     Run clean(boolean repetition) throws IOException, InterruptedException {
         while (clean.size() < (repetition ? 2 : 1)) {
             clean.add(run(clean.isEmpty() ? "Creating, revising and deleting the samples" : "Repeating that",
-                    plan(limits.quietPeriod(), clean.isEmpty() ? Goals::clean : Goals.besides(clean.getFirst()))));
+                    plan(limits.quietPeriod(), clean.isEmpty() ? Goals::clean : Goals.besides(clean.getFirst())),
+                    run -> run.applied().size() == samples.revisions().size()));
+            exitOfRepetition().ifPresent(exit -> evidenceByCheck.values().forEach(each -> each.unknowns.add(exit)));
         }
         return clean.get(repetition ? 1 : 0);
+    }
+
+    private Optional<Unknown> exitOfRepetition() {
+        return clean.size() < 2 || clean.getLast().exit().isEmpty() || !clean.getFirst().exit().isEmpty()
+                ? Optional.empty()
+                : Optional.of(Unknown.Kind.NO_RESULT.of("in the second run, " + clean.getLast().exit()));
     }
 
     /** Returns the first run, unless it has not finished. */
@@ -94,6 +103,7 @@ public final class Runs {
         if (evidence == null) {
             evidence = new Evidence(check, assumptions, acceptances);
             evidence.unknowns.addAll(clean.isEmpty() ? List.of() : obstacles().unknowns());
+            exitOfRepetition().ifPresent(evidence.unknowns::add);
             evidenceByCheck.put(check, evidence);
         }
         return evidence;
@@ -101,9 +111,13 @@ public final class Runs {
 
     /** Makes a run without faults, as a step of the progress display. An exit is an error, unless a permission is missing. */
     Run run(String title, Plan plan) throws IOException, InterruptedException {
+        return run(title, plan, _ -> false);
+    }
+
+    private Run run(String title, Plan plan, Predicate<Run> mayExit) throws IOException, InterruptedException {
         return progress.step(title, _ -> {
             Run run = run(plan);
-            if (!run.exit().isEmpty() && run.denied().isEmpty()) {
+            if (!run.exit().isEmpty() && run.denied().isEmpty() && !mayExit.test(run)) {
                 throw new UserError(run.exit());
             }
             return run;

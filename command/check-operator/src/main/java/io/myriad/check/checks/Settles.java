@@ -30,7 +30,9 @@ final class Settles {
         Obstacles obstacles = runs.obstacles();
         // A rejection or a hot loop explains why a sample is not ready, not the other way round.
         evidence.add(evidence.repeated(repetition -> Rejections.in(runs.clean(repetition))), obstacles.blocked());
-        evidence.add(evidence.repeated(repetition -> endlessWrites(runs.clean(repetition))), obstacles.blocked());
+        // Only finished steps are examined for hot loops, so an exit came later and explains none.
+        evidence.add(evidence.repeated(repetition -> endlessWrites(runs.clean(repetition))),
+                obstacles.lacksSomething());
         // An operator may poll with such writes while it waits for something.
         evidence.add(
                 evidence.repeated(repetition -> redundantWrites(runs.clean(repetition), runs.limits.quietPeriod())),

@@ -289,6 +289,19 @@ class ScenariosTest {
     }
 
     @Test
+    void aNamespaceThatIsLeftBehindIsOneFinding() throws Exception {
+        String[] left = {Script.object("Namespace", "team"),
+                Script.object("ConfigMap", "kube-root-ca.crt, namespace: team")};
+
+        Result result = check(Check.CLEANS_UP, plan -> plan.deletion() == Plan.Deletion.NONE
+                ? new Script()
+                : new Script().writes().applied(left).deleted(left));
+
+        assertThat(result.findings()).singleElement().extracting(Finding::message).asString()
+                .startsWith("namespaces/team is left behind");
+    }
+
+    @Test
     void aPodInItsGracePeriodIsNotLeftBehind() throws Exception {
         assertThat(check(Check.CLEANS_UP,
                 _ -> new Script().writes().applied().deleted(Script.object("Pod", "a, deletionTimestamp: now")))
@@ -307,6 +320,36 @@ class ScenariosTest {
             case NONE -> new Script().writes().applied(child).applied(deletedLate ? Script.SHOP : child);
             default -> new Script().writes().applied(Script.SHOP).deleted();
         }).verdict()).isEqualTo(verdict);
+    }
+
+    @Test
+    void aChildIsNotObsoleteIfTheOperatorFailsToCreateItInTheDirectRun() throws Exception {
+        String child = Script.object("ConfigMap", "needed");
+
+        Result result = check(Check.CLEANS_UP, plan -> switch (plan.deletion()) {
+            case REVERSE -> new Script().writes().applied(child).applied(child).deleted();
+            case NONE -> new Script().writes().applied(child).applied(child);
+            default -> failing("0 patch shops/books 200 metadata.annotations", Script.SHOP);
+        });
+
+        assertThat(result.findings()).isEmpty();
+        assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true"})
+    void anExitDuringTheDeletionIsUnknownAndHidesNoHotLoop(boolean inFirst, boolean inSecond) throws Exception {
+        Result result = check(Check.SETTLES, _ -> {
+            Script script = new Script()
+                    .calls("70 update shops/books/status 200 status.at", "80 update shops/books/status 200 status.at")
+                    .with(each -> each.settled = false).applied().with(each -> each.settled = true).applied();
+            boolean exits = plans.size() == 1 ? inFirst : inSecond;
+            return exits ? script.with(each -> each.exit = "the operator exited") : script.deleted();
+        });
+
+        assertThat(result.findings()).singleElement().extracting(Finding::message).asString().contains("keeps writing");
+        assertThat(result.unknowns()).extracting(Unknown::message).filteredOn(text -> text.contains("exited"))
+                .hasSize(1);
     }
 
     @Test
