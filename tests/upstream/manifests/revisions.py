@@ -80,7 +80,7 @@ def output(*command: str | Path, stdin: bytes = b"") -> bytes:
 
 def go_module(name: str, variable: str) -> tuple[str, Path]:
     """Returns the version that a variable of build.sh gives to a Go module, and the module's directory."""
-    version = re.search(rf"(?m)^{variable}=(\S+)", TABLES.with_name("build.sh").read_text())[1]
+    version = re.search(rf"(?m)^{variable}=(\S+)", (TABLES.parents[1] / "build.sh").read_text())[1]
     return version, Path(json.loads(output("go", "mod", "download", "-json", f"{name}@v{version}"))["Dir"])
 
 

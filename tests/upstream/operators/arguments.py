@@ -35,7 +35,7 @@ class Operator:
     checks: str = ""
 
     def title(self) -> str:
-        return self.name.format(*re.findall(rf"(?m)^{self.version}=(\S+)", CASES.with_name("build.sh").read_text()))
+        return self.name.format(*re.findall(rf"(?m)^{self.version}=(\S+)", (CASES.parents[1] / "build.sh").read_text()))
 
 
 def output(*command: str | Path, text: str = "") -> str:
