@@ -292,6 +292,13 @@ final class StateCheckpointTest {
 
         putSimilar("/registry/pods/b/", 400, compressible(6_000));
         assertThat(dictionaries()).isEqualTo(2);
+
+        ByteArrayOutputStream export = new ByteArrayOutputStream();
+        checkpoint.export(export);
+        StateExport.read("the export", new ByteArrayInputStream(export.toByteArray()), (key, value) -> {
+            assertThat(StateEntries.isDictionary(key)).as("version 0.5.0 knows no dictionaries").isFalse();
+            assertThat(StateEntries.isVersion(key) && value.get() != 0).as("a version has flags").isFalse();
+        });
         goOnFromDisk(true);
     }
 
