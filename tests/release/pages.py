@@ -10,6 +10,7 @@ from record import RECORD, Attempt, Exceptions, Record, ReleaseError
 BEGIN = f"<!-- Generated from {RECORD} by tests/release/run --pages. -->"
 END = "<!-- End of generated text. -->"
 TWO_PROCESSES = "the API server and the store in separate processes"
+REPLICATED = "three store members, one simulator and two of each other service"
 STANDBYS = "each service in its own process, and two controllers and two schedulers"
 
 
@@ -101,7 +102,8 @@ def generated(root: Path, record: Record, exceptions: Exceptions) -> dict[Path, 
                                                 figures.loads(of("bench-production-separate"), STANDBYS, "rollout", "handover"),
                                                 figures.loads(of("bench-large"), figures.ONE_PROCESS, "rollout"),
                                                 figures.clusterloader(of("clusterloader"))],
-                "docs/performance/failover.md": [figures.compared_upgrade(of("bench-upgrade-compare"))],
+                "docs/performance/failover.md": [figures.loads(of("bench-upgrade"), REPLICATED, "upgrade"),
+                                                 figures.compared_upgrade(of("bench-upgrade-compare"))],
                 "docs/performance/bench.md": [figures.requests(of("bench-requests")), figures.custom_resources(of("bench-custom"))],
                 "docs/performance/store.md": [figures.store(of("bench-store"))]}
     return {root / page: with_passages(root / page, texts) for page, texts in passages.items()}
