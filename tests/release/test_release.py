@@ -67,8 +67,8 @@ class ManualTest(unittest.TestCase):
         self.assertRegex("\n".join(figures.rollout(runs)), r"(?s)\| all pods ready \| 26 s \| 219 s \| 11 \|.*the last of 3 attempts, on 2 cores.$")
 
     def test_a_part_without_a_result_shows_none_of_another(self):
-        text = "".join(pages.generated(ROOT, {"bench-rollout-bare": attempts(rollout(14.2, 15.43))}, {}).values())
-        self.assertEqual(text.count("| 14 s |"), 1)
+        text = "".join(pages.generated(ROOT, {"bench-rollout-bare": attempts(rollout(4242, 15.43))}, {}).values())
+        self.assertEqual(text.count("| 4,242 s |"), 1)
         self.assertIn("(docs/performance/cluster.md) | no complete recorded run |", text)
         self.assertNotIn("](rollout.svg)", text)
 
