@@ -367,6 +367,13 @@ public final class KeyVersion {
         return (int) Varints.get(bytes, 1);
     }
 
+    /** Whether the key of an encoded {@code mvccpb.KeyValue} starts with a prefix. */
+    public static boolean keyStartsWith(byte[] keyValue, byte[] prefix) {
+        int offset = keyOffset(keyValue);
+        return keyLength(keyValue) >= prefix.length
+                && Arrays.equals(keyValue, offset, offset + prefix.length, prefix, 0, prefix.length);
+    }
+
     /** The key, without a copy. */
     Slice keySlice() {
         byte[] now = bytes();

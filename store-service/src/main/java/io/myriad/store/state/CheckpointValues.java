@@ -87,7 +87,7 @@ interface CheckpointValues {
             try (VersionReader reader = new VersionReader(file)) {
                 file.getAll(keys, (index, value) -> {
                     if (value != null) {
-                        values[index] = reader.keyValue(value);
+                        values[index] = reader.keyValue(modRevisions[index], value);
                     }
                 });
             }
@@ -198,7 +198,7 @@ interface CheckpointValues {
                             ? null
                             : from.get(StateEntries.versionKey(modRevisions[i], subRevisions[i]));
                     if (entry != null && !StateEntries.isReference(entry)) {
-                        found[i] = reader.keyValue(entry);
+                        found[i] = reader.keyValue(modRevisions[i], entry);
                     }
                 }
             }

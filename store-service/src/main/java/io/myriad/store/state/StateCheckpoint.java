@@ -499,7 +499,7 @@ public final class StateCheckpoint implements AutoCloseable {
             long appliedIndex = source.read((key, value) -> {
                 if (StateEntries.isVersion(key)) {
                     values.put(writer, StateEntries.modRevision(key), StateEntries.subRevision(key),
-                            StateEntries.uncompressedKeyValue(value), StateEntries.isTombstone(value));
+                            StateEntries.exportedKeyValue(key, value), StateEntries.isTombstone(value));
                 } else {
                     transaction.put(StateEntries.bytes(key), value);
                 }

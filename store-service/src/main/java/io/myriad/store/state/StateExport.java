@@ -97,12 +97,13 @@ final class StateExport {
             if (!StateEntries.isReference(key, value)) {
                 resolve();
                 boolean compressed = StateEntries.isVersion(key) && StateEntries.isCompressed(value);
-                target.accept(key, compressed ? uncompressed(reader.keyValue(value)) : value);
+                target.accept(key,
+                        compressed ? uncompressed(reader.keyValue(StateEntries.modRevision(key), value)) : value);
                 return;
             }
             modRevisions[count] = StateEntries.modRevision(key);
             subRevisions[count++] = StateEntries.subRevision(key);
-            bytes += KeyVersion.sizeOf(reader.keyValue(value));
+            bytes += KeyVersion.sizeOf(reader.keyValue(StateEntries.modRevision(key), value));
             if (count == MAX_REFERENCES || bytes >= MAX_BYTES) {
                 resolve();
             }

@@ -20,10 +20,16 @@ final class VersionReader implements AutoCloseable {
     }
 
     /** Extracts the key-value, or its reference form, from the entry value of a version. */
-    byte[] keyValue(ByteBuffer value) throws IOException {
-        return StateEntries.isCompressed(value)
-                ? CompressedKeyValue.read(StateEntries.content(value), decompressor(StateEntries.dictionary(value)))
-                : StateEntries.uncompressedKeyValue(value);
+    byte[] keyValue(long modRevision, ByteBuffer value) throws IOException {
+        if (!StateEntries.isCompressed(value)) {
+            return StateEntries.bytes(StateEntries.content(value));
+        }
+        try {
+            return CompressedKeyValue.read(StateEntries.content(value), decompressor(StateEntries.dictionary(value)));
+        } catch (IOException e) {
+            throw new IOException("cannot decompress the value of revision " + modRevision + " (" + e.getMessage()
+                    + "): remove this member's data directory and add the member again, or restore a snapshot", e);
+        }
     }
 
     private ZstdDecompressCtx decompressor(int dictionary) throws IOException {

@@ -3,11 +3,11 @@ package io.myriad.store.state;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 import com.github.luben.zstd.ZstdCompressCtx;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.store.mvcc.KeyVersion;
 import io.myriad.store.page.PageTransaction;
 
 /**
@@ -52,7 +52,7 @@ final class VersionWriter implements AutoCloseable {
         boolean compressed = StateEntries.isCompressed(value);
         transaction.put(key, value);
         if (large && compressed && dictionary < MAX_DICTIONARIES && keyValue.length <= MAX_DICTIONARY_BYTES
-                && isPod(keyValue) && ++misses == FIRST_MISSES << dictionary) {
+                && KeyVersion.keyStartsWith(keyValue, POD_PREFIX) && ++misses == FIRST_MISSES << dictionary) {
             misses = 0;
             transaction.put(StateEntries.dictionaryKey(++dictionary), ByteBuffer.wrap(keyValue));
             compressor().loadDict(keyValue);
@@ -75,15 +75,6 @@ final class VersionWriter implements AutoCloseable {
         }
         compressor = new ZstdCompressCtx().setLevel(LEVEL);
         return latest == null ? compressor : compressor.loadDict(latest);
-    }
-
-    private static boolean isPod(byte[] keyValue) {
-        // The key is the first field: a tag of one byte, and a length whose last byte is not negative.
-        int start = 2;
-        while (keyValue[start - 1] < 0) {
-            start++;
-        }
-        return Arrays.equals(keyValue, start, start + POD_PREFIX.length, POD_PREFIX, 0, POD_PREFIX.length);
     }
 
     @Override
