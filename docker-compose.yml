@@ -36,7 +36,7 @@ x-container: &container
 
 x-cli: &cli
   <<: *container
-  image: ${IMAGE_REGISTRY:-myriad}/cli:${IMAGE_TAG:-0.5.0}
+  image: ${IMAGE_REGISTRY:-myriad}/cli:${IMAGE_TAG:-0.6.0}
   network_mode: none
 
 # Prometheus reaches the management ports on the containers' network, with TLS and a client certificate.
@@ -65,7 +65,7 @@ x-store: &store
   mem_limit: ${STORE_MEMORY:-1g}
   # When the CPU is short, stores and API servers get more than the default of 1024, since all others wait for them.
   cpu_shares: 4096
-  image: ${IMAGE_REGISTRY:-myriad}/store:${IMAGE_TAG:-0.5.0}
+  image: ${IMAGE_REGISTRY:-myriad}/store:${IMAGE_TAG:-0.6.0}
   command:
     - --data-dir=/var/lib/myriad
     - --listen-client-urls=https://0.0.0.0:2379
@@ -102,7 +102,7 @@ x-apiserver: &apiserver
   <<: *service
   mem_limit: ${APISERVER_MEMORY:-2g}
   cpu_shares: 4096
-  image: ${IMAGE_REGISTRY:-myriad}/apiserver:${IMAGE_TAG:-0.5.0}
+  image: ${IMAGE_REGISTRY:-myriad}/apiserver:${IMAGE_TAG:-0.6.0}
   command:
     - --etcd-servers=https://store-1:2379,https://store-2:2379,https://store-3:2379
     - --emulated-version=${KUBERNETES_VERSION:-}
@@ -153,7 +153,7 @@ x-controller: &controller
   <<: *client
   mem_limit: ${CONTROLLER_MEMORY:-1g}
   volumes: ["keys-controller:/pki:ro"]
-  image: ${IMAGE_REGISTRY:-myriad}/controller:${IMAGE_TAG:-0.5.0}
+  image: ${IMAGE_REGISTRY:-myriad}/controller:${IMAGE_TAG:-0.6.0}
   command:
     - --kubeconfig=/pki/controller-manager.conf
     - --emulated-version=${KUBERNETES_VERSION:-}
@@ -184,7 +184,7 @@ x-scheduler: &scheduler
   <<: *client
   mem_limit: ${SCHEDULER_MEMORY:-1g}
   volumes: ["keys-scheduler:/pki:ro"]
-  image: ${IMAGE_REGISTRY:-myriad}/scheduler:${IMAGE_TAG:-0.5.0}
+  image: ${IMAGE_REGISTRY:-myriad}/scheduler:${IMAGE_TAG:-0.6.0}
   command:
     - --kubeconfig=/pki/scheduler.conf
     - --emulated-version=${KUBERNETES_VERSION:-}
@@ -337,7 +337,7 @@ services:
     volumes:
       - keys-hollow-nodes:/pki:ro
       - {type: bind, source: "${POOLS:-/dev/null}", target: /etc/myriad/pools.yaml, read_only: true, bind: {create_host_path: false}}
-    image: ${IMAGE_REGISTRY:-myriad}/hollow-nodes:${IMAGE_TAG:-0.5.0}
+    image: ${IMAGE_REGISTRY:-myriad}/hollow-nodes:${IMAGE_TAG:-0.6.0}
     build:
       <<: *build
       target: hollow-nodes
@@ -367,7 +367,7 @@ services:
     # Its management port stays on the container's loopback address.
     environment: {}
     volumes: ["keys-dashboard:/pki:ro"]
-    image: ${IMAGE_REGISTRY:-myriad}/dashboard:${IMAGE_TAG:-0.5.0}
+    image: ${IMAGE_REGISTRY:-myriad}/dashboard:${IMAGE_TAG:-0.6.0}
     build:
       <<: *build
       target: dashboard

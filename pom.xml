@@ -57,7 +57,7 @@
 
   <properties>
     <!-- Myriad's version. The formatter copies it into the chart and into docker-compose.yml. -->
-    <revision>0.5.0</revision>
+    <revision>0.6.0</revision>
     <java.version>25</java.version>
     <!-- The output directory of each module. -->
     <target.directory>target</target.directory>

@@ -9,7 +9,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <josdk.version>5.2.3</josdk.version>
-    <myriad.version>0.5.0</myriad.version>
+    <myriad.version>0.6.0</myriad.version>
     <myriad.platform>linux-amd64</myriad.platform>
   </properties>
 

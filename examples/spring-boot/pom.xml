@@ -13,7 +13,7 @@
 
   <properties>
     <java.version>17</java.version>
-    <myriad.version>0.5.0</myriad.version>
+    <myriad.version>0.6.0</myriad.version>
     <myriad.platform>linux-amd64</myriad.platform>
   </properties>
 
