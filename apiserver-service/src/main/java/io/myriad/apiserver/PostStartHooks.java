@@ -84,7 +84,7 @@ final class PostStartHooks implements AutoCloseable {
         if (rbac != null) {
             retry.await(rbac.start(), "roles and bindings");
         }
-        retry.await(customResources.start(), "definitions of custom resources");
+        retry.await(customResources.start(), "CRDs");
         retry.create(objects::run, "the bootstrap objects");
         allocations.start();
         followFlowSchemas();

@@ -80,7 +80,7 @@ public final class OperatorCheck {
         return new OperatorCheck(Stream.concat(Stream.of(program), Stream.of(arguments)).toList());
     }
 
-    /** Adds the operator's definitions, roles and Deployment: files or directories, by path or with {@code classpath:}. */
+    /** Adds the operator's CRDs, roles and Deployment: files or directories, by path or with {@code classpath:}. */
     public OperatorCheck manifests(String... locations) {
         return with("manifests", Locations.resolve(locations));
     }

@@ -60,7 +60,7 @@ final class CustomResourceLoad implements LoadGenerator {
         }
         // The server deletes the objects in the background, which would slow down a run that follows.
         if (!keep && !Waiting.until(limit, () -> target.client().find(definition) == null)) {
-            figures.add(Figure.of("definitions that were not deleted", 1, Figure.Unit.FAILURES));
+            figures.add(Figure.of("CRDs that were not deleted", 1, Figure.Unit.FAILURES));
         }
         return figures;
     }

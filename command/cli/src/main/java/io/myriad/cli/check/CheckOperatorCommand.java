@@ -77,7 +77,7 @@ public final class CheckOperatorCommand implements Action {
                 "Run an operator in a throwaway cluster, and look for common bugs."
                         + " The exit code is 0 if none is found, 2 if there are problems, and 3 if the result is inconclusive.")
                 .addOption(repeated(MANIFESTS, "PATH",
-                        "the operator's definitions, roles and Deployment: a file, a directory, a kustomization or a chart"))
+                        "the operator's CRDs, roles and Deployment: a file, a directory, a kustomization or a chart"))
                 .addOption(OptionSpec.builder("-f", VALUES).type(List.class).auxiliaryTypes(String.class)
                         .paramLabel("FILE").description("values for a chart").build())
                 .addOption(repeated(SET, "KEY=VALUE", "a value for a chart"))

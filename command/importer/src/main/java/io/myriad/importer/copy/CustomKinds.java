@@ -66,7 +66,7 @@ record CustomKinds(CopiedObjects objects, Notes notes) {
         objects.ofKind(kind).forEach((key, value) -> {
             String version = GroupVersionKind.of(value.apiVersion(), "").version();
             if (defined.valueStream().noneMatch(one -> one.path("name").asString("").equals(version))) {
-                leaveOut(key, "custom resources in a version that their definition does not have");
+                leaveOut(key, "custom resources in a version that their CRD does not have");
                 return;
             }
             versions.merge(version, 1, Integer::sum);

@@ -124,7 +124,7 @@ public final class LiveCluster {
         if (resource.name().equals(Resources.SECRETS) || Exclusions.isRegenerated(resource.kind())) {
             notes.leftOut("resources that were not requested: Secrets, and those that the copy has its own of", name);
         } else if (!builtin && !definitions.contains(name)) {
-            notes.leftOut("resources of extension servers, of unknown versions, or without a readable definition",
+            notes.leftOut("resources of extension servers, of unknown versions, or without a readable CRD",
                     name);
         } else {
             try {

@@ -35,7 +35,7 @@ public enum Code {
             "Pass --pull-charts to let Helm download it."),
     UNRESOLVED_REFERENCE("An object newly refers to one that neither the manifests nor the target have.",
             "Correct the name, add the object to --cluster, or accept the finding if it exists elsewhere."),
-    NO_DEFINITION("A changed custom resource has no definition, so it is not validated.",
+    NO_DEFINITION("A changed custom resource has no CRD, so it is not validated.",
             "Add its CustomResourceDefinition to the repository or to --cluster, or accept the finding for its kind."),
     TARGET("A pod waits for a kind of node, volume or device that the default target lacks.",
             "Describe the nodes and classes of the real cluster with --cluster."),

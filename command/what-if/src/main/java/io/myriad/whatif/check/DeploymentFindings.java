@@ -112,7 +112,7 @@ public final class DeploymentFindings {
                 return Optional.empty();
             }
             return Optional
-                    .of(warning(Code.CONTROLLERS, subject, "it passes its definition, but its controller did not run"));
+                    .of(warning(Code.CONTROLLERS, subject, "it is valid for its CRD, but its controller did not run"));
         }
         if (finding.code() == Code.PLACEHOLDERS && Stream
                 .of(dependencies.assumed(), dependencies.unresolved(), dependencies.deleted())

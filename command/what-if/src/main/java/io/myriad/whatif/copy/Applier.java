@@ -154,7 +154,7 @@ final class Applier {
                     ? result(ObjectChange.Result.REFUSED,
                             "the cluster has no such kind in " + manifest.type().apiVersion())
                     : result(ObjectChange.Result.NOT_APPLIED,
-                            "no definition of " + manifest.type().apiVersion() + " was read");
+                            "no CRD for " + manifest.type().apiVersion() + " was read");
         }
 
         private ObjectChange to(ApiPath collection, Revision revision) {
