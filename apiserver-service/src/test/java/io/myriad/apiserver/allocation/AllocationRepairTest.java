@@ -90,6 +90,7 @@ final class AllocationRepairTest {
         repairAfter(Duration.ofHours(1));
         assertAllocated(true);
         assertThat(warnings()).containsExactlyInAnyOrder("web ClusterIPNotAllocated", "web PortNotAllocated");
+        assertThat(servers.getFirst().warnings()).as("the value of the metric").isEqualTo(2);
     }
 
     @Test

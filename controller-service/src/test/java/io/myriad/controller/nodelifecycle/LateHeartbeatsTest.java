@@ -40,6 +40,7 @@ class LateHeartbeatsTest {
         run(60, 10, 0, NODES);
 
         assertThat(run(300, 90, 0, NODES)).isZero();
+        assertThat(heartbeats.isOverloaded()).isTrue();
         assertThat(run(120, 90, 0, NODES)).isPositive();
     }
 
@@ -48,6 +49,7 @@ class LateHeartbeatsTest {
         run(60, 10, 0, NODES);
 
         assertThat(run(50, 10, ZONE, NODES)).isEqualTo(ZONE);
+        assertThat(heartbeats.isOverloaded()).isFalse();
     }
 
     @Test

@@ -182,5 +182,8 @@ final class BrokenDependenciesTest {
                     () -> cluster.run("status").contains(dependency.named));
             assertThat(cluster.directory().resolve("logs/apiserver.log")).content().contains(dependency.named);
         }
+        try (KubernetesClient client = cluster.client()) {
+            assertThat(client.raw("/metrics")).containsPattern("(?m)^myriad_failing_dependencies\\S* [1-9]");
+        }
     }
 }
