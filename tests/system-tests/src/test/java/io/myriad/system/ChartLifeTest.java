@@ -34,7 +34,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Tag("peers")
 final class ChartLifeTest {
     private static final Duration LIMIT = Duration.ofMinutes(20);
-    private static final String PREVIOUS_RELEASE = System.getenv().getOrDefault("PREVIOUS_RELEASE", "2d4a142c");
+    private static final String PREVIOUS_RELEASE = System.getenv().getOrDefault("PREVIOUS_RELEASE", "ce4306d3");
     private static final String DASHBOARD = "deployment/myriad-dashboard";
     /** The node's address, and a node port. */
     private static final String ENDPOINT = "10.77.0.1:30443";
