@@ -95,7 +95,8 @@ final class MyriadCommand {
         builder.environment().putAll(TRAINING);
         Process process = builder.start();
         if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
-            process.destroyForcibly();
+            // Until it has exited, it holds the cluster's lock, and the cluster cannot be deleted.
+            process.destroyForcibly().waitFor(limit.toSeconds(), TimeUnit.SECONDS);
             throw new AssertionError("myriad " + String.join(" ", arguments) + " has not ended: "
                     + Files.readString(output, StandardCharsets.UTF_8));
         }

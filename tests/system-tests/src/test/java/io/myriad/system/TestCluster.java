@@ -211,6 +211,9 @@ final class TestCluster implements AutoCloseable {
     /** Deletes the cluster, if it is there. */
     @Override
     public void close() throws IOException, InterruptedException {
-        myriad.call("delete", "cluster", "--name", name);
+        MyriadCommand.Result result = myriad.call("delete", "cluster", "--name", name);
+        if (result.exitCode() != 0 && Files.exists(directory())) {
+            throw new AssertionError("cluster " + name + " was not deleted:\n" + result.output());
+        }
     }
 }
