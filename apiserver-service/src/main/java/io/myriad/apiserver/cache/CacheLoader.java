@@ -7,7 +7,6 @@ import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.KeyValueStore.Change;
 import io.myriad.apiserver.storage.KeyValueStore.CompactedException;
-import io.myriad.apiserver.storage.PastChanges;
 import io.myriad.apiserver.storage.StoredKind;
 
 /** Reads all objects of a resource from the store, in pages of a few megabytes at a single revision. */
@@ -15,9 +14,6 @@ final class CacheLoader {
     private static final int FIRST_PAGE = 500;
     private static final int MAX_PAGE = 10_000;
     private static final long PAGE_BYTES = 4L << 20;
-    /** How often the history is requested, and the factor by which it is shortened each time. */
-    private static final int HISTORY_ATTEMPTS = 3;
-    private static final int HISTORY_DIVISOR = 16;
 
     /**
      * The result of the initial list.
@@ -42,32 +38,26 @@ final class CacheLoader {
 
     /**
      * Reads the recent changes and then lists the objects as they were before them, so that watches started on another
-     * API server can resume on this one. A history that is too large or too slow is shortened, and finally left out.
+     * API server can resume on this one. A history that is too large or too slow is shortened.
      *
      * @param revisions how many revisions to go back, limited by the last compaction
      */
     Loaded loadWithPast(int revisions, CacheMemory memory) throws CompactedException, InterruptedException {
         KeyValueStore.Revisions now = store.revisions();
-        long past = Math.max(1, Math.max(now.compactedRevision(), now.revision() - revisions));
-        for (int attempt = 0; attempt < HISTORY_ATTEMPTS && past < now.revision(); attempt++) {
-            PastChanges.Read since = store.changes(past, now.revision(), memory);
-            if (since != null) {
-                return loadBefore(since, past);
-            }
-            past = now.revision() - (now.revision() - past) / HISTORY_DIVISOR;
-        }
-        return load(ObjectTree.EMPTY);
+        long oldest = Math.max(1, Math.max(now.compactedRevision(), now.revision() - revisions));
+        RecentChanges recent = RecentChanges.read(store::changes, oldest, now.revision(), memory::addPast);
+        return recent.after() < now.revision() ? loadBefore(recent, now.revision()) : load(ObjectTree.EMPTY);
     }
 
-    private Loaded loadBefore(PastChanges.Read since, long past) throws CompactedException {
+    private Loaded loadBefore(RecentChanges recent, long complete) throws CompactedException {
         try {
-            List<CachedObject> objects = read(ObjectTree.EMPTY, past).objects();
-            // As in kube-apiserver, the watches of a new custom resource cannot start before its definition.
+            List<CachedObject> objects = read(ObjectTree.EMPTY, recent.after()).objects();
+            // As in kube-apiserver, the watches of a new custom resource cannot start before its CRD.
             boolean maybeNew = store.kind().encoding() != StoredKind.Encoding.PROTOBUF && objects.isEmpty()
-                    && since.changes().isEmpty();
-            long start = maybeNew ? Math.max(past, store.definitionRevision()) : past;
-            if (start <= since.complete()) {
-                return new Loaded(objects, start, since.changes(), since.complete());
+                    && recent.changes().isEmpty();
+            long start = maybeNew ? Math.max(recent.after(), store.definitionRevision()) : recent.after();
+            if (start <= complete) {
+                return new Loaded(objects, start, recent.changes(), complete);
             }
         } catch (CompactedException e) {
             // Another client has compacted the store further: list at the current revision.

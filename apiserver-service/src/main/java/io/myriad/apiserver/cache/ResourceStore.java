@@ -1,5 +1,6 @@
 package io.myriad.apiserver.cache;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -199,8 +201,10 @@ final class ResourceStore {
     }
 
     /** Returns the changes to this resource between two revisions; see {@link PastChanges#read}. */
-    PastChanges.@Nullable Read changes(long after, long to, CacheMemory memory) throws InterruptedException {
-        return PastChanges.read(store, kind.prefix(), StoredKind.end(kind.prefix()), after, to, memory::addPast);
+    @Nullable
+    List<KeyValueStore.Change> changes(long after, long to, Duration timeout, LongPredicate memory)
+            throws InterruptedException {
+        return PastChanges.read(store, kind.prefix(), StoredKind.end(kind.prefix()), after, to, timeout, memory);
     }
 
     /** Converts a stored value to a cached object. Returns null if it cannot be decoded as this kind. */

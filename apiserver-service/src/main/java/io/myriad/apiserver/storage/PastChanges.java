@@ -1,5 +1,6 @@
 package io.myriad.apiserver.storage;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,20 +20,11 @@ import io.myriad.apiserver.storage.KeyValueStore.Change;
 /** Reads the changes to a key range between two revisions, with a temporary watch that starts at the older one. */
 public final class PastChanges implements KeyValueStore.Listener {
     private static final long PROGRESS_MILLIS = 20;
-    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-    /**
-     * The changes that were read.
-     *
-     * @param changes the changes in revision order
-     * @param complete the revision up to which {@code changes} is complete
-     */
-    public record Read(List<Change> changes, long complete) {}
 
     private final long to;
     private final LongPredicate memory;
     private final List<Change> changes = new ArrayList<>();
-    private final CompletableFuture<@Nullable Read> end = new CompletableFuture<>();
+    private final CompletableFuture<@Nullable List<Change>> end = new CompletableFuture<>();
     private long bytes;
 
     private PastChanges(long to, LongPredicate memory) {
@@ -41,23 +33,32 @@ public final class PastChanges implements KeyValueStore.Listener {
     }
 
     /**
-     * Reads the changes after revision {@code after}, up to at least revision {@code to}.
+     * Reads the changes after revision {@code after}, up to at least revision {@code to}, in revision order.
      *
      * @param memory charges bytes to a budget, or releases them if negative, and returns whether they fit
      * @return null if the changes are compacted, exceed the budget, or do not arrive in time
      */
-    public static @Nullable Read read(KeyValueStore store, String start, String end, long after, long to,
-            LongPredicate memory)
-            throws InterruptedException {
+    public static @Nullable List<Change> read(KeyValueStore store, String start, String end, long after, long to,
+            Duration timeout, LongPredicate memory) throws InterruptedException {
         PastChanges reader = new PastChanges(to, memory);
         ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofVirtual().name("past-changes").factory());
         try (KeyValueStore.Watch watch = store.watch(start, end, after + 1,
                 task -> submit(thread, task), reader)) {
-            return reader.await(watch);
+            return reader.await(watch, timeout);
         } finally {
             thread.shutdown();
             var _ = memory.test(-reader.taken());
         }
+    }
+
+    /** Returns the bytes that changes are charged with. */
+    public static long sizeOf(List<Change> changes) {
+        long size = 0;
+        for (Change change : changes) {
+            byte[] value = change.value();
+            size += change.key().length() + (value == null ? 0L : value.length);
+        }
+        return size;
     }
 
     private static void submit(Executor thread, Runnable task) {
@@ -68,8 +69,8 @@ public final class PastChanges implements KeyValueStore.Listener {
         }
     }
 
-    private @Nullable Read await(KeyValueStore.Watch watch) throws InterruptedException {
-        long deadline = System.nanoTime() + TIMEOUT_NANOS;
+    private @Nullable List<Change> await(KeyValueStore.Watch watch, Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (System.nanoTime() < deadline) {
             try {
                 return end.get(PROGRESS_MILLIS, TimeUnit.MILLISECONDS);
@@ -94,11 +95,7 @@ public final class PastChanges implements KeyValueStore.Listener {
         if (end.isDone()) {
             return;
         }
-        long size = 0;
-        for (Change change : more) {
-            byte[] value = change.value();
-            size += change.key().length() + (value == null ? 0L : value.length);
-        }
+        long size = sizeOf(more);
         changes.addAll(more);
         bytes += size;
         if (memory.test(size)) {
@@ -111,7 +108,7 @@ public final class PastChanges implements KeyValueStore.Listener {
     @Override
     public synchronized void progress(long revision) {
         if (revision >= to) {
-            end.complete(new Read(changes, revision));
+            end.complete(changes);
         }
     }
 

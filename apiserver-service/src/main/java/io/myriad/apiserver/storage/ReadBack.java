@@ -1,5 +1,6 @@
 package io.myriad.apiserver.storage;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,7 @@ public final class ReadBack {
     private static final ScopedValue<BooleanSupplier> EQUAL_SUFFICES = ScopedValue.newInstance();
     private static final OptionalLong NOT_STORED = OptionalLong.of(0);
     private static final long MAX_HISTORY_BYTES = 8 << 20;
+    private static final Duration HISTORY_TIMEOUT = Duration.ofSeconds(5);
 
     private final KeyValueStore store;
 
@@ -91,9 +93,8 @@ public final class ReadBack {
             return List.of(new Change(key, value, current.revision()));
         }
         AtomicLong bytes = new AtomicLong();
-        PastChanges.Read read = PastChanges.read(store, key, key + '\0', after, to,
+        return PastChanges.read(store, key, key + '\0', after, to, HISTORY_TIMEOUT,
                 more -> bytes.addAndGet(more) <= MAX_HISTORY_BYTES);
-        return read == null ? null : read.changes();
     }
 
     /** Whether the change at a revision replaced the expected version of the key. */
