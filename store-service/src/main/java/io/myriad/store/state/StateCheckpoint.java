@@ -499,7 +499,7 @@ public final class StateCheckpoint implements AutoCloseable {
             long appliedIndex = source.read((key, value) -> {
                 if (StateEntries.isVersion(key)) {
                     values.put(writer, StateEntries.modRevision(key), StateEntries.subRevision(key),
-                            StateEntries.exportedKeyValue(key, value), StateEntries.isTombstone(value));
+                            StateEntries.bytes(StateEntries.content(value)), StateEntries.isTombstone(value));
                 } else {
                     transaction.put(StateEntries.bytes(key), value);
                 }

@@ -168,15 +168,6 @@ final class StateEntries {
         return value.slice(value.position() + 1, value.remaining() - 1);
     }
 
-    /** Extracts the key-value from a version in a snapshot, whose values are never compressed. */
-    static byte[] exportedKeyValue(ByteBuffer key, ByteBuffer value) throws IOException {
-        if (isCompressed(value)) {
-            throw new IOException("the value of revision " + modRevision(key)
-                    + " is compressed: the snapshot is corrupt, or was written by a newer version");
-        }
-        return bytes(content(value));
-    }
-
     /** Copies the remaining bytes of a buffer. */
     static byte[] bytes(ByteBuffer value) {
         byte[] bytes = new byte[value.remaining()];

@@ -94,16 +94,21 @@ final class StateExport {
 
         @Override
         public void accept(ByteBuffer key, ByteBuffer value) throws IOException {
-            if (!StateEntries.isReference(key, value)) {
+            if (!StateEntries.isVersion(key)) {
                 resolve();
-                boolean compressed = StateEntries.isVersion(key) && StateEntries.isCompressed(value);
-                target.accept(key,
-                        compressed ? uncompressed(reader.keyValue(StateEntries.modRevision(key), value)) : value);
+                target.accept(key, value);
                 return;
             }
-            modRevisions[count] = StateEntries.modRevision(key);
+            long revision = StateEntries.modRevision(key);
+            if (!StateEntries.isReference(value)) {
+                resolve();
+                target.accept(key,
+                        StateEntries.isCompressed(value) ? uncompressed(reader.keyValue(revision, value)) : value);
+                return;
+            }
+            modRevisions[count] = revision;
             subRevisions[count++] = StateEntries.subRevision(key);
-            bytes += KeyVersion.sizeOf(reader.keyValue(StateEntries.modRevision(key), value));
+            bytes += KeyVersion.sizeOf(reader.keyValue(revision, value));
             if (count == MAX_REFERENCES || bytes >= MAX_BYTES) {
                 resolve();
             }
@@ -163,7 +168,7 @@ final class StateExport {
         long appliedIndex = readHeader(source, in);
         for (int keyLength; (keyLength = in.readInt()) != -1;) {
             int valueLength = in.readInt();
-            if (keyLength < 0 || valueLength < 0 || keyLength > PageTransaction.MAX_KEY_BYTES
+            if (keyLength < 1 || valueLength < 0 || keyLength > PageTransaction.MAX_KEY_BYTES
                     || valueLength > PageTransaction.MAX_VALUE_BYTES) {
                 throw new IOException(
                         source + " is corrupt: invalid entry lengths " + keyLength + " and " + valueLength);
@@ -172,12 +177,22 @@ final class StateExport {
             value = value.length < valueLength ? new byte[valueLength] : value;
             in.readFully(key);
             in.readFully(value, 0, valueLength);
-            sink.accept(ByteBuffer.wrap(key), ByteBuffer.wrap(value, 0, valueLength));
+            ByteBuffer entryKey = ByteBuffer.wrap(key);
+            ByteBuffer entryValue = ByteBuffer.wrap(value, 0, valueLength);
+            requireUncompressed(source, entryKey, entryValue);
+            sink.accept(entryKey, entryValue);
         }
         long expected = checked.getChecksum().getValue();
         if (in.readLong() != expected) {
             throw new IOException(source + " is corrupt: checksum mismatch");
         }
         return appliedIndex;
+    }
+
+    private static void requireUncompressed(String source, ByteBuffer key, ByteBuffer value) throws IOException {
+        if (StateEntries.isVersion(key) && value.hasRemaining() && StateEntries.isCompressed(value)) {
+            throw new IOException(source + " has a compressed value at revision " + StateEntries.modRevision(key)
+                    + ", so it is corrupt or from a newer version; use another snapshot, or upgrade this store");
+        }
     }
 }

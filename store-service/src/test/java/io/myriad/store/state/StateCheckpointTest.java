@@ -303,6 +303,29 @@ final class StateCheckpointTest {
     }
 
     @Test
+    void rejectsASnapshotWithACompressedValueAndKeepsItsState() throws IOException {
+        checkpoint = new StateCheckpoint(directory.resolve("state.pages"), machine, ValueBudget.UNLIMITED, null);
+        keepHistory();
+        putSimilar("/registry/secrets/a/", 1, compressible(6_000));
+        List<String> expected = contents(machine);
+        ByteArrayOutputStream export = new ByteArrayOutputStream();
+        checkpoint.export(export);
+        byte[] bytes = export.toByteArray();
+        long revision = machine.store().view().revision();
+        String versionKey = new String(StateEntries.versionKey(revision, 0), StandardCharsets.ISO_8859_1);
+        int flags = export.toString(StandardCharsets.ISO_8859_1).indexOf(versionKey) + versionKey.length();
+        bytes[flags] = 4;
+        Path snapshot = Files.write(directory.resolve("snapshot"), bytes);
+
+        assertThatThrownBy(() -> checkpoint.restore(snapshot)).isInstanceOf(IOException.class)
+                .hasMessage(snapshot + " has a compressed value at revision " + revision
+                        + ", so it is corrupt or from a newer version; use another snapshot, or upgrade this store");
+
+        checkpoint.restore();
+        assertThat(contents(machine)).isEqualTo(expected);
+    }
+
+    @Test
     void onlyPodsBecomeDictionaries() throws IOException {
         checkpoint = new StateCheckpoint(directory.resolve("state.pages"), machine, ValueBudget.UNLIMITED, null);
         keepHistory();
