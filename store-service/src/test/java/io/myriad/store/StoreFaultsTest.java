@@ -99,7 +99,8 @@ final class StoreFaultsTest {
         StoreProcess.warmUp(directory); // or the process would write its archive of classes, which is larger
         List<String> flags = List.of("--data-dir", directory.resolve("full").toString(), "--listen-client-urls",
                 "http://127.0.0.1:0");
-        List<String> limited = List.of("bash", "-c", "ulimit -f 700; exec \"$@\"", "store");
+        // The limit is in KiB, and must allow for the Zstandard library, which the store unpacks at startup.
+        List<String> limited = List.of("bash", "-c", "ulimit -f 2000; exec \"$@\"", "store");
         int acknowledged = 0;
         try (StoreProcess store = StoreProcess.start(directory.resolve("full.log"), flags, limited)) {
             ManagedChannel channel = channel(store.awaitPort());
@@ -130,6 +131,19 @@ final class StoreFaultsTest {
                         .toStringUtf8()).isEqualTo(value(i));
             }
             channel.shutdownNow();
+        }
+    }
+
+    @Test
+    void aStoreThatCannotUnpackItsCompressionLibraryReportsCauseAndRemedy() throws Exception {
+        StoreProcess.warmUp(directory);
+        List<String> flags = List.of("--data-dir", directory.resolve("unpack").toString(), "--listen-client-urls",
+                "http://127.0.0.1:0");
+        List<String> limited = List.of("bash", "-c", "ulimit -f 300; exec \"$@\"", "store");
+        try (StoreProcess store = StoreProcess.start(directory.resolve("unpack.log"), flags, limited)) {
+            assertThat(store.awaitExit()).as(store.output()).isEqualTo(1);
+            assertThat(store.output()).contains("cannot load the Zstandard library", "File too large", "1 MiB free",
+                    "-DZstdTempFolder");
         }
     }
 

@@ -29,8 +29,11 @@ final class CompressedKeyValue {
         try {
             Native.load();
         } catch (LinkageError e) {
-            throw new IOException("cannot load the Zstandard library: " + System.getProperty("java.io.tmpdir")
-                    + " must be writable and allow execution; -DZstdTempFolder selects another directory", e);
+            String cause = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+            String directory = System.getProperty("ZstdTempFolder", System.getProperty("java.io.tmpdir"));
+            throw new IOException("cannot load the Zstandard library (" + cause + "): " + directory
+                    + " must be writable, have 1 MiB free and allow execution; -DZstdTempFolder selects another directory",
+                    e);
         }
     }
 

@@ -3,7 +3,9 @@ package io.myriad.store.server.maintenance;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -15,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import io.myriad.store.TestOptions;
 import io.myriad.store.api.CompactionRequest;
@@ -136,15 +138,19 @@ class DiskSpaceTest {
     /** The free space falls with the member's own files, so only deletions can restore it. */
     @ParameterizedTest
     @Tag("faults")
-    @ValueSource(ints = {2_000, 200_000})
-    void aDiskThatTheStoreHasFilledRecoversAfterDeletions(int valueBytes, @TempDir Path directory) throws Exception {
+    @CsvSource({"2000, 2000", "200000, 200000", "20000, 5000"})
+    void aDiskThatTheStoreHasFilledRecoversAfterDeletions(int valueBytes, int incompressibleBytes,
+            @TempDir Path directory) throws Exception {
+        byte[] incompressible = new byte[incompressibleBytes];
+        new Random(1).nextBytes(incompressible);
+        ByteString value = ByteString.copyFrom(Arrays.copyOf(incompressible, valueBytes));
         try (StoreMember member = member(directory, () -> Math.max(0, (64L << 20) - sizeOf(directory.toFile())))) {
             Await.until("there is a leader", () -> member.log().leadership().known());
             AtomicLong keys = new AtomicLong();
             Await.until("the data fills the disk", Duration.ofMinutes(2), () -> {
                 List<CompletableFuture<Reply>> replies = Stream.generate(() -> propose(member, Command.PUT,
                         PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k" + keys.incrementAndGet()))
-                                .setValue(ByteString.copyFrom(new byte[valueBytes])).build().toByteArray()))
+                                .setValue(value).build().toByteArray()))
                         .limit(400_000 / valueBytes).toList();
                 return replies.stream().map(CompletableFuture::join).toList().contains(StoreError.DISK_FULL)
                         && member.databaseSize().fileBytes() > 15 << 20;
