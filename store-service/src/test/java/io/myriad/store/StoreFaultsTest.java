@@ -96,13 +96,9 @@ final class StoreFaultsTest {
     /** The system lets the process write files of some size only, which to it is a disk that fails in the middle of a write. */
     @Test
     void aDiskThatFailsEndsTheProcessWithAMessageAndNothingIsLost() throws Exception {
-        StoreProcess.warmUp(directory); // or the process would write its archive of classes, which is larger
-        List<String> flags = List.of("--data-dir", directory.resolve("full").toString(), "--listen-client-urls",
-                "http://127.0.0.1:0");
-        // The limit is in KiB, and must allow for the Zstandard library, which the store unpacks at startup.
-        List<String> limited = List.of("bash", "-c", "ulimit -f 2000; exec \"$@\"", "store");
         int acknowledged = 0;
-        try (StoreProcess store = StoreProcess.start(directory.resolve("full.log"), flags, limited)) {
+        // The limit must allow for the Zstandard library, which the store unpacks at startup.
+        try (StoreProcess store = startWithFileSizeLimit(2000)) {
             ManagedChannel channel = channel(store.awaitPort());
             store.awaitReady();
             KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(channel);
@@ -123,7 +119,7 @@ final class StoreFaultsTest {
             channel.shutdownNow();
         }
         assertThat(acknowledged).isGreaterThan(10);
-        try (StoreProcess again = StoreProcess.start(directory.resolve("again.log"), flags)) {
+        try (StoreProcess again = StoreProcess.start(directory.resolve("again.log"), flags())) {
             ManagedChannel channel = channel(again.awaitPort());
             again.awaitReady();
             for (int i = 0; i < acknowledged; i++) {
@@ -136,15 +132,22 @@ final class StoreFaultsTest {
 
     @Test
     void aStoreThatCannotUnpackItsCompressionLibraryReportsCauseAndRemedy() throws Exception {
-        StoreProcess.warmUp(directory);
-        List<String> flags = List.of("--data-dir", directory.resolve("unpack").toString(), "--listen-client-urls",
-                "http://127.0.0.1:0");
-        List<String> limited = List.of("bash", "-c", "ulimit -f 300; exec \"$@\"", "store");
-        try (StoreProcess store = StoreProcess.start(directory.resolve("unpack.log"), flags, limited)) {
+        try (StoreProcess store = startWithFileSizeLimit(300)) {
             assertThat(store.awaitExit()).as(store.output()).isEqualTo(1);
             assertThat(store.output()).contains("cannot load the Zstandard library", "File too large", "1 MiB free",
                     "-DZstdTempFolder");
         }
+    }
+
+    private StoreProcess startWithFileSizeLimit(int kibibytes) throws Exception {
+        StoreProcess.warmUp(directory); // or the process would write its archive of classes, which is larger
+        return StoreProcess.start(directory.resolve("limited.log"), flags(),
+                List.of("bash", "-c", "ulimit -f " + kibibytes + "; exec \"$@\"", "store"));
+    }
+
+    private List<String> flags() {
+        return List.of("--data-dir", directory.resolve("data").toString(), "--listen-client-urls",
+                "http://127.0.0.1:0");
     }
 
     private static String value(int number) {
