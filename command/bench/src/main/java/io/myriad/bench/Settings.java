@@ -33,7 +33,7 @@ public final class Settings {
     public static final String PROCESSES = "processes";
     /** The directories of the running Myriad clusters of this machine, one per line. */
     public static final String CLUSTERS = "clusters";
-    /** The file to which a rollout of a comparison writes its result, instead of printing a report. */
+    /** The file to which a run of a comparison writes its result, instead of printing a report. */
     public static final String RESULT = "result";
     /** {@code true} to kill the processes instead of upgrading them. */
     public static final String KILL = "kill";

@@ -140,7 +140,7 @@ class BenchTest {
     @Test
     @Tag("peers")
     void comparesADayWithKwokctl() throws IOException, InterruptedException {
-        String output = bench("day", "--compare", "--nodes", "6", "--teams", "1",
+        String output = bench("day", "--compare", "--nodes", "8", "--teams", "2",
                 "--duration", "2s", "--linger", "10s", "--timeout", "3m", "--kwokctl",
                 Peers.program("kwokctl").toString());
         JsonNode report = JsonMapper.shared().readTree(output.substring(output.indexOf("{")));

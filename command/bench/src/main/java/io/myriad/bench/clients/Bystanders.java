@@ -49,12 +49,20 @@ public final class Bystanders implements AutoCloseable {
         informers.informer(InformerSpec.of(Resources.SERVICE_ACCOUNTS, account -> account.name()).in(workspace.name()));
     }
 
-    /** Starts the first phase once the informers have synced. */
-    public void start(Duration limit) throws InterruptedException {
+    /**
+     * Starts the first phase once the informers have synced.
+     *
+     * @param startingNodes the number of nodes of a new cluster that must first become ready, or 0
+     */
+    public void start(int startingNodes, Duration limit) throws InterruptedException {
         informers.start();
         if (!Waiting.until(limit, informers.allSynced()::isDone)) {
             throw new UserError(
                     "the informers have not synced; they need to watch nodes and the Leases of kube-system");
+        }
+        if (!Waiting.until(limit, () -> nodes.ready() >= startingNodes)) {
+            throw new UserError("only " + nodes.ready() + " of " + startingNodes
+                    + " nodes have become ready; --timeout raises the time limit");
         }
         if (runsPods && nodes.ready() == 0) {
             throw new UserError("the cluster has no node that is ready: kubectl get nodes");

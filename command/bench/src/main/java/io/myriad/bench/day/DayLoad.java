@@ -96,7 +96,8 @@ public final class DayLoad {
                         progress)) {
             progress.step("Preparing the nodes and the clients", _ -> {
                 company.prepareNodes();
-                clients.start(limit);
+                // In a comparison, kwokctl returns before its nodes are ready.
+                clients.start(settings.has(Settings.RESULT) ? settings.count(LoadOption.NODES) : 0, limit);
                 return true;
             });
             Step noticed = () -> clients.take(true);

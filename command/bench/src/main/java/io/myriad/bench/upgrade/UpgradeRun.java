@@ -64,7 +64,7 @@ final class UpgradeRun {
                             runsPods, progress)) {
                 progress.step("Preparing the nodes and the clients", _ -> {
                     workloads.prepareNodes();
-                    clients.start(limit);
+                    clients.start(0, limit);
                     return true;
                 });
                 if (pods == 0 || new Phase(clients, workloads, false).run("fill")) {
