@@ -29,21 +29,25 @@ class LargeListsTest {
                     + "\"}}";
             assertThat(server.client().send("POST", MAPS, JSON, map.getBytes(UTF_8)).code()).isEqualTo(201);
         }
-        byte[] compact = server.client().send("GET", MAPS, Map.of(), null).body();
+        // The server's own writes advance the resource version of a list between requests.
+        String version = JsonReader.read(server.client().send("GET", MAPS, Map.of(), null).body(), null).object()
+                .path("metadata").path("resourceVersion").asString();
+        String list = MAPS + "?resourceVersionMatch=Exact&resourceVersion=" + version;
+        byte[] compact = server.client().send("GET", list, Map.of(), null).body();
 
         assertThat(compact).hasSizeGreaterThan(270_000);
-        assertThat(server.client().send("GET", MAPS + "?pretty=true", Map.of(), null).body())
+        assertThat(server.client().send("GET", list + "&pretty=true", Map.of(), null).body())
                 .isEqualTo(PrettyJson.indent(compact));
-        assertThat(server.client().send("GET", MAPS, Map.of("Accept", "application/yaml"), null).body())
+        assertThat(server.client().send("GET", list, Map.of("Accept", "application/yaml"), null).body())
                 .isEqualTo(YamlText.write(JsonReader.read(compact, null).object()));
         String protobuf = "application/vnd.kubernetes.protobuf";
-        byte[] stored = server.client().send("GET", MAPS, Map.of("Accept", protobuf), null).body();
+        byte[] stored = server.client().send("GET", list, Map.of("Accept", protobuf), null).body();
         byte[] packed = server.client()
-                .send("GET", MAPS, Map.of("Accept", protobuf, "Accept-Encoding", "gzip"), null).body();
+                .send("GET", list, Map.of("Accept", protobuf, "Accept-Encoding", "gzip"), null).body();
         assertThat(stored).hasSizeGreaterThan(270_000);
         assertThat(new GZIPInputStream(new ByteArrayInputStream(packed)).readAllBytes()).isEqualTo(stored);
         String table = "application/%s;as=Table;v=v1;g=meta.k8s.io";
-        String rows = MAPS + "?includeObject=Object";
+        String rows = list + "&includeObject=Object";
         compact = server.client().send("GET", rows, Map.of("Accept", table.formatted("json")), null).body();
         assertThat(compact).hasSizeGreaterThan(270_000);
         byte[] yaml = server.client().send("GET", rows, Map.of("Accept", table.formatted("yaml")), null).body();
