@@ -15,6 +15,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  * limit that has a name and is counted, and a decent client is served all the while.
  */
 class BadClientsTest extends NarrowServer {
+    /** The first part of a body of 60,000 bytes. Two exceed a user's 100 KiB even if their buffers have no slack. */
+    private static final int PART = 55_000;
+    private static final int REST = 60_000 - PART;
+
     @Test
     void whoDoesNotFinishTheHandshakeIsClosed() throws Exception {
         Times times = new Times();
@@ -151,13 +155,13 @@ class BadClientsTest extends NarrowServer {
             assertThat(first.head().status()).isEqualTo(100);
             assertThat(second.head().status()).isEqualTo(100);
             assertThat(listener.unfinishedBodyBytes()).as("announced is not taken").isZero();
-            first.send("x".repeat(50_000));
-            await("the first", () -> listener.unfinishedBodyBytes() >= 50_000);
-            second.send("x".repeat(50_000));
+            first.send("x".repeat(PART));
+            await("the first", () -> listener.unfinishedBodyBytes() >= PART);
+            second.send("x".repeat(PART));
             RawConnection.Head refused = second.head();
             assertThat(refused.status()).isEqualTo(429);
             assertThat(refused.header("content-type")).isEqualTo("application/json");
-            first.send("x".repeat(10_000));
+            first.send("x".repeat(REST));
             assertThat(first.head().status()).isEqualTo(200);
         }
         await("its memory", () -> listener.unfinishedBodyBytes() == 0);
@@ -167,7 +171,7 @@ class BadClientsTest extends NarrowServer {
 
     private static String upload(String caller) {
         return "POST / HTTP/1.1\r\nHost: h\r\nX-Caller: " + caller + "\r\nContent-Length: 60000\r\n\r\n"
-                + "x".repeat(50_000);
+                + "x".repeat(PART);
     }
 
     @Test
@@ -177,13 +181,13 @@ class BadClientsTest extends NarrowServer {
                 RawConnection second = connect(listener);
                 RawConnection decent = connect(listener)) {
             first.send(upload("mallory"));
-            await("the first", () -> listener.unfinishedBodyBytes() >= 50_000);
+            await("the first", () -> listener.unfinishedBodyBytes() >= PART);
             second.send(upload("mallory"));
             assertThat(second.head().status()).isEqualTo(429);
-            decent.send(upload("ann") + "x".repeat(10_000));
+            decent.send(upload("ann") + "x".repeat(REST));
             assertThat(decent.head().status()).isEqualTo(200);
             assertCounted(listener, RejectionCounter.Reason.BODIES, 1);
-            first.send("x".repeat(10_000));
+            first.send("x".repeat(REST));
             assertThat(first.head().status()).isEqualTo(200);
         }
         await("its memory", () -> listener.unfinishedBodyBytes() == 0);
@@ -207,8 +211,8 @@ class BadClientsTest extends NarrowServer {
     void whoLeavesInTheMiddleGivesItsMemoryBack() throws Exception {
         HttpListener listener = start(new Times());
         try (RawConnection leaving = connect(listener)) {
-            leaving.send("POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 60000\r\n\r\n" + "x".repeat(50_000));
-            await("its body", () -> listener.unfinishedBodyBytes() >= 50_000);
+            leaving.send("POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 60000\r\n\r\n" + "x".repeat(PART));
+            await("its body", () -> listener.unfinishedBodyBytes() >= PART);
         }
         await("its memory", () -> listener.unfinishedBodyBytes() == 0);
         assertServes(listener);
