@@ -165,7 +165,7 @@ public final class JRaftLog implements ReplicatedLog {
             @Override
             public SnapshotStorage createSnapshotStorage(NodeOptions given) {
                 var opened = new LazySnapshotStorage(given.getSnapshotUri(), given.getSnapshotTempUri(),
-                        given.getRaftOptions(), state, snapshots, preferred, replication.snapshotBytesPerSecond());
+                        given.getRaftOptions(), state, snapshots, replication.snapshotBytesPerSecond());
                 snapshotStorage = opened;
                 return opened;
             }

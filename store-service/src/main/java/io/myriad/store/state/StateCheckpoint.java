@@ -432,12 +432,11 @@ public final class StateCheckpoint implements AutoCloseable {
      * Restores a state while another member exports it, and returns its applied index. Each entry is written to the file
      * and indexed as it arrives, so the file is not read again.
      *
-     * @param bytes the approximate length of the export. If it is 0, for unknown, no values are loaded into memory
+     * @param bytes the approximate length of the export
      */
     public long restore(String name, InputStream exported, long bytes) throws IOException {
         Failpoint.APPLY_BEFORE_OPEN_SNAPSHOT.hit();
-        StateEntries.Collector collector = new StateEntries.Collector(machine, bytes > 0 ? bytes : Long.MAX_VALUE,
-                false);
+        StateEntries.Collector collector = new StateEntries.Collector(machine, bytes, false);
         replace(entries -> StateExport.read(name, exported, (key, value) -> {
             collector.add(key.duplicate(), value.duplicate());
             entries.accept(key, value);

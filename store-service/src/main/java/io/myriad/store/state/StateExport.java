@@ -24,7 +24,7 @@ import io.myriad.store.page.PageTransaction;
 /**
  * The state of a page file as one stream, as sent to another member: magic, format, applied index, entries in key order,
  * each preceded by the lengths of key and value, then a length of -1 and a checksum of everything before. Values are
- * not compressed, so that members of version 0.5.0 can read them.
+ * not compressed, so that the format of the page file is no part of the protocol.
  */
 final class StateExport {
 

@@ -200,11 +200,9 @@ final class StateCheckpointTest {
             checkpoint.close();
             open("other" + index + ".pages");
             try (InputStream stream = new ByteArrayInputStream(Files.readAllBytes(exported))) {
-                assertThat(switch (random.nextInt(3)) {
-                    case 0 -> checkpoint.restore(exported);
-                    case 1 -> checkpoint.restore("an export of known length", stream, Files.size(exported));
-                    default -> checkpoint.restore("an export of unknown length", stream, 0);
-                }).isEqualTo(index);
+                assertThat(random.nextBoolean()
+                        ? checkpoint.restore(exported)
+                        : checkpoint.restore("an export", stream, Files.size(exported))).isEqualTo(index);
             }
             assertThat(checkpoint.appliedIndex()).isEqualTo(index);
         } else {
@@ -259,7 +257,7 @@ final class StateCheckpointTest {
                 flags.add(value.get());
             }
         });
-        assertThat(flags).as("version 0.5.0 knows no flag for compression").hasSize(count).containsOnly((byte) 0);
+        assertThat(flags).hasSize(count).containsOnly((byte) 0);
 
         try (StateCheckpoint receiver = new StateCheckpoint(directory.resolve("receiver.pages"), machine(),
                 ValueBudget.UNLIMITED, null)) {
@@ -296,7 +294,7 @@ final class StateCheckpointTest {
         ByteArrayOutputStream export = new ByteArrayOutputStream();
         checkpoint.export(export);
         StateExport.read("the export", new ByteArrayInputStream(export.toByteArray()), (key, value) -> {
-            assertThat(StateEntries.isDictionary(key)).as("version 0.5.0 knows no dictionaries").isFalse();
+            assertThat(StateEntries.isDictionary(key)).as("a dictionary is exported").isFalse();
             assertThat(StateEntries.isVersion(key) && value.get() != 0).as("a version has flags").isFalse();
         });
         goOnFromDisk(true);

@@ -22,7 +22,7 @@ public interface FullState {
      * stored a state that is new enough.
      *
      * @param directory contains the other files of the snapshot
-     * @param bytes the approximate length of the export; 0 if unknown
+     * @param bytes the approximate length of the export
      */
     void install(Path directory, InputStream export, long bytes) throws IOException;
 }

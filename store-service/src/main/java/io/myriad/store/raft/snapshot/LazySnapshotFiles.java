@@ -15,7 +15,7 @@ import com.google.protobuf.ByteString;
 
 /**
  * Serves the files of a snapshot to one other member. The full state is no file: it is exported while that member
- * reads it. Its metadata is its approximate length, which version 0.5.0 neither sends nor reads.
+ * reads it. Its metadata is its approximate length.
  */
 final class LazySnapshotFiles extends SnapshotFileReader implements AutoCloseable {
 

@@ -23,19 +23,17 @@ public final class LazySnapshotStorage extends LocalSnapshotStorage {
     private final FullState state;
     private final RaftOptions options;
     private final SnapshotPolicy policy;
-    private final PreferredCandidate preferred;
     private final SnapshotRateLimiter limiter;
     private @Nullable Endpoint address;
     private volatile @Nullable SnapshotDownload download;
 
     /** Snapshots are sent at a limited number of bytes per second, unless that is 0. */
     public LazySnapshotStorage(String uri, @Nullable String temporaryUri, RaftOptions options, FullState state,
-            SnapshotPolicy policy, PreferredCandidate preferred, long bytesPerSecond) {
+            SnapshotPolicy policy, long bytesPerSecond) {
         super(uri, temporaryUri, options);
         this.options = options;
         this.state = state;
         this.policy = policy;
-        this.preferred = preferred;
         this.limiter = new SnapshotRateLimiter(bytesPerSecond);
     }
 
@@ -59,7 +57,7 @@ public final class LazySnapshotStorage extends LocalSnapshotStorage {
     @Override
     public SnapshotCopier startToCopyFrom(String uri, SnapshotCopierOptions given) {
         Failpoint.RAFT_BEFORE_SAVE_SNAP.hit();
-        SnapshotDownload started = new SnapshotDownload(uri, given, this, state, preferred);
+        SnapshotDownload started = new SnapshotDownload(uri, given, this, state);
         download = started;
         started.start();
         return started;

@@ -3,9 +3,7 @@ package io.myriad.store.raft.snapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -13,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileResponse;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a file of another member's snapshot. The next chunks are requested while the current one is consumed. */
+/** Reads a file of another member's snapshot. The next chunk is requested while the current one is consumed. */
 final class RemoteFile extends InputStream {
 
     /** Requests chunks of the file. */
@@ -25,18 +23,15 @@ final class RemoteFile extends InputStream {
 
     private final Source source;
     private final int chunkBytes;
-    private final int maxInFlight;
-    /** The requests for the consecutive chunks that follow the received ones. */
-    private final Queue<CompletableFuture<@Nullable GetFileResponse>> inFlight = new ArrayDeque<>();
+    /** The request for the chunk that follows the received ones; null before the first read. */
+    private @Nullable CompletableFuture<@Nullable GetFileResponse> next;
     private ByteBuffer chunk = ByteBuffer.allocate(0);
     private final AtomicLong received = new AtomicLong();
     private volatile boolean complete;
 
-    /** @param maxInFlight how many chunks may be requested at a time */
-    RemoteFile(Source source, int chunkBytes, int maxInFlight) {
+    RemoteFile(Source source, int chunkBytes) {
         this.source = source;
         this.chunkBytes = chunkBytes;
-        this.maxInFlight = maxInFlight;
     }
 
     /** Returns the bytes received so far. Thread-safe. */
@@ -64,11 +59,9 @@ final class RemoteFile extends InputStream {
 
     private boolean fill() throws IOException {
         while (!chunk.hasRemaining() && !complete) {
-            // A single request at first, since each occupies a thread of the source until the file is ready.
-            request(1);
             GetFileResponse response;
             try {
-                response = inFlight.remove().join();
+                response = (next == null ? request() : next).join();
             } catch (CompletionException e) {
                 throw new IOException(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
             }
@@ -77,20 +70,12 @@ final class RemoteFile extends InputStream {
                 received.addAndGet(chunk.remaining());
                 complete = response.getEof();
             }
-            if (chunk.remaining() != chunkBytes) {
-                inFlight.clear(); // their offsets would leave a gap
-            }
-            if (response != null && !complete) {
-                request(maxInFlight);
-            }
+            next = complete ? null : request();
         }
         return chunk.hasRemaining();
     }
 
-    /** Requests further chunks until the given number is in flight. */
-    private void request(int chunks) {
-        while (inFlight.size() < chunks) {
-            inFlight.add(source.request(received.get() + (long) inFlight.size() * chunkBytes, chunkBytes));
-        }
+    private CompletableFuture<@Nullable GetFileResponse> request() {
+        return source.request(received.get(), chunkBytes);
     }
 }

@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 import com.alipay.sofa.jraft.Status;
-import com.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.SnapshotCopierOptions;
@@ -37,30 +36,24 @@ import io.myriad.store.failpoint.Failpoint;
 final class SnapshotDownload extends SnapshotCopier {
 
     private static final int REQUEST_TIMEOUT_MILLIS = 30_000;
-    /** Chunk size for a leader of version 0.5.0, whose time to read a chunk is quadratic in its size. */
-    private static final int SMALL_CHUNK_BYTES = 32 << 10;
-    /** With one small chunk at a time, the round trips to a busy leader would limit the transfer rate. */
-    private static final int SMALL_CHUNKS_IN_FLIGHT = 16;
     /** Delay before a failure is reported, because the leader starts over at once. */
     private static final long FAILURE_DELAY_SECONDS = 1;
     private static final Logger log = LoggerFactory.getLogger(SnapshotDownload.class);
 
     private final LocalSnapshotStorage storage;
     private final FullState state;
-    private final PreferredCandidate preferred;
     private final SnapshotCopierOptions options;
     private final Endpoint leader;
     private final long readerId;
     private final CountDownLatch ended = new CountDownLatch(1);
     /** Fails when the download is canceled, and with it all in-flight requests. */
     private final CompletableFuture<@Nullable GetFileResponse> aborted = new CompletableFuture<>();
-    private volatile RemoteFile export;
+    private final RemoteFile export;
     private volatile long expectedBytes;
     private volatile @Nullable SnapshotReader reader;
 
     /** The URI has the form {@code remote://MEMBER:PORT/READER}. */
-    SnapshotDownload(String uri, SnapshotCopierOptions options, LocalSnapshotStorage storage, FullState state,
-            PreferredCandidate preferred) {
+    SnapshotDownload(String uri, SnapshotCopierOptions options, LocalSnapshotStorage storage, FullState state) {
         int slash = uri.lastIndexOf('/');
         this.leader = PeerId.parsePeer(uri.substring(Snapshot.REMOTE_SNAPSHOT_URI_SCHEME.length(), slash))
                 .getEndpoint();
@@ -68,7 +61,6 @@ final class SnapshotDownload extends SnapshotCopier {
         this.options = options;
         this.storage = storage;
         this.state = state;
-        this.preferred = preferred;
         this.export = open(FullState.FILE);
     }
 
@@ -114,12 +106,7 @@ final class SnapshotDownload extends SnapshotCopier {
         if (!files.loadFromIoBufferAsRemote(ByteBuffer.wrap(open(Snapshot.JRAFT_SNAPSHOT_META_FILE).readAllBytes()))) {
             throw new IOException("invalid list of files");
         }
-        LocalFileMeta meta = files.getFileMeta(FullState.FILE);
-        expectedBytes = meta.hasUserMeta() ? Long.parseLong(meta.getUserMeta().toStringUtf8()) : 0;
-        if (meta.hasUserMeta()) {
-            // The leader streams its state, so it can only send one chunk after the other.
-            export = open(FullState.FILE, ExportPipe.CHUNK_BYTES, 1);
-        }
+        expectedBytes = Long.parseLong(files.getFileMeta(FullState.FILE).getUserMeta().toStringUtf8());
         try (SnapshotWriter writer = storage.create()) {
             if (writer == null) {
                 throw new IOException("failed to create the snapshot's directory");
@@ -130,9 +117,6 @@ final class SnapshotDownload extends SnapshotCopier {
                 writer.setError(RaftError.ECANCELED, "incomplete"); // or closing would publish the snapshot
                 throw e;
             }
-        }
-        if (!meta.hasUserMeta()) {
-            preferred.prefer(leader);
         }
     }
 
@@ -152,11 +136,7 @@ final class SnapshotDownload extends SnapshotCopier {
     }
 
     private RemoteFile open(String name) {
-        return open(name, SMALL_CHUNK_BYTES, SMALL_CHUNKS_IN_FLIGHT);
-    }
-
-    private RemoteFile open(String name, int chunkBytes, int maxInFlight) {
-        return new RemoteFile((offset, bytes) -> request(name, offset, bytes), chunkBytes, maxInFlight);
+        return new RemoteFile((offset, bytes) -> request(name, offset, bytes), ExportPipe.CHUNK_BYTES);
     }
 
     private CompletableFuture<@Nullable GetFileResponse> request(String name, long offset, int bytes) {

@@ -9,8 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileResponse;
 import com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,17 +29,16 @@ final class RemoteFileTest {
         RemoteFile file = new RemoteFile((offset, bytes) -> {
             offsets.add(offset);
             return offsets.size() < 3 ? CompletableFuture.completedFuture(null) : chunk(content, offset, bytes);
-        }, CHUNK_BYTES, 3);
+        }, CHUNK_BYTES);
 
         assertThat(file.readNBytes(CHUNK_BYTES)).hasSize(CHUNK_BYTES);
-        assertThat(offsets).containsExactly(0L, 0L, 0L, 8L, 16L, 24L);
+        assertThat(offsets).containsExactly(0L, 0L, 0L, 8L);
         assertThat(file.readNBytes(CHUNK_BYTES)).hasSize(CHUNK_BYTES);
-        assertThat(offsets).containsExactly(0L, 0L, 0L, 8L, 16L, 24L, 32L);
+        assertThat(offsets).containsExactly(0L, 0L, 0L, 8L, 16L);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 16})
-    void readsTheContentDespiteShortAndRejectedChunks(int maxInFlight) throws IOException {
+    @Test
+    void readsTheContentDespiteShortAndRejectedChunks() throws IOException {
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
             byte[] content = new byte[seed];
@@ -50,7 +47,7 @@ final class RemoteFileTest {
                 case 0 -> CompletableFuture.completedFuture(null);
                 case 1 -> chunk(content, offset, random.nextInt(bytes));
                 default -> chunk(content, offset, bytes);
-            }, CHUNK_BYTES, maxInFlight);
+            }, CHUNK_BYTES);
 
             assertThat(file.readAllBytes()).as("seed %d", seed).isEqualTo(content);
             assertThat(file.receivedBytes()).isEqualTo(content.length);
