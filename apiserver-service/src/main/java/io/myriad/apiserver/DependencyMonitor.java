@@ -66,6 +66,7 @@ final class DependencyMonitor implements AutoCloseable {
         changes.entriesOnlyOnRight().forEach((name, cause) -> log.warn("Failing dependency: {}: {}", name, cause));
         changes.entriesOnlyOnLeft().keySet().forEach(name -> log.info("No recent failure of {}", name));
         failures = found;
+        storages.retryUnreadable();
     }
 
     @Override

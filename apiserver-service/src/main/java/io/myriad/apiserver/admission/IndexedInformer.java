@@ -17,6 +17,7 @@ import io.myriad.api.StatusException;
 import io.myriad.apiserver.informer.LocalInformer;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.ObjectStorage;
+import io.myriad.apiserver.storage.StorageStatus;
 
 /**
  * An informer that caches a value derived from each object of a resource, indexed by a key such as the namespace.
@@ -27,7 +28,8 @@ import io.myriad.apiserver.storage.ObjectStorage;
 public final class IndexedInformer<T> implements AutoCloseable {
     private static final int SYNC_TIMEOUT_SECONDS = 10;
 
-    private record Entry<T>(String name, T value) {}
+    /** Has either the value, or the reason why it is unknown. */
+    private record Entry<T>(String name, @Nullable T value, @Nullable StatusException failure) {}
 
     private final String resource;
     private final BinaryOperator<String> index;
@@ -55,6 +57,12 @@ public final class IndexedInformer<T> implements AutoCloseable {
             public void removed(String namespace, String name) {
                 replace(namespace, name, null);
             }
+
+            @Override
+            public void unreadable(CachedObject.Unreadable object) {
+                replace(object.namespace(), object.name(),
+                        new Entry<>(object.name(), null, StorageStatus.unreadable(object)));
+            }
         });
     }
 
@@ -64,10 +72,17 @@ public final class IndexedInformer<T> implements AutoCloseable {
     }
 
     private void put(CachedObject object) {
-        replace(object.namespace(), object.name(), reader.apply(object));
+        try {
+            T value = reader.apply(object);
+            replace(object.namespace(), object.name(), value == null ? null : new Entry<>(object.name(), value, null));
+        } catch (RuntimeException e) {
+            replace(object.namespace(), object.name(), new Entry<>(object.name(), null, new StatusException(
+                    Status.internal("failed to read " + resource + " " + object + ": " + e.getMessage()))));
+            throw e;
+        }
     }
 
-    private void replace(String namespace, String name, @Nullable T value) {
+    private void replace(String namespace, String name, @Nullable Entry<T> next) {
         entries.compute(index.apply(namespace, name), (same, before) -> {
             List<Entry<T>> now = new ArrayList<>();
             for (Entry<T> entry : before == null ? List.<Entry<T>>of() : before) {
@@ -75,8 +90,8 @@ public final class IndexedInformer<T> implements AutoCloseable {
                     now.add(entry);
                 }
             }
-            if (value != null) {
-                now.add(new Entry<>(name, value));
+            if (next != null) {
+                now.add(next);
             }
             return now.isEmpty() ? null : List.copyOf(now);
         });
@@ -86,12 +101,32 @@ public final class IndexedInformer<T> implements AutoCloseable {
      * Returns the values of the objects with an index value, in no particular order.
      *
      * @param value usually a namespace; see the constructor
-     * @throws StatusException 500 if the informer does not sync in time
+     * @throws StatusException 500 if the informer does not sync in time, or if one of the objects is unreadable
      */
     public List<T> byIndex(String value) {
+        return values(value, false);
+    }
+
+    /** Like {@link #byIndex}, but leaves out unreadable objects. */
+    public List<T> readableByIndex(String value) {
+        return values(value, true);
+    }
+
+    private List<T> values(String indexValue, boolean skipsUnreadable) {
         awaitSync();
-        List<Entry<T>> found = entries.get(value);
-        return found == null ? List.of() : found.stream().map(Entry::value).toList();
+        List<Entry<T>> found = entries.get(indexValue);
+        if (found == null) {
+            return List.of();
+        }
+        List<T> values = new ArrayList<>(found.size());
+        for (Entry<T> entry : found) {
+            if (entry.value != null) {
+                values.add(entry.value);
+            } else if (entry.failure != null && !skipsUnreadable) {
+                throw entry.failure;
+            }
+        }
+        return values;
     }
 
     private void awaitSync() {

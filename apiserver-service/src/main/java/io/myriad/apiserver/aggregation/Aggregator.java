@@ -123,7 +123,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
         List<Extension> found = new ArrayList<>();
         Map<ObjectNode, Check> checks = new IdentityHashMap<>();
         Map<Tags, Number> shown = new HashMap<>();
-        List<ObjectNode> apiServices = lookup.select(API_SERVICES, "", "", "");
+        List<ObjectNode> apiServices = lookup.selectReadable(API_SERVICES, "", "", "");
         Map<ExtensionApi, Check> results = checkAll(
                 apiServices.stream().map(ExtensionApi::of).filter(Objects::nonNull).toList());
         for (ObjectNode apiService : apiServices) {

@@ -79,7 +79,7 @@ public final class LocalApiServices implements AutoCloseable {
             missing.put(parts.version() + "." + parts.group(), apiService(parts.group(), parts.version()));
         }
         boolean complete = true;
-        for (ObjectNode existing : lookup.select(Aggregator.API_SERVICES, "", "", "")) {
+        for (ObjectNode existing : lookup.selectReadable(Aggregator.API_SERVICES, "", "", "")) {
             String name = existing.path("metadata").path("name").asString("");
             ObjectNode wanted = missing.remove(name);
             if (!existing.path("metadata").path("labels").path(AUTOMANAGED).asString("").equals("true")) {

@@ -20,6 +20,7 @@ import io.myriad.api.value.IpAddresses;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
 import io.myriad.apiserver.isolation.RacingWrite;
 import io.myriad.apiserver.storage.ObjectLookup;
+import io.myriad.apiserver.storage.StorageStatus;
 
 /**
  * Allocates cluster IPs by creating an IPAddress object for each: the store allows only one object with that name, so
@@ -75,11 +76,19 @@ public final class AddressObjects implements AddressAllocator {
         // The sequential search also starts in the upper (dynamic) band and wraps around to the lower (static) one.
         for (long i = size == 0 ? 0 : -RANDOM_TRIES; i < size; i++) {
             String address = range.address(i < 0 ? range.randomIndex(random) : (int) ((lowerBand + i) % size) + 1);
-            if (lookup.cached(ADDRESSES, "", address) == null && take.test(address)) {
+            if (seemsFree(address) && take.test(address)) {
                 return Optional.of(address);
             }
         }
         return Optional.empty();
+    }
+
+    private boolean seemsFree(String address) {
+        try {
+            return lookup.cached(ADDRESSES, "", address) == null;
+        } catch (StorageStatus.UnreadableException e) {
+            return false;
+        }
     }
 
     /** Tries the configured ranges, then those of ServiceCIDRs that are ready. */

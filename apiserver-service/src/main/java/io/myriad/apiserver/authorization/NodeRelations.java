@@ -92,7 +92,7 @@ final class NodeRelations {
 
     /** Returns the node's pods except mirror pods, which a node could create to grant itself access. */
     private List<ObjectNode> pods(String node, String namespace) {
-        return lookup.select(PODS, namespace, "spec.nodeName", node).stream()
+        return lookup.selectReadable(PODS, namespace, "spec.nodeName", node).stream()
                 .filter(pod -> !pod.path("metadata").path("annotations").has("kubernetes.io/config.mirror")).toList();
     }
 

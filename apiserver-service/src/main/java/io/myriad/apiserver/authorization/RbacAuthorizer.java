@@ -54,6 +54,12 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
             public void removed(String namespace, String name) {
                 remove.remove(namespace, name);
             }
+
+            /** Roles and bindings only grant, so an unreadable one grants nothing. */
+            @Override
+            public void unreadable(CachedObject.Unreadable object) {
+                remove.remove(object.namespace(), object.name());
+            }
         }));
     }
 

@@ -9,6 +9,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +40,7 @@ import io.myriad.apiserver.bootstrap.BootstrapTable.Entry;
 import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.isolation.RacingWrite;
 import io.myriad.apiserver.storage.ObjectLookup;
+import io.myriad.apiserver.storage.StorageStatus;
 import io.myriad.certificates.Reloaded;
 
 /**
@@ -56,6 +58,8 @@ public final class Bootstrap {
     private static final String NODE_LEASES = "kube-node-lease";
     private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
     private static final int CONCURRENT_WRITES = 32;
+    /** The attempts to add this server's CAs while other servers add theirs. The next repair continues. */
+    private static final int TRUST_ATTEMPTS = 8;
     private static final String CLIENT_TRUST = "extension-apiserver-authentication";
     /** The ConfigMap that records since when legacy service account tokens are tracked, for the token cleaner. */
     private static final String TOKEN_TRACKING = "kube-apiserver-legacy-service-account-token-tracking";
@@ -109,7 +113,7 @@ public final class Bootstrap {
         ensureObjects(settings.clientTrust);
     }
 
-    /** Creates all missing objects, and replaces the published CAs unless {@code trust} is empty. */
+    /** Creates all missing objects, and adds {@code trust} to the published CAs. */
     private void ensureObjects(Map<String, String> trust) {
         List<Entry> entries = BootstrapTable.table(settings.features);
         entries.removeIf(entry -> entry.resource().equals(API_SERVICES)
@@ -132,13 +136,20 @@ public final class Bootstrap {
                 .concat(namespaces.stream(), others.stream().filter(entry -> entry.namespace().equals(NODE_LEASES)))
                 .toList();
         // Users may delete these permanently, so create them only in a new cluster, which has no namespaces yet.
-        boolean isNew = lookup.current(namespaces.getFirst().resource(), "", "kube-system") == null;
-        int made = (isNew ? ensureAll(classes) : 0) + ensureAll(namespaces) + ensureAll(others)
+        int made = (isNewCluster() ? ensureAll(classes) : 0) + ensureAll(namespaces) + ensureAll(others)
                 + ensureAll(List.of(service()));
         ensured.clear();
         deleteUnservedApiServices();
         if (made > 0) {
             log.info("Created {} default cluster objects", made);
+        }
+    }
+
+    private boolean isNewCluster() {
+        try {
+            return lookup.current(NAMESPACES, "", "kube-system") == null;
+        } catch (StorageStatus.UnreadableException e) {
+            return false;
         }
     }
 
@@ -153,8 +164,7 @@ public final class Bootstrap {
         List.of(serviceRange(), service(), tokenTracking()).forEach(this::restore);
         Map<String, String> own = trust.get();
         if (!own.isEmpty()) {
-            ObjectNode stored = lookup.cached(CONFIG_MAPS, "kube-system", CLIENT_TRUST);
-            restore(clientTrust(stored == null ? own : PublishedTrust.merge(stored.path("data"), own)));
+            restore(clientTrust(own));
         }
     }
 
@@ -174,7 +184,7 @@ public final class Bootstrap {
 
     /** Deletes the APIServices that a server has registered for versions that are now disabled. */
     private void deleteUnservedApiServices() {
-        for (ObjectNode apiService : lookup.select(API_SERVICES, "", "", "")) {
+        for (ObjectNode apiService : lookup.selectReadable(API_SERVICES, "", "", "")) {
             JsonNode metadata = apiService.path("metadata");
             if (metadata.path("labels").path(AUTOMANAGED).stringValue("").equals("onstart") && !isServed(apiService)) {
                 String name = metadata.path("name").stringValue("");
@@ -223,6 +233,11 @@ public final class Bootstrap {
                         boolean isNew = ensure(entry);
                         ensured.add(place);
                         return isNew;
+                    } catch (StorageStatus.UnreadableException e) {
+                        // The repair of an unreadable object needs a ready server.
+                        log.warn("Starting without checking {} {}: {}", entry.resource().resource(), entry.name(),
+                                e.getMessage());
+                        return false;
                     } finally {
                         permits.release();
                     }
@@ -259,6 +274,9 @@ public final class Bootstrap {
             writer.create(entry.resource(), entry.namespace(), object.deepCopy());
         } catch (StatusException e) {
             if (e.status().reason() == StatusReason.ALREADY_EXISTS) {
+                if (isClientTrust(entry)) {
+                    addTrust(entry, lookup.current(CONFIG_MAPS, entry.namespace(), CLIENT_TRUST));
+                }
                 return false;
             }
             if (entry.namespace().equals(NODE_LEASES) && !isActive(NODE_LEASES)) {
@@ -297,12 +315,8 @@ public final class Bootstrap {
      * tracking date.
      */
     private void reconcile(Entry entry, ObjectNode existing) {
-        if (entry.resource().equals(CONFIG_MAPS) && entry.name().equals(CLIENT_TRUST)) {
-            // The CA files may have changed since the ConfigMap was written.
-            if (!existing.path("data").equals(entry.object().path("data"))) {
-                existing.set("data", entry.object().path("data").deepCopy());
-                updateUnlessChanged(() -> writer.update(entry.resource(), entry.namespace(), existing));
-            }
+        if (isClientTrust(entry)) {
+            addTrust(entry, existing);
             return;
         }
         if (entry.resource().equals(CONFIG_MAPS) && entry.name().equals(TOKEN_TRACKING)) {
@@ -352,6 +366,27 @@ public final class Bootstrap {
             ArrayNode target = existing.withArrayProperty(list);
             missing.forEach(target::add);
             updateUnlessChanged(() -> writer.update(entry.resource(), entry.namespace(), existing));
+        }
+    }
+
+    private static boolean isClientTrust(Entry entry) {
+        return entry.resource().equals(CONFIG_MAPS) && entry.name().equals(CLIENT_TRUST);
+    }
+
+    /** Unlike other updates, this one is repeated after a conflict, since each server adds its own CAs. */
+    private void addTrust(Entry entry, @Nullable ObjectNode known) {
+        Map<String, String> own = new HashMap<>();
+        entry.object().path("data").forEachEntry((key, value) -> own.put(key, value.asString("")));
+        ObjectNode stored = known;
+        for (int attempt = 0; stored != null && attempt < TRUST_ATTEMPTS; attempt++) {
+            ObjectNode data = JsonNodes.FACTORY.objectNode();
+            PublishedTrust.merge(stored.path("data"), own, clock.instant()).forEach(data::put);
+            ObjectNode merged = stored.deepCopy().set("data", data);
+            if (data.equals(stored.path("data")) || RacingWrite
+                    .attempt(() -> writer.update(CONFIG_MAPS, entry.namespace(), merged), StatusReason.CONFLICT)) {
+                return;
+            }
+            stored = lookup.current(CONFIG_MAPS, entry.namespace(), CLIENT_TRUST);
         }
     }
 

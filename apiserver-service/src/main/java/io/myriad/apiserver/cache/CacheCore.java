@@ -234,7 +234,7 @@ final class CacheCore {
         String name = before == null ? place.name() : before.name();
         CachedObject written = value == null
                 ? null
-                : store.object(place.namespace(), name, value, change.revision());
+                : store.object(place.namespace(), name, value, change.revision(), change.decryptionError());
         CachedObject after = written == null ? null : store.share(written, before);
         if (before == null && after == null) {
             return;

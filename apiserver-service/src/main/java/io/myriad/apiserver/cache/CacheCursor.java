@@ -167,6 +167,10 @@ final class CacheCursor implements WatchCursor {
     private @Nullable Event seen(CacheEvent event) {
         CachedObject before = event.before();
         CachedObject after = event.after();
+        if ((filter.failsOn(after) ? after : before) instanceof CachedObject.Unreadable unreadable
+                && filter.failsOn(unreadable)) {
+            return new Event(EventType.ERROR, null, 0, false, StorageStatus.unreadableEvent(unreadable));
+        }
         boolean was = before != null && filter.matches(before);
         boolean is = after != null && filter.matches(after);
         if (is) {

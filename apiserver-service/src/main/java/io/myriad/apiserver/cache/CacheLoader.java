@@ -93,6 +93,7 @@ final class CacheLoader {
                 bytes += object.size();
                 CachedObject old = known.get(object.namespace(), object.name());
                 objects.add(old != null && old.resourceVersion() == object.resourceVersion()
+                        && !(old instanceof CachedObject.Unreadable)
                         ? old
                         : store.share(object, old));
             }

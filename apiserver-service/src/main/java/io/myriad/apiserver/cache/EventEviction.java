@@ -92,7 +92,7 @@ final class EventEviction {
         List<CachedObject> warnings = new ArrayList<>();
         long normalBytes = 0;
         for (CachedObject event : events.list()) {
-            if (deleted.getIfPresent(event) != null) {
+            if (deleted.getIfPresent(event) != null || event instanceof CachedObject.Unreadable) {
                 continue;
             }
             if (isWarning(event)) {

@@ -8,6 +8,8 @@ package io.myriad.apiserver.cache;
 final class Fingerprint {
     /** The empty fingerprint, which every fingerprint contains. */
     static final long NONE = 0;
+    /** The fingerprint that contains every value. */
+    static final long ALL = -1;
 
     private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 

@@ -11,6 +11,7 @@ import io.myriad.apiserver.storage.ContinueToken;
 import io.myriad.apiserver.storage.KeyOrder;
 import io.myriad.apiserver.storage.KeyValueStore.CompactedException;
 import io.myriad.apiserver.storage.ObjectStorage.ListResult;
+import io.myriad.apiserver.storage.StorageStatus;
 import io.myriad.apiserver.storage.StoredKind;
 
 /** Serves list requests from a snapshot of the cache, or from the store if the cache lacks the resource version. */
@@ -19,26 +20,50 @@ final class ListReader {
             left.name(), right.namespace(), right.name());
     private static final int MAX_STORE_PAGE = 1_000;
 
+    private final String groupResource;
     private final ResourceStore store;
     private final CacheCore core;
 
-    ListReader(ResourceStore store, CacheCore core) {
+    ListReader(String groupResource, ResourceStore store, CacheCore core) {
+        this.groupResource = groupResource;
         this.store = store;
         this.core = core;
     }
 
     /** Returns all objects of a snapshot that match a filter, in key order. */
     List<CachedObject> select(CacheState state, SelectionFilter filter) {
-        return select(state, filter, namespaceStart(filter), namespaceEnd(state, filter), 0).objects();
+        requireReadable(state, filter, namespaceStart(filter), null);
+        return select(state, filter, namespaceStart(filter), namespaceEnd(state.tree(), filter), 0).objects();
+    }
+
+    /**
+     * Fails if the filter may select an unreadable object in a range of keys.
+     *
+     * @param last the last key, or null for the end of the namespace
+     */
+    private void requireReadable(CacheState state, SelectionFilter filter, String from, @Nullable String last) {
+        ObjectTree unreadable = state.tree().unreadable();
+        if (unreadable.size() > 0) {
+            int end = last == null ? namespaceEnd(unreadable, filter) : unreadable.rank(last + '\0');
+            requireReadable(unreadable.list(Math.min(unreadable.rank(from), end), end), filter);
+        }
+    }
+
+    private void requireReadable(List<CachedObject> objects, SelectionFilter filter) {
+        List<CachedObject.Unreadable> unreadable = objects.stream().filter(filter::failsOn)
+                .map(CachedObject.Unreadable.class::cast).toList();
+        if (!unreadable.isEmpty()) {
+            throw StorageStatus.unreadable(groupResource, unreadable);
+        }
     }
 
     private static String namespaceStart(SelectionFilter filter) {
         return filter.namespace().isEmpty() ? "" : filter.namespace() + "/";
     }
 
-    private int namespaceEnd(CacheState state, SelectionFilter filter) {
+    private int namespaceEnd(ObjectTree tree, SelectionFilter filter) {
         String start = core.kind().namespaced() ? namespaceStart(filter) : "";
-        return start.isEmpty() ? state.tree().size() : state.tree().rank(StoredKind.end(start));
+        return start.isEmpty() ? tree.size() : tree.rank(StoredKind.end(start));
     }
 
     /**
@@ -52,14 +77,16 @@ final class ListReader {
     ListResult page(WatchCache.View view, SelectionFilter filter, String prefix, String start, long limit) {
         CacheState state = view.state();
         String from = start.isEmpty() ? namespaceStart(filter) : prefix + start;
-        int end = namespaceEnd(state, filter);
+        int end = namespaceEnd(state.tree(), filter);
         Selected selected = select(state, filter, from, end, limit == 0 ? 0 : limit + 1);
         List<CachedObject> found = selected.objects();
         if (limit == 0 || found.size() < limit || filter.isSingle(core.kind())) {
+            requireReadable(state, filter, from, null);
             return new ListResult(view.revision(), found, "", null, selected.scanned());
         }
         List<CachedObject> items = found.subList(0, (int) limit);
         String last = KeyOrder.key(items.getLast().namespace(), items.getLast().name());
+        requireReadable(state, filter, from, last);
         // As upstream, a full page gets a continue token if any object follows, even one that does not match.
         if (state.tree().rank(last) + 1 >= end) {
             return new ListResult(view.revision(), items, "", null, selected.scanned());
@@ -165,6 +192,7 @@ final class ListReader {
             scanned += page.objects().size();
             from = page.next();
         }
+        requireReadable(items, filter);
         if (next == null) {
             return new ListResult(resourceVersion, items, "", null, scanned);
         }

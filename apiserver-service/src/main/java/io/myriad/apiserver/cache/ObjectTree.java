@@ -30,7 +30,8 @@ final class ObjectTree {
     /** The node width of a bulk-loaded tree, which leaves room for some insertions. */
     private static final int BUILD_WIDTH = 112;
 
-    static final ObjectTree EMPTY = new ObjectTree(new Leaf(new CachedObject[0]));
+    private static final Node NO_OBJECTS = new Leaf(new CachedObject[0]);
+    static final ObjectTree EMPTY = new ObjectTree(NO_OBJECTS, NO_OBJECTS);
 
     private sealed interface Node {
         /** Returns the number of objects in this subtree. */
@@ -80,15 +81,23 @@ final class ObjectTree {
     }
 
     private final Node root;
+    /** The unreadable objects once more, so that a list finds them without a scan. */
+    private final Node unreadable;
 
-    private ObjectTree(Node root) {
+    private ObjectTree(Node root, Node unreadable) {
         this.root = root;
+        this.unreadable = unreadable;
     }
 
     /** Bulk-loads a tree from distinct objects in key order. */
     static ObjectTree ofSorted(List<CachedObject> objects) {
+        return new ObjectTree(build(objects),
+                build(objects.stream().filter(CachedObject.Unreadable.class::isInstance).toList()));
+    }
+
+    private static Node build(List<CachedObject> objects) {
         if (objects.isEmpty()) {
-            return EMPTY;
+            return NO_OBJECTS;
         }
         Node[] level = new Node[(objects.size() + BUILD_WIDTH - 1) / BUILD_WIDTH];
         for (int i = 0; i < level.length; i++) {
@@ -104,7 +113,12 @@ final class ObjectTree {
             }
             level = above;
         }
-        return new ObjectTree(level[0]);
+        return level[0];
+    }
+
+    /** Returns the tree of the objects that are {@link CachedObject.Unreadable}. */
+    ObjectTree unreadable() {
+        return unreadable.size() == 0 ? EMPTY : new ObjectTree(unreadable, unreadable);
     }
 
     int size() {
@@ -125,17 +139,28 @@ final class ObjectTree {
 
     /** Returns a tree with this object added, replacing any object with the same key. */
     ObjectTree with(CachedObject object) {
+        return new ObjectTree(rootWith(root, object), object instanceof CachedObject.Unreadable
+                ? rootWith(unreadable, object)
+                : rootWithout(unreadable, object.namespace(), object.name()));
+    }
+
+    private static Node rootWith(Node root, CachedObject object) {
         Node[] parts = with(root, object);
-        return new ObjectTree(parts.length == 1 ? parts[0] : Branch.of(parts));
+        return parts.length == 1 ? parts[0] : Branch.of(parts);
     }
 
     /** Returns a tree without the named object; this tree if the object is absent. */
     ObjectTree without(String namespace, String name) {
+        Node rest = rootWithout(root, namespace, name);
+        return rest == root ? this : new ObjectTree(rest, rootWithout(unreadable, namespace, name));
+    }
+
+    private static Node rootWithout(Node root, String namespace, String name) {
         Node rest = without(root, namespace, name);
         while (rest instanceof Branch branch && branch.children.length == 1) {
             rest = branch.children[0];
         }
-        return rest == root ? this : new ObjectTree(rest);
+        return rest;
     }
 
     /** Returns the number of objects whose keys sort before {@code text}, which need not be a complete key. */

@@ -1,14 +1,10 @@
 package io.myriad.apiserver.cache;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
-import java.util.function.BinaryOperator;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -16,14 +12,11 @@ import java.util.regex.Pattern;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.cache.Caches;
-import io.myriad.api.codec.Envelope;
-import io.myriad.api.codec.MalformedException;
+import io.myriad.api.codec.WireReader;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.Indexer;
 import io.myriad.apiserver.storage.KeyValueStore;
@@ -34,19 +27,16 @@ import io.myriad.apiserver.storage.StoredKind;
 import io.myriad.apiserver.storage.WriteFailedException;
 
 /**
- * The objects of one resource in the store: maps names to keys, and converts between stored and cached bytes. Values
- * that cannot be decoded are counted, logged and skipped.
+ * The objects of one resource in the store: maps names to keys, and converts between stored and cached bytes. A value
+ * that cannot be decrypted or decoded becomes a {@link CachedObject.Unreadable}.
  */
 final class ResourceStore {
     private static final Pattern CUSTOM_PREFIX = Pattern.compile("(?<root>.*/)(?<group>[^/]+)/(?<plural>[^/]+)/");
 
-    private static final Logger log = LoggerFactory.getLogger(ResourceStore.class);
     /** The maximum number of interned namespace strings; the table is cleared when it is full. */
     private static final int MAX_SHARED_NAMESPACES = 1 << 16;
-    /** The maximum number of undecodable objects that are reported by name. */
-    private static final int MAX_UNDECODABLE = 10;
-
-    private record Undecodable(long revision, String cause) {}
+    /** The prefix of encrypted values. They arrive undecrypted if the server has no encryption configuration. */
+    private static final byte[] ENCRYPTED = "k8s:enc:".getBytes(StandardCharsets.US_ASCII);
 
     /** One page of a list read from the store. */
     record Page(List<CachedObject> objects, long revision, String next, long count) {}
@@ -55,7 +45,7 @@ final class ResourceStore {
     private final StoredKind kind;
     private final Indexer indexer;
     private final CacheMetrics metrics;
-    private final Map<String, Undecodable> undecodable = new ConcurrentHashMap<>();
+    private final StoredValues values;
     private final SharedBases bases = new SharedBases();
     private final Cache<String, String> namespaces = Caches.withMaximumSize(MAX_SHARED_NAMESPACES);
 
@@ -64,6 +54,7 @@ final class ResourceStore {
         this.kind = kind;
         this.indexer = indexer;
         this.metrics = metrics;
+        this.values = new StoredValues(kind);
     }
 
     StoredKind kind() {
@@ -78,14 +69,14 @@ final class ResourceStore {
         return metrics;
     }
 
-    /** Returns the current version of an object, or null. Linearizable. */
+    /** Returns the current version of an object, which may be unreadable, or null. Linearizable. */
     @Nullable
     CachedObject get(String namespace, String name) {
         if (!isValidKey(namespace, name)) {
             return null;
         }
         KeyValueStore.KeyValue item = metrics.request("get", () -> store.get(kind.key(namespace, name)));
-        return item == null ? null : object(namespace, name, item.value(), item.revision());
+        return item == null ? null : object(namespace, name, item.value(), item.revision(), item.decryptionError());
     }
 
     /** Creates an object. Returns null if it already exists. */
@@ -94,7 +85,7 @@ final class ResourceStore {
         if (!isValidKey(namespace, name)) {
             throw new StatusException(Status.badRequest("invalid object name: " + name));
         }
-        byte[] value = envelope(stored);
+        byte[] value = values.wrap(stored);
         long revision = write("create", () -> store.create(kind.key(namespace, name), value, ttlSeconds));
         return revision == 0 ? null : written(namespace, name, stored, revision);
     }
@@ -102,17 +93,25 @@ final class ResourceStore {
     /** Updates an object. Returns null if {@code expected} is not its current version. */
     @Nullable
     CachedObject replace(CachedObject expected, byte[] stored, long ttlSeconds) {
-        byte[] value = envelope(stored);
+        byte[] value = values.wrap(stored);
         long revision = write("update", () -> store.replace(
                 kind.key(expected.namespace(), expected.name()), expected.resourceVersion(), value, ttlSeconds));
         return revision == 0 ? null : written(expected.namespace(), expected.name(), stored, revision);
     }
 
-    /** Whether this version of an object is stored as exactly these bytes, so that an update would be a no-op. */
+    /**
+     * Whether an update would be a no-op. The cached form only rules that out: it may have been converted, pruned or
+     * defaulted, so the store has the last word.
+     */
     boolean isStored(CachedObject version, byte[] stored) {
-        return version.size() > stored.length
-                && Arrays.equals(indexer.withResourceVersion(stored, version.resourceVersion()), version.bytes())
-                && !store.isOutdated(kind.key(version.namespace(), version.name()));
+        if (version.size() <= stored.length
+                || !Arrays.equals(indexer.withResourceVersion(stored, version.resourceVersion()), version.bytes())) {
+            return false;
+        }
+        KeyValueStore.KeyValue item = metrics.request("get",
+                () -> store.getUnlessOutdated(kind.key(version.namespace(), version.name())));
+        return item != null && item.revision() == version.resourceVersion() && item.decryptionError() == null
+                && values.encodes(item.value(), stored);
     }
 
     /** Deletes an object. Returns null if {@code expected} is not its current version. */
@@ -133,11 +132,18 @@ final class ResourceStore {
 
     /** Deletes the value at an object's key if it is corrupt. */
     KeyValueStore.Removal removeUnreadable(String namespace, String name, boolean dryRun) {
-        if (!isValidKey(namespace, name)) {
-            return KeyValueStore.Removal.MISSING;
+        while (true) {
+            CachedObject found = get(namespace, name);
+            if (found == null) {
+                return KeyValueStore.Removal.MISSING;
+            }
+            if (!(found instanceof CachedObject.Unreadable) && values.decodesFully(found.bytes())) {
+                return KeyValueStore.Removal.READABLE;
+            }
+            if (dryRun || write("delete", () -> store.remove(kind.key(namespace, name), found.resourceVersion())) > 0) {
+                return KeyValueStore.Removal.REMOVED;
+            }
         }
-        return metrics.request("delete", () -> store.removeUnreadable(kind.key(namespace, name),
-                value -> object(namespace, name, value, 0) != null, dryRun));
     }
 
     private CachedObject written(String namespace, String name, byte[] bytes, long revision) {
@@ -147,13 +153,6 @@ final class ResourceStore {
     /** Whether the namespace and name survive a round trip through their storage key. */
     private boolean isValidKey(String namespace, String name) {
         return new StoredKind.NamespacedName(namespace, name).equals(kind.parseKey(kind.key(namespace, name)));
-    }
-
-    private byte[] envelope(byte[] stored) {
-        return switch (kind.encoding()) {
-            case PROTOBUF -> Envelope.wrap(kind.kind().apiVersion(), kind.kind().kind(), stored);
-            case JSON -> stored;
-        };
     }
 
     /**
@@ -170,11 +169,9 @@ final class ResourceStore {
         String next = "";
         for (KeyValueStore.KeyValue item : page.items()) {
             StoredKind.NamespacedName place = kind.parseKey(item.key());
-            CachedObject object = place == null
-                    ? null
-                    : object(place.namespace(), place.name(), item.value(), item.revision());
-            if (object != null) {
-                objects.add(object);
+            if (place != null) {
+                objects.add(
+                        object(place.namespace(), place.name(), item.value(), item.revision(), item.decryptionError()));
             }
             next = item.key() + '\0';
         }
@@ -207,50 +204,26 @@ final class ResourceStore {
         return PastChanges.read(store, kind.prefix(), StoredKind.end(kind.prefix()), after, to, timeout, memory);
     }
 
-    /** Converts a stored value to a cached object. Returns null if it cannot be decoded as this kind. */
-    @Nullable
-    CachedObject object(String namespace, String name, byte[] value, long revision) {
+    /** Converts a stored value to a cached object, which is unreadable if it cannot be decoded as this kind. */
+    CachedObject object(String namespace, String name, byte[] value, long revision, @Nullable String decryptionError) {
+        if (decryptionError != null) {
+            return unreadable(namespace, name, revision, false, decryptionError);
+        }
         try {
-            int offset = 0;
-            int length = value.length;
-            if (kind.encoding() == StoredKind.Encoding.PROTOBUF) {
-                Envelope envelope = Envelope.parse(value);
-                if (!envelope.kind().equals(kind.kind().kind())
-                        || !envelope.apiVersion().equals(kind.kind().apiVersion())) {
-                    throw new MalformedException("found " + envelope.apiVersion() + " " + envelope.kind());
-                }
-                offset = envelope.offset();
-                length = envelope.length();
-            }
+            WireReader.Slice object = values.unwrap(value);
             return new CachedObject(interned(namespace), name,
-                    indexer.withResourceVersion(value, offset, length, revision), revision);
+                    indexer.withResourceVersion(object.data(), object.offset(), object.length(), revision), revision);
         } catch (RuntimeException | StackOverflowError e) {
-            metrics.decodeErrors.increment();
-            if (undecodable.size() < MAX_UNDECODABLE) {
-                undecodable.merge(kind.key(namespace, name),
-                        new Undecodable(revision, "cannot be decoded: " + e.getMessage()),
-                        BinaryOperator.maxBy(Comparator.comparingLong(Undecodable::revision)));
-            }
-            log.warn("Skipping {} at revision {}, failed to decode it as {}: {}", kind.key(namespace, name), revision,
-                    kind.kind(), e.getMessage());
-            return null;
+            return Arrays.equals(value, 0, Math.min(value.length, ENCRYPTED.length), ENCRYPTED, 0, ENCRYPTED.length)
+                    ? unreadable(namespace, name, revision, false, "the server has no encryption configuration")
+                    : unreadable(namespace, name, revision, true, String.valueOf(e.getMessage()));
         }
     }
 
-    /** Reports the skipped values that are still in the store, each with its cause. */
-    void reportUndecodable(BiConsumer<String, String> report) {
-        undecodable.forEach((key, skipped) -> {
-            try {
-                KeyValueStore.KeyValue current = store.get(key);
-                if (current != null && current.revision() == skipped.revision) {
-                    report.accept("object " + key, skipped.cause);
-                } else {
-                    undecodable.remove(key, skipped);
-                }
-            } catch (StatusException e) {
-                report.accept("object " + key, e.status().message());
-            }
-        });
+    private CachedObject unreadable(String namespace, String name, long revision, boolean decrypted, String cause) {
+        metrics.decodeErrors.increment();
+        return new CachedObject.Unreadable(interned(namespace), name, revision, kind.key(namespace, name), decrypted,
+                cause);
     }
 
     /**
@@ -264,7 +237,9 @@ final class ResourceStore {
 
     /** Returns a cached object with another resource version. */
     CachedObject atRevision(CachedObject object, long revision) {
-        return share(written(object.namespace(), object.name(), object.bytes(), revision), object);
+        return object instanceof CachedObject.Unreadable
+                ? object
+                : share(written(object.namespace(), object.name(), object.bytes(), revision), object);
     }
 
     private String interned(String namespace) {

@@ -18,6 +18,7 @@ final class SelectionFilter {
     private final String namespace;
     private final @Nullable String name;
     private final boolean nothing;
+    private final boolean withUnreadable;
     private final List<FieldSelector.Requirement> fields;
     private final List<Requirement> labels;
 
@@ -42,6 +43,7 @@ final class SelectionFilter {
         this.namespace = onlyNamespace;
         this.name = onlyName;
         this.nothing = contradiction;
+        this.withUnreadable = selection.withUnreadable();
         this.fields = List.copyOf(rest);
         this.labels = selection.labels().requirements();
     }
@@ -90,10 +92,19 @@ final class SelectionFilter {
         return null;
     }
 
+    /** Whether this is an unreadable object that may be selected, and the reader does not accept such objects. */
+    boolean failsOn(@Nullable CachedObject object) {
+        return object instanceof CachedObject.Unreadable && !withUnreadable && matches(object);
+    }
+
+    /** The labels and fields of an unreadable object are unknown, so it matches by its namespace and name alone. */
     boolean matches(CachedObject object) {
         if (nothing || !namespace.isEmpty() && !namespace.equals(object.namespace())
                 || name != null && !name.equals(object.name())) {
             return false;
+        }
+        if (object instanceof CachedObject.Unreadable) {
+            return true;
         }
         for (int i = 0; i < fields.size(); i++) {
             FieldSelector.Requirement requirement = fields.get(i);

@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.StatusException;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
@@ -59,6 +60,7 @@ public final class Storages implements AutoCloseable {
     /** Paused while the caches warm up, so that events do not expire before clients can resume their watches. */
     private final PausableClock historyClock = new PausableClock(System::nanoTime);
     private final Map<String, WatchCache> byPrefix = new ConcurrentHashMap<>();
+    private final Map<WatchCache, UnreadableObjects> unreadable = new ConcurrentHashMap<>();
 
     /**
      * Creates the storage layer. The stores are not watched until {@link #start()}.
@@ -138,6 +140,7 @@ public final class Storages implements AutoCloseable {
         GroupVersionKind any = new GroupVersionKind(resource.group(), resource.version(), "");
         WatchCache dropped = byPrefix.remove(keys.custom(resource, false, any).prefix());
         if (dropped != null) {
+            unreadable.remove(dropped);
             dropped.close();
         }
     }
@@ -155,9 +158,11 @@ public final class Storages implements AutoCloseable {
             @Nullable String watchField) {
         KeyValueStore store = overrideStores.getOrDefault(resource.groupResource(), mainStore);
         CacheMetrics measured = new CacheMetrics(metrics, resource.group(), resource.resource());
-        return new WatchCache(resource.groupResource(), new ResourceStore(store, kind, indexer, measured),
+        WatchCache cache = new WatchCache(resource.groupResource(), new ResourceStore(store, kind, indexer, measured),
                 storeWatcher(resource.groupResource()), watchField,
                 InitializationPolicy.of(resource.groupResource()), limits, historyClock);
+        unreadable.put(cache, new UnreadableObjects(resource, cache.core()));
+        return cache;
     }
 
     private StoreWatcher storeWatcher(String groupResource) {
@@ -229,11 +234,25 @@ public final class Storages implements AutoCloseable {
         storeWatcher(groupResource).compacted(revision);
     }
 
-    /** Returns the causes by watch cache that fails to initialize, and by undecodable object. Reads from the stores. */
+    /** Returns the causes by watch cache that fails to initialize, and by unreadable object. */
     public Map<String, String> failures() {
         Map<String, String> failures = new HashMap<>();
         byPrefix.values().forEach(cache -> cache.reportFailures(failures::put));
+        unreadable.values().forEach(objects -> objects.report(failures::put));
         return failures;
+    }
+
+    /** Reloads the watch caches in which an unreadable object has become readable. To be called periodically. */
+    public synchronized void retryUnreadable() {
+        unreadable.forEach((cache, objects) -> {
+            try {
+                if (objects.anyBecameReadable()) {
+                    cache.reload();
+                }
+            } catch (StatusException e) {
+                log.debug("Failed to read unreadable objects again: {}", e.getMessage());
+            }
+        });
     }
 
     /** Returns the number of objects that the watch caches have read from the stores to initialize themselves. */

@@ -161,6 +161,10 @@ final class Topics {
         if (field == null || version == null) {
             return Fingerprint.NONE;
         }
+        if (version instanceof CachedObject.Unreadable) {
+            byField.values().forEach(topic -> touch(topic, event));
+            return Fingerprint.ALL;
+        }
         String value = indexer.field(version, field);
         touch(byField.get(value), event);
         return Fingerprint.of(value);

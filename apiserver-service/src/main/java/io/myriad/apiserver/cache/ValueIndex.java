@@ -28,7 +28,7 @@ final class ValueIndex {
 
     @Nullable
     String value(@Nullable CachedObject object) {
-        return object == null ? null : valueOf.apply(object);
+        return object == null || object instanceof CachedObject.Unreadable ? null : valueOf.apply(object);
     }
 
     boolean isBuilding() { return building != null; }

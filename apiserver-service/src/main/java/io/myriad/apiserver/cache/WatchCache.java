@@ -89,7 +89,7 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
         this.limits = limits;
         this.metrics = store.metrics();
         this.core = new CacheCore(store, watchField, limits, storeWatcher, nanoTime);
-        this.lists = new ListReader(store, core);
+        this.lists = new ListReader(groupResource, store, core);
         this.loader = new CacheLoader(store);
         this.eviction = new EventEviction(core, storeWatcher.memory());
         metrics.gauge("apiserver_watch_cache_capacity", this, cache -> cache.core.history().capacity());
@@ -107,13 +107,12 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
                 core.history().retainedBytes(), core.indexes().count());
     }
 
-    /** Reports a failing initialization and undecodable objects, each with its cause. */
+    /** Reports a failing initialization with its cause. */
     void reportFailures(BiConsumer<String, String> report) {
         StatusException failure = lastFailure;
         if (failure != null) {
             report.accept("watch cache of " + groupResource, failure.status().message());
         }
-        store.reportUndecodable(report);
     }
 
     @Override
@@ -161,6 +160,14 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
             initialized = new CompletableFuture<>();
             Thread.ofVirtual().name("fill-" + groupResource).start(this::initialize);
         }
+    }
+
+    /** Reads all objects from the store again. */
+    void reload() {
+        storeWatcher.writer().execute(() -> {
+            core.invalidate();
+            eventsLost();
+        });
     }
 
     private void initialize() {
@@ -312,6 +319,14 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
 
     @Override
     public @Nullable CachedObject get(String namespace, String name, String resourceVersion) {
+        CachedObject object = find(namespace, name, resourceVersion);
+        if (object instanceof CachedObject.Unreadable unreadable) {
+            throw StorageStatus.unreadable(unreadable);
+        }
+        return object;
+    }
+
+    private @Nullable CachedObject find(String namespace, String name, String resourceVersion) {
         long requested = StorageStatus.parseResourceVersion(resourceVersion);
         if (!core.state().ready()) {
             startForSingleObject();
@@ -323,7 +338,9 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
             return store.get(namespace, name);
         }
         try {
-            return forVersion(resourceVersion).state().tree().get(namespace, name);
+            CachedObject cached = forVersion(resourceVersion).state().tree().get(namespace, name);
+            // Its encryption key may have been added since it was cached.
+            return cached instanceof CachedObject.Unreadable ? store.get(namespace, name) : cached;
         } catch (StatusException e) {
             // Upstream reads the current version from the store, so a cache that lags fails neither gets nor updates.
             if (resourceVersion.isEmpty() && StorageStatus.isTooLarge(e)) {
@@ -506,7 +523,6 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
         return store.remove(expected);
     }
 
-    /** Bypasses the cache, because a corrupt value may prevent it from initializing. */
     @Override
     public KeyValueStore.Removal removeUnreadable(String namespace, String name, boolean dryRun) {
         return store.removeUnreadable(namespace, name, dryRun);

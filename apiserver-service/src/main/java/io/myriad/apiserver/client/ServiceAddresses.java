@@ -107,7 +107,7 @@ public final class ServiceAddresses {
 
     private List<Ready> ready(Endpoint.Service wanted, String portName) {
         List<Ready> found = new ArrayList<>();
-        for (ObjectNode slice : lookup.select(SLICES, wanted.namespace(), "", "")) {
+        for (ObjectNode slice : lookup.selectReadable(SLICES, wanted.namespace(), "", "")) {
             if (!slice.path("metadata").path("labels").path(OWNER).asString("").equals(wanted.name())) {
                 continue;
             }

@@ -89,7 +89,7 @@ public final class SimulatedPods {
         if (address.isLoopbackAddress()) {
             return null;
         }
-        for (ObjectNode pod : lookup.select(PODS, "", "status.podIP", address.getHostAddress())) {
+        for (ObjectNode pod : lookup.selectReadable(PODS, "", "status.podIP", address.getHostAddress())) {
             String node = pod.path("spec").path("nodeName").asString("");
             if (isSimulatedPod(pod)) {
                 return explanation(pod.path("metadata").path("name").asString(""), node);

@@ -92,6 +92,11 @@ public final class CustomResources implements AutoCloseable {
                     public void removed(String namespace, String name) {
                         CustomResources.this.removed(name);
                     }
+
+                    @Override
+                    public void unreadable(CachedObject.Unreadable object) {
+                        stopServing(object.name());
+                    }
                 });
     }
 
@@ -121,15 +126,20 @@ public final class CustomResources implements AutoCloseable {
 
     private synchronized void removed(String name) {
         Definition gone = definitions.remove(name);
+        stopServing(name);
+        if (gone != null) {
+            catalog.deleted(name);
+            syncConflicting(gone);
+        }
+    }
+
+    /** A CRD that has only become unreadable keeps its names, but its schema and conversion are unknown. */
+    private synchronized void stopServing(String name) {
         ServedDefinition old = served.remove(name);
         cleanup.forget(name);
         if (old != null) {
             publish();
             storages.dropCustom(old.definition().resourceIn("v1"));
-            catalog.deleted(name);
-        }
-        if (gone != null) {
-            syncConflicting(gone);
         }
     }
 

@@ -4,12 +4,9 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
@@ -17,11 +14,9 @@ import io.myriad.apiserver.storage.KeyValueStore;
 
 /**
  * A store that encrypts and decrypts values according to the encryption configuration. Keys that are not API objects
- * are left unchanged.
+ * are left unchanged. A value that cannot be decrypted is passed on with its {@link KeyValue#decryptionError}.
  */
 public final class EncryptedStore implements KeyValueStore {
-    private static final Logger log = LoggerFactory.getLogger(EncryptedStore.class);
-
     private final KeyValueStore store;
     private final Function<String, @Nullable String> resources;
     private final Supplier<EncryptionConfiguration> configuration;
@@ -58,8 +53,7 @@ public final class EncryptedStore implements KeyValueStore {
             byte[] value = providers == null ? item.value() : providers.read(item.value(), item.key());
             return value == item.value() ? item : new KeyValue(item.key(), value, item.revision());
         } catch (GeneralSecurityException e) {
-            throw new StatusException(Status.internal("failed to decrypt " + item.key() + ": "
-                    + e.getMessage() + "; check --encryption-provider-config"));
+            return new KeyValue(item.key(), item.value(), item.revision(), String.valueOf(e.getMessage()));
         }
     }
 
@@ -92,24 +86,10 @@ public final class EncryptedStore implements KeyValueStore {
     }
 
     @Override
-    public Removal removeUnreadable(String key, Predicate<byte[]> readable, boolean dryRun) {
-        return store.removeUnreadable(key, value -> {
-            try {
-                return readable.test(decrypted(new KeyValue(key, value, 0)).value());
-            } catch (StatusException e) {
-                return false;
-            }
-        }, dryRun);
-    }
-
-    @Override
-    public boolean isOutdated(String key) {
+    public @Nullable KeyValue getUnlessOutdated(String key) {
         Providers providers = providers(key);
-        if (providers == null || providers == Providers.PLAIN) {
-            return false;
-        }
         KeyValue item = store.get(key);
-        return item != null && providers.isOutdated(item.value(), key);
+        return item == null || (providers != null && providers.isOutdated(item.value(), key)) ? null : decrypted(item);
     }
 
     @Override
@@ -142,19 +122,13 @@ public final class EncryptedStore implements KeyValueStore {
         });
     }
 
-    /** Decrypts a change. An undecryptable value is passed on unchanged, so that the cache skips it as corrupt. */
     private Change decrypted(Change change) {
         byte[] value = change.value();
         if (value == null) {
             return change;
         }
-        try {
-            KeyValue item = decrypted(new KeyValue(change.key(), value, change.revision()));
-            return item.value() == value ? change : new Change(change.key(), item.value(), change.revision());
-        } catch (StatusException e) {
-            log.error("{}", e.getMessage());
-            return change;
-        }
+        KeyValue item = decrypted(new KeyValue(change.key(), value, change.revision()));
+        return new Change(change.key(), item.value(), change.revision(), item.decryptionError());
     }
 
     @Override

@@ -91,7 +91,7 @@ public final class DefaultObjects implements AutoCloseable {
     }
 
     private void deleteOthers(GroupVersionResource resource, Set<String> names) {
-        List<ObjectNode> all = lookup.select(resource, "", "", "");
+        List<ObjectNode> all = lookup.selectReadable(resource, "", "", "");
         for (ObjectNode object : all) {
             String name = FlowConfiguration.name(object);
             if (!names.contains(name) && TRUE

@@ -99,8 +99,8 @@ public final class FlowConfigController implements AutoCloseable {
 
     /** Returns whether the status of all FlowSchemas is up to date. */
     private boolean update() {
-        List<ObjectNode> allLevels = lookup.select(LEVELS, "", "", "");
-        List<ObjectNode> schemas = lookup.select(SCHEMAS, "", "", "");
+        List<ObjectNode> allLevels = lookup.selectReadable(LEVELS, "", "", "");
+        List<ObjectNode> schemas = lookup.selectReadable(SCHEMAS, "", "", "");
         control.configure(FlowConfiguration.of(schemas, allLevels));
         configured.complete(null);
         // Mandatory levels count as present even if their objects were deleted.

@@ -41,6 +41,9 @@ public final class LocalInformer implements AutoCloseable {
         /** The object was deleted. */
         void removed(String namespace, String name);
 
+        /** The object exists, but its content is unknown. By default, the handler keeps the last readable version. */
+        default void unreadable(CachedObject.Unreadable object) {}
+
         /** Returns a handler that runs the same callback for every add, update and delete. */
         static Handler ofAny(Runnable onChange) {
             return new Handler() {
@@ -51,6 +54,11 @@ public final class LocalInformer implements AutoCloseable {
 
                 @Override
                 public void removed(String namespace, String name) {
+                    onChange.run();
+                }
+
+                @Override
+                public void unreadable(CachedObject.Unreadable object) {
                     onChange.run();
                 }
             };
@@ -67,7 +75,7 @@ public final class LocalInformer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LocalInformer.class);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
     private static final Backoff HANDLER_BACKOFF = new Backoff(RETRY_PAUSE.toMillis(), 60_000);
-    static final Selection EVERYTHING = new Selection("", LabelSelector.parse(""), FieldSelector.parse(""));
+    static final Selection EVERYTHING = new Selection("", LabelSelector.parse(""), FieldSelector.parse(""), true);
     private static final Set<LocalInformer> RUNNING = ConcurrentHashMap.newKeySet();
 
     private final String resource;
@@ -196,7 +204,9 @@ public final class LocalInformer implements AutoCloseable {
     private void changed(CachedObject object) {
         Key key = new Key(object.namespace(), object.name());
         known.add(key);
-        deliver(key, () -> handler.changed(object));
+        deliver(key, object instanceof CachedObject.Unreadable unreadable
+                ? () -> handler.unreadable(unreadable)
+                : () -> handler.changed(object));
     }
 
     private void removed(String namespace, String name) {

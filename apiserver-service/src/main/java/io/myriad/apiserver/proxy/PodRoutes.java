@@ -73,7 +73,7 @@ public final class PodRoutes {
     public Route service(String namespace, ProxyName requested, RequestTarget target) {
         String portName = portName(namespace, requested);
         List<PodPort> ready = new ArrayList<>();
-        for (ObjectNode slice : lookup.select(SLICES, namespace, "", "")) {
+        for (ObjectNode slice : lookup.selectReadable(SLICES, namespace, "", "")) {
             if (slice.path("metadata").path("labels").path("kubernetes.io/service-name").asString("")
                     .equals(requested.name())) {
                 for (JsonNode port : slice.path("ports")) {

@@ -47,13 +47,24 @@ public final class CatalogLookup implements ObjectLookup {
 
     @Override
     public List<ObjectNode> select(GroupVersionResource resource, String namespace, String field, String value) {
+        return select(resource, namespace, field, value, false);
+    }
+
+    @Override
+    public List<ObjectNode> selectReadable(GroupVersionResource resource, String namespace, String field,
+            String value) {
+        return select(resource, namespace, field, value, true);
+    }
+
+    private List<ObjectNode> select(GroupVersionResource resource, String namespace, String field, String value,
+            boolean skipsUnreadable) {
         ServedResource served = catalog.get().served(resource);
         if (served == null) {
             return List.of();
         }
         FieldSelector fields = field.isEmpty() ? FieldSelector.everything() : FieldSelector.parse(field + "=" + value);
-        return list(served, new Selection(namespace, LabelSelector.everything(), fields)).stream()
-                .map(served.form()::decodeLazily).toList();
+        return list(served, new Selection(namespace, LabelSelector.everything(), fields, skipsUnreadable)).stream()
+                .filter(object -> !(object instanceof CachedObject.Unreadable)).map(served.form()::decodeLazily).toList();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.myriad.api.StatusReason;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.storage.CachedObject;
+import io.myriad.apiserver.storage.StorageStatus;
 import io.myriad.apiserver.storage.WriteFailedException;
 
 /** Creates objects. */
@@ -217,7 +218,12 @@ final class Creator {
         if (status.reason() != StatusReason.ALREADY_EXISTS) {
             return failure;
         }
-        CachedObject existing = resource.storage().get(namespace, name, "");
+        CachedObject existing;
+        try {
+            existing = resource.storage().get(namespace, name, "");
+        } catch (StorageStatus.UnreadableException e) {
+            return failure;
+        }
         if (existing == null || !Metadata.of(resource.form().decode(existing)).isDeleting()) {
             return failure;
         }

@@ -21,10 +21,9 @@ public final class OptimisticUpdate {
          * Returns the result, or null on a conflict.
          *
          * @param current the object, or null if there is none
-         * @param fresh whether it is the result of a consistent read
          */
         @Nullable
-        T apply(@Nullable CachedObject current, boolean fresh);
+        T apply(@Nullable CachedObject current);
     }
 
     private OptimisticUpdate() {}
@@ -36,7 +35,7 @@ public final class OptimisticUpdate {
             boolean fresh = number > 1;
             StatusException failure = null;
             try {
-                T result = attempt.apply(current, fresh);
+                T result = attempt.apply(current);
                 if (result != null) {
                     return result;
                 }
@@ -56,7 +55,7 @@ public final class OptimisticUpdate {
         throw new StatusException(Status.conflict(resource.groupResource(), name, Updater.OPTIMISTIC_LOCK));
     }
 
-    static boolean sameVersion(@Nullable CachedObject one, @Nullable CachedObject other) {
+    private static boolean sameVersion(@Nullable CachedObject one, @Nullable CachedObject other) {
         return one == null ? other == null : (other != null && one.resourceVersion() == other.resourceVersion());
     }
 }

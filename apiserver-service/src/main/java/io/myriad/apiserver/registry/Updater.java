@@ -99,12 +99,12 @@ public final class Updater {
     public Result update(ServedResource resource, Scope scope, Change change, WriteRequest request,
             @Nullable CreateCheck createCheck) {
         return OptimisticUpdate.run(resource, request.namespace(), request.name(),
-                (current, fresh) -> attempt(resource, scope, change, request, createCheck, current, fresh));
+                current -> attempt(resource, scope, change, request, createCheck, current));
     }
 
     /** Makes one update attempt. Returns null on a conflict. */
     private @Nullable Result attempt(ServedResource resource, Scope scope, Change change, WriteRequest request,
-            @Nullable CreateCheck createCheck, @Nullable CachedObject current, boolean fresh) {
+            @Nullable CreateCheck createCheck, @Nullable CachedObject current) {
         if (current == null) {
             return create(resource, change, request, createCheck);
         }
@@ -136,11 +136,7 @@ public final class Updater {
                 return Result.Tree.of(200, resource, shown);
             }
             if (!changesCustomContent(resource, object, old, request) && resource.storage().isStored(current, bytes)) {
-                // A no-op update is not written, provided that the cached object is still current.
-                CachedObject now = fresh
-                        ? current
-                        : resource.storage().get(request.namespace(), request.name(), "");
-                return OptimisticUpdate.sameVersion(now, current) ? new Result.Stored(200, resource, current) : null;
+                return new Result.Stored(200, resource, current);
             }
             CachedObject written = ReadBack.requiringAuthorship(change::isIdempotent,
                     () -> resource.storage().replace(current, bytes, resource.strategy().timeToLiveSeconds(object)));

@@ -7,7 +7,54 @@ import io.myriad.api.codec.ByteSink;
  * The encoding is the protobuf message without its envelope, or JSON for kinds stored as JSON, and includes {@code
  * metadata.resourceVersion}. It is one array, except in a {@link DeltaObject}.
  */
-public sealed class CachedObject permits DeltaObject {
+public sealed class CachedObject permits DeltaObject, CachedObject.Unreadable {
+    /**
+     * A stored value that cannot be decrypted or decoded. It takes the object's place in the watch cache, so that the
+     * object never counts as absent. Any access to its content throws {@link StorageStatus.UnreadableException}.
+     */
+    public static final class Unreadable extends CachedObject {
+        private final String key;
+        private final boolean decrypted;
+        private final String cause;
+
+        /**
+         * @param key the key in the store
+         * @param decrypted whether only the decoding has failed
+         */
+        public Unreadable(String namespace, String name, long resourceVersion, String key, boolean decrypted,
+                String cause) {
+            super(namespace, name, new byte[0], resourceVersion);
+            this.key = key;
+            this.decrypted = decrypted;
+            this.cause = cause;
+        }
+
+        public String key() {
+            return key;
+        }
+
+        public boolean isDecrypted() { return decrypted; }
+
+        public String cause() {
+            return cause;
+        }
+
+        @Override
+        public byte[] bytes() {
+            throw StorageStatus.unreadable(this);
+        }
+
+        @Override
+        public void writeTo(int from, int to, ByteSink out) {
+            throw StorageStatus.unreadable(this);
+        }
+
+        @Override
+        int headLength() {
+            throw StorageStatus.unreadable(this);
+        }
+    }
+
     private final String namespace;
     private final String name;
     private final byte[] head;

@@ -92,11 +92,6 @@ public final class CircuitBreaker implements KeyValueStore {
     }
 
     @Override
-    public boolean isOutdated(String key) {
-        return store.isOutdated(key);
-    }
-
-    @Override
     public Revisions revisions() {
         return call(store::revisions);
     }

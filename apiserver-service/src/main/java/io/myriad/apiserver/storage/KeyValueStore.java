@@ -2,7 +2,6 @@ package io.myriad.apiserver.storage;
 
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +19,13 @@ public interface KeyValueStore extends AutoCloseable {
      * A key with its value.
      *
      * @param revision the revision that wrote it
+     * @param decryptionError why the value is still as it was stored; null if it was decrypted or needs no decryption
      */
-    record KeyValue(String key, byte[] value, long revision) {}
+    record KeyValue(String key, byte[] value, long revision, @Nullable String decryptionError) {
+        public KeyValue(String key, byte[] value, long revision) {
+            this(key, value, revision, null);
+        }
+    }
 
     /**
      * A page of a range.
@@ -38,8 +42,13 @@ public interface KeyValueStore extends AutoCloseable {
      *
      * @param value the new value, or null if the key was deleted
      * @param revision the revision of the change
+     * @param decryptionError as in {@link KeyValue}
      */
-    record Change(String key, byte @Nullable [] value, long revision) {}
+    record Change(String key, byte @Nullable [] value, long revision, @Nullable String decryptionError) {
+        public Change(String key, byte @Nullable [] value, long revision) {
+            this(key, value, revision, null);
+        }
+    }
 
     /**
      * The revisions of the store.
@@ -127,29 +136,9 @@ public interface KeyValueStore extends AutoCloseable {
     /** Deletes a key that was last modified at {@code expectedRevision}; returns 0 on a conflict. */
     long remove(String key, long expectedRevision);
 
-    /**
-     * Deletes a value only if it is corrupt.
-     *
-     * @param readable tests whether a decrypted value can be decoded
-     */
-    default Removal removeUnreadable(String key, Predicate<byte[]> readable, boolean dryRun) {
-        while (true) {
-            KeyValue found = get(key);
-            if (found == null) {
-                return Removal.MISSING;
-            }
-            if (readable.test(found.value())) {
-                return Removal.READABLE;
-            }
-            if (dryRun || remove(key, found.revision()) > 0) {
-                return Removal.REMOVED;
-            }
-        }
-    }
-
-    /** Whether the value should be rewritten even if unchanged, because it is encrypted with an old key. */
-    default boolean isOutdated(String key) {
-        return false;
+    /** Like {@link #get}, but null also if the value has to be rewritten, because its encryption key is not current. */
+    default @Nullable KeyValue getUnlessOutdated(String key) {
+        return get(key);
     }
 
     /** Returns the current revision, read from a quorum after this call began. Concurrent callers share a request. */

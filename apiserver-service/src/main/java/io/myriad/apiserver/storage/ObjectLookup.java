@@ -15,7 +15,8 @@ import io.myriad.api.selector.LabelSelector;
 
 /**
  * Reads single objects for authentication, authorization and admission. Reads are served from the watch cache and may
- * be slightly stale unless stated otherwise. Thread-safe; may block.
+ * be slightly stale unless stated otherwise. A read that could return an unreadable object throws
+ * {@link StorageStatus.UnreadableException}. Thread-safe; may block.
  */
 public interface ObjectLookup {
     /** Remembers what a reader takes from each version of an object, so that polling decodes only what has changed. Thread-safe. */
@@ -63,6 +64,12 @@ public interface ObjectLookup {
      * @param value the value to match
      */
     List<ObjectNode> select(GroupVersionResource resource, String namespace, String field, String value);
+
+    /** Like {@link #select}, but leaves out unreadable objects. Only for callers that conclude nothing from an absence. */
+    default List<ObjectNode> selectReadable(GroupVersionResource resource, String namespace, String field,
+            String value) {
+        return select(resource, namespace, field, value);
+    }
 
     /** Returns the summary of a cached object, or null if it is absent. */
     default <T> @Nullable T summary(GroupVersionResource resource, String namespace, String name,

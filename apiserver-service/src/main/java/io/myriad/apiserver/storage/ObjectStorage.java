@@ -13,7 +13,8 @@ import io.myriad.api.StatusException;
  *
  * <p>Failures are {@link StatusException}: NotFound, AlreadyExists, Conflict, Expired (410, the version was
  * compacted; for a list it carries a new continue token where upstream's does), Timeout (504, the version is in the
- * future), TooManyRequests (429, not initialized yet), ServiceUnavailable (the store is unreachable).
+ * future), TooManyRequests (429, not initialized yet), ServiceUnavailable (the store is unreachable), and
+ * {@link StorageStatus.UnreadableException} for a get, list or initial events that could contain an unreadable object.
  */
 public interface ObjectStorage {
     /** How to match the resource version of a list request ({@code resourceVersionMatch}). */
@@ -99,8 +100,8 @@ public interface ObjectStorage {
     CachedObject replace(CachedObject expected, byte[] stored, long ttlSeconds);
 
     /**
-     * Whether the encoded object, which has no resource version, equals this version, so that nothing has to be
-     * written.
+     * Whether nothing has to be written: this version is the current one, the store has it as this encoding without a
+     * resource version, and its encryption key is current.
      */
     boolean isStored(CachedObject version, byte[] stored);
 

@@ -1,5 +1,6 @@
 package io.myriad.apiserver.storage;
 
+import java.util.ArrayList;
 import java.util.List;
 
 import io.myriad.api.Status;
@@ -16,7 +17,59 @@ public final class StorageStatus {
 
     static final int INSUFFICIENT_STORAGE = 507;
 
+    /** The maximum number of unreadable objects that the error of a list names, as upstream. */
+    private static final int MAX_UNREADABLE_CAUSES = 100;
+
+    /** The request depends on a stored object that cannot be decrypted or decoded. It fails until that is repaired. */
+    public static final class UnreadableException extends StatusException {
+        private static final long serialVersionUID = 1L;
+
+        private UnreadableException(Status status) {
+            super(status);
+        }
+    }
+
     private StorageStatus() {}
+
+    /** 500: the requested object is unreadable. */
+    public static UnreadableException unreadable(CachedObject.Unreadable object) {
+        String text = corruptObject(object);
+        return new UnreadableException(new Status(StatusReason.INTERNAL_ERROR.code(), StatusReason.INTERNAL_ERROR,
+                Status.internal(text).message(),
+                new Status.Details("", "", "", "", List.of(new Status.Cause("", text, "")), 0)));
+    }
+
+    /** 500: a list would contain these unreadable objects, of which there is at least one. */
+    public static UnreadableException unreadable(String groupResource, List<CachedObject.Unreadable> objects) {
+        List<Status.Cause> causes = new ArrayList<>();
+        objects.stream().limit(MAX_UNREADABLE_CAUSES).forEach(object -> causes
+                .add(new Status.Cause("UnexpectedServerResponse", corruptObject(object), object.key())));
+        if (objects.size() > MAX_UNREADABLE_CAUSES) {
+            causes.add(new Status.Cause("FieldValueTooMany", "too many errors, the list is truncated", ""));
+        }
+        int dot = groupResource.indexOf('.');
+        return new UnreadableException(new Status(StatusReason.STORE_READ_ERROR.code(), StatusReason.STORE_READ_ERROR,
+                "failed to read one or more " + groupResource + " from the storage: "
+                        + corruptObject(objects.getFirst())
+                        + (objects.size() > 1 ? " (and " + (objects.size() - 1) + " more)" : ""),
+                new Status.Details("list", dot < 0 ? "" : groupResource.substring(dot + 1),
+                        dot < 0 ? groupResource : groupResource.substring(0, dot), "", causes, 0)));
+    }
+
+    /**
+     * 410: the next event of a watch concerns an unreadable object. After any other error, some clients would resume
+     * before the same event, even after the repair.
+     */
+    public static Status unreadableEvent(CachedObject.Unreadable object) {
+        return Status.of(StatusReason.EXPIRED, "the watch cannot continue, list again: " + corruptObject(object));
+    }
+
+    private static String corruptObject(CachedObject.Unreadable object) {
+        return "StorageError: corrupt object, Code: 7, Key: " + object.key()
+                + ", ResourceVersion: 0, AdditionalErrorMsg: "
+                + (object.isDecrypted() ? "object not decodable" : "data from the storage is not transformable")
+                + " revision=" + object.resourceVersion() + ": " + object.cause();
+    }
 
     /**
      * Parses a resource version from a request.

@@ -199,6 +199,18 @@ class BootstrapTest {
     }
 
     @Test
+    void aStartingServerKeepsTheAuthoritiesOfOthers() {
+        String bundle = "-----BEGIN CERTIFICATE-----\n%s\n-----END CERTIFICATE-----\n";
+        for (String authority : List.of("first", "second")) {
+            new Bootstrap(new Lookup(), new Writer(), new Bootstrap.Settings(Features.LATEST, STABLE, "10.0.0.1",
+                    List.of("10.0.0.0/16"), 6443, Map.of("client-ca-file", bundle.formatted(authority)), null),
+                    InstantSource.system()).run();
+        }
+        assertThat(objects.get("configmaps kube-system/extension-apiserver-authentication").path("data")
+                .path("client-ca-file").asString()).contains("first", "second");
+    }
+
+    @Test
     void aChangedFileKeepsRotatedAuthorities(@TempDir Path directory) throws Exception {
         String trust = "configmaps kube-system/extension-apiserver-authentication";
         Path file = Files.writeString(directory.resolve("objects.jsonl"), "");

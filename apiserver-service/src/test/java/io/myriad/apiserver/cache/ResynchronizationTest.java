@@ -278,17 +278,11 @@ class ResynchronizationTest {
     }
 
     @Test
-    void whatIsNoPodIsLeftOut() {
+    void keysThatNameNoPodAreLeftOut() {
         create("x");
-        fixture.store.create("/registry/pods/a/garbage", new byte[]{1, 2, 3}, 0);
         fixture.store.create("/registry/pods/a/too/deep", new byte[]{1, 2, 3}, 0);
         fixture.store.create("/registry/pods/json", "{}".getBytes(), 0);
         assertThat(listed()).isEqualTo(1);
-        assertThat(cache.get("a", "garbage", "")).isNull();
-        assertThat(fixture.metrics.find("apiserver_storage_decode_errors").counter().count()).isEqualTo(1);
-        CachedObject replaced = create("y");
-        fixture.store.replace("/registry/pods/a/y", replaced.resourceVersion(), new byte[]{1}, 0);
-        assertThat(listed()).as("what cannot be read any more is gone").isEqualTo(1);
     }
 
     @Test

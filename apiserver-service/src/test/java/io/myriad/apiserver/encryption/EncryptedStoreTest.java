@@ -10,11 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.myriad.api.StatusException;
 import io.myriad.api.codec.YamlReader;
 import io.myriad.api.schema.Schema;
 import io.myriad.apiserver.config.ConfigNode;
-import io.myriad.apiserver.storage.KeyValueStore.Removal;
 import io.myriad.apiserver.storage.StorageKeys;
 import io.myriad.apiserver.storage.testing.InMemoryKeyValueStore;
 
@@ -67,30 +65,18 @@ class EncryptedStoreTest {
     @Test
     void keysAreReplacedOneAfterTheOther() {
         store.create(KEY, bytes("v"), 0);
-        assertThat(store.isOutdated(KEY)).isFalse();
+        assertThat(store.getUnlessOutdated(KEY)).isNotNull();
         configuration = providers("aescbc: {keys: [" + FIRST + "]}", "identity: {}");
         assertThat(store.get(KEY).value()).isEqualTo(bytes("v"));
-        assertThat(store.isOutdated(KEY)).isTrue();
+        assertThat(store.getUnlessOutdated(KEY)).isNull();
         store.replace(KEY, store.get(KEY).revision(), bytes("v"), 0);
-        assertThat(store.isOutdated(KEY)).isFalse();
+        assertThat(store.getUnlessOutdated(KEY)).isNotNull();
         configuration = providers("aescbc: {keys: [" + SECOND + ", " + FIRST + "]}");
-        assertThat(store.isOutdated(KEY)).isTrue();
+        assertThat(store.getUnlessOutdated(KEY)).isNull();
         store.replace(KEY, store.get(KEY).revision(), bytes("v"), 0);
         assertThat(stored()).startsWith("k8s:enc:aescbc:v1:two:");
         configuration = providers("aescbc: {keys: [" + FIRST + "]}");
-        assertThatThrownBy(() -> store.get(KEY)).isInstanceOf(StatusException.class).hasMessageContaining(KEY);
-    }
-
-    @Test
-    void aValueWhoseKeyIsLostCanBeDeletedAsSuch() {
-        configuration = providers("aesgcm: {keys: [" + FIRST + "]}");
-        store.create(KEY, bytes("v"), 0);
-        assertThat(store.removeUnreadable(KEY, value -> value.length == 1, false)).isEqualTo(Removal.READABLE);
-        configuration = providers("aesgcm: {keys: [" + SECOND + "]}");
-        assertThat(store.removeUnreadable(KEY, value -> true, true)).isEqualTo(Removal.REMOVED);
-        assertThat(plain.get(KEY)).as("after the dry run").isNotNull();
-        assertThat(store.removeUnreadable(KEY, value -> true, false)).isEqualTo(Removal.REMOVED);
-        assertThat(store.removeUnreadable(KEY, value -> true, false)).isEqualTo(Removal.MISSING);
+        assertThat(store.get(KEY).decryptionError()).contains("no matching key");
     }
 
     @Test
@@ -98,7 +84,7 @@ class EncryptedStoreTest {
         configuration = providers("aesgcm: {keys: [" + FIRST + "]}");
         store.create(KEY, bytes("v"), 0);
         plain.create("/registry/secrets/ns/other", plain.get(KEY).value(), 0);
-        assertThatThrownBy(() -> store.get("/registry/secrets/ns/other")).isInstanceOf(StatusException.class);
+        assertThat(store.get("/registry/secrets/ns/other").decryptionError()).isNotNull();
     }
 
     @Test

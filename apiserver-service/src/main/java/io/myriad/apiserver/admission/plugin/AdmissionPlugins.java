@@ -157,7 +157,7 @@ public final class AdmissionPlugins {
         IndexedInformer<List<Webhook>> known = extension(kind, Webhook::of);
         Supplier<Map<String, List<ObjectNode>>> read = manifests(
                 kind.replace("WebhookConfiguration", "AdmissionWebhook"), kind);
-        return new Configurations<>(new ManifestObjects<>(read, kind, Webhook::of), () -> known.byIndex(""));
+        return Configurations.of(new ManifestObjects<>(read, kind, Webhook::of), known);
     }
 
     private Invocations policies(String kind, ObjectLookup lookup, AdmittedObjects objects, Authorizer authorizer) {
@@ -165,9 +165,8 @@ public final class AdmissionPlugins {
         IndexedInformer<Binding> bindings = extension(kind + "Binding", Binding::of);
         Supplier<Map<String, List<ObjectNode>>> read = manifests(kind, kind, kind + "Binding");
         return new Invocations(
-                new Configurations<>(new ManifestObjects<>(read, kind, Policy::of), () -> policies.byIndex("")),
-                new Configurations<>(new ManifestObjects<>(read, kind + "Binding", Binding::of),
-                        () -> bindings.byIndex("")),
+                Configurations.of(new ManifestObjects<>(read, kind, Policy::of), policies),
+                Configurations.of(new ManifestObjects<>(read, kind + "Binding", Binding::of), bindings),
                 lookup, objects, authorizer);
     }
 

@@ -71,7 +71,7 @@ public final class Invocations {
     }
 
     private List<Policy> policies(AdmissionPlugin.Attributes write) {
-        return policies.of(isConfiguration(write), Comparator.comparing(Policy::name));
+        return policies.of(write, isConfiguration(write), Comparator.comparing(Policy::name));
     }
 
     private static boolean isConfiguration(AdmissionPlugin.Attributes write) {
@@ -84,7 +84,7 @@ public final class Invocations {
         if (known.isEmpty()) {
             return List.of();
         }
-        List<Binding> all = bindings.of(isConfiguration(write), Comparator.comparing(Binding::name));
+        List<Binding> all = bindings.of(write, isConfiguration(write), Comparator.comparing(Binding::name));
         List<Invocation> found = new ArrayList<>();
         for (Policy policy : known) {
             List<Binding> own = all.stream().filter(binding -> binding.policy().equals(policy.name())).toList();

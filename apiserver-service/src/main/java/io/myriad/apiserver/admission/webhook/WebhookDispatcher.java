@@ -61,7 +61,7 @@ public final class WebhookDispatcher {
 
     /** Returns all webhooks in call order. */
     List<Webhook> webhooks(AdmissionPlugin.Attributes write) {
-        List<List<Webhook>> known = configurations.of(Matcher.isConfiguration(write), BY_NAME);
+        List<List<Webhook>> known = configurations.of(write, Matcher.isConfiguration(write), BY_NAME);
         return known.isEmpty() ? List.of() : known.stream().flatMap(List::stream).toList();
     }
 

@@ -8,6 +8,7 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.schema.Resource;
+import io.myriad.apiserver.aggregation.Aggregator;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.http.call.Deprecations;
 import io.myriad.apiserver.http.call.HttpCall;
@@ -23,6 +24,8 @@ public final class Router {
     private static final Set<String> ACROSS_NAMESPACES = Set.of("list", "watch");
     /** The only subresource that takes a further path, which is forwarded to the backend. */
     private static final String PROXY = "proxy";
+    private static final GroupVersionResource DEFINITIONS = new GroupVersionResource("apiextensions.k8s.io", "v1",
+            "customresourcedefinitions");
 
     private final ResourceCatalog catalog;
     private final ResourceEndpoint resources;
@@ -56,6 +59,8 @@ public final class Router {
             return;
         }
         if (resource == null) {
+            requireReadable(state, DEFINITIONS, name.groupResource());
+            requireReadable(state, Aggregator.API_SERVICES, info.version() + "." + info.group());
             // As upstream, only built-in groups return a Status for a 404.
             if (!state.isBuiltin(info.group())) {
                 PlainText.notFound(call);
@@ -111,6 +116,14 @@ public final class Router {
             virtual.serve(call, info, user, resource);
         } else {
             resources.serve(call, info, user, served);
+        }
+    }
+
+    /** Fails instead of a 404 if the CRD or APIService that would define a resource is unreadable. */
+    private static void requireReadable(ResourceCatalog.State state, GroupVersionResource definitions, String name) {
+        ServedResource served = state.served(definitions);
+        if (served != null) {
+            var _ = served.storage().get("", name, "0");
         }
     }
 

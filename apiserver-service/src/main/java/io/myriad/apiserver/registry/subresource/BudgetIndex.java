@@ -27,8 +27,7 @@ import io.myriad.apiserver.storage.WatchCursor;
  * events since the previous one, so the index needs no thread and costs nothing without evictions. Thread-safe.
  */
 final class BudgetIndex {
-    private static final Selection ALL = new Selection("", LabelSelector.everything(), FieldSelector.everything());
-    private static final Selection NONE = new Selection("", LabelSelector.nothing(), FieldSelector.everything());
+    private static final Selection ALL = new Selection("", LabelSelector.everything(), FieldSelector.everything(), true);
 
     private record Entry(CachedObject stored, LabelSelector selector) {}
 
@@ -47,8 +46,9 @@ final class BudgetIndex {
 
     /** Returns the budgets that select a pod with these labels. It reflects all writes that have completed. */
     List<CachedObject> selecting(String namespace, Map<String, String> labels) {
-        // A consistent read waits until the watch cache has all earlier writes.
-        var _ = storage.list(new ListQuery(NONE, "", VersionMatch.UNSET, 0, ""));
+        // A consistent read waits until the watch cache has all earlier writes, and fails if a budget is unreadable.
+        var _ = storage.list(new ListQuery(new Selection(namespace, LabelSelector.everything(),
+                FieldSelector.everything()), "", VersionMatch.UNSET, 0, ""));
         lock.lock();
         try {
             if (cursor == null || catchUp(cursor) != null) {
@@ -97,7 +97,9 @@ final class BudgetIndex {
             index.remove(stored.namespace(), before.selector, key);
         }
         if (!deleted) {
-            Entry now = new Entry(stored, selector(decoder.apply(stored)));
+            Entry now = new Entry(stored, stored instanceof CachedObject.Unreadable
+                    ? LabelSelector.everything()
+                    : selector(decoder.apply(stored)));
             budgets.put(key, now);
             index.add(stored.namespace(), now.selector, key);
         }

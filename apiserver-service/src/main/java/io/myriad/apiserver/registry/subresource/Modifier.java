@@ -40,7 +40,7 @@ final class Modifier {
     static CachedObject modify(ServedResource resource, String namespace, String name, Preconditions preconditions,
             boolean dryRun, Change change) {
         return OptimisticUpdate.run(resource, namespace, name,
-                (current, fresh) -> attempt(resource, name, current, preconditions, dryRun, change));
+                current -> attempt(resource, name, current, preconditions, dryRun, change));
     }
 
     private static @Nullable CachedObject attempt(ServedResource resource, String name,

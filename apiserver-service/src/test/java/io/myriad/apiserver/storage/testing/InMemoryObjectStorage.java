@@ -164,7 +164,9 @@ public final class InMemoryObjectStorage implements ObjectStorage {
 
     @Override
     public boolean isStored(CachedObject version, byte[] stored) {
-        return Arrays.equals(indexer.withResourceVersion(stored, version.resourceVersion()), version.bytes());
+        CachedObject current = get(version.namespace(), version.name(), "");
+        return current != null
+                && Arrays.equals(indexer.withResourceVersion(stored, version.resourceVersion()), current.bytes());
     }
 
     @Override

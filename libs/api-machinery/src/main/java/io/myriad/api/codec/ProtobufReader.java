@@ -241,7 +241,7 @@ public final class ProtobufReader {
                 : NODES.nullNode();
     }
 
-    private static int wireType(Slot slot) {
+    static int wireType(Slot slot) {
         return switch (slot.cardinality()) {
             case INLINE, MAP -> WireReader.LENGTH_DELIMITED;
             case SINGLE, LIST -> valueWireType(slot);
