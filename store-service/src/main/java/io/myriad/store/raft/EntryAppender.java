@@ -1,7 +1,6 @@
 package io.myriad.store.raft;
 
 import java.nio.ByteBuffer;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import com.alipay.sofa.jraft.Status;
@@ -16,10 +15,8 @@ import io.myriad.store.raft.ReplicatedLog.Outcome;
 /** Appends entries to the leader's log: directly on the leader, and by a request to it on other members. */
 final class EntryAppender {
 
-    /** Forwards an entry for any term; version 0.5.0 has no other request. */
-    private static final byte APPEND = 1;
-    /** Forwards a term and an entry for it. Version 0.5.0 gives an empty response. */
-    private static final byte APPEND_IN_TERM = 10;
+    /** The peer request that forwards a term and an entry for it. */
+    static final byte APPEND_IN_TERM = 10;
     /** JRaft's error text for a proposal that was rejected before it was appended. */
     private static final String NOT_LEADER = "Is not leader.";
     private static final Outcome[] OUTCOMES = Outcome.values();
@@ -27,8 +24,6 @@ final class EntryAppender {
     private final NodeImpl node;
     private final RaftGroup group;
     private final @Nullable PeerTransport transport;
-    /** The latest term whose leader does not know {@link #APPEND_IN_TERM}. */
-    private final AtomicLong uncheckedTerm = new AtomicLong();
 
     EntryAppender(NodeImpl node, RaftGroup group, @Nullable PeerTransport transport) {
         this.node = node;
@@ -47,22 +42,12 @@ final class EntryAppender {
         }
     }
 
-    /** See {@link ReplicatedLog#checksTerm}. */
-    boolean checksTerm(long term) {
-        return term > uncheckedTerm.get();
-    }
-
-    /** Whether a request of another member is a forwarded entry. */
-    static boolean handles(byte kind) {
-        return kind == APPEND || kind == APPEND_IN_TERM;
-    }
-
     /** Handles a forwarded entry. Its sender learns the result from its own log, not from the response. */
     @SuppressWarnings("EnumOrdinal") // The peer protocol fixes the order of the outcomes.
-    void receive(byte kind, byte[] body, Leadership leader, Consumer<byte[]> answer) {
+    void receive(byte[] body, Leadership leader, Consumer<byte[]> answer) {
         Consumer<Outcome> callback = outcome -> answer.accept(new byte[]{(byte) outcome.ordinal()});
         ByteBuffer entry = ByteBuffer.wrap(body);
-        if (leader.local() && (kind == APPEND || entry.getLong() == leader.term())) {
+        if (leader.local() && entry.getLong() == leader.term()) {
             appendHere(entry.slice(), leader.term(), callback);
         } else {
             callback.accept(Outcome.REJECTED);
@@ -75,18 +60,9 @@ final class EntryAppender {
                 : transport.connection(RaftGroup.peerOf(leader.leaderId()).getEndpoint(), true);
         if (connection == null) {
             callback.accept(Outcome.REJECTED);
-        } else if (checksTerm(leader.term())) {
-            byte[] body = ByteBuffer.allocate(Long.BYTES + entry.length).putLong(leader.term()).put(entry).array();
-            connection.ask(APPEND_IN_TERM, body, answer -> {
-                if (answer != null && answer.length == 0) {
-                    uncheckedTerm.accumulateAndGet(leader.term(), Math::max);
-                    callback.accept(Outcome.REJECTED);
-                } else {
-                    callback.accept(outcomeOf(answer));
-                }
-            }, JRaftLog.REQUEST_TIMEOUT_MILLIS);
         } else {
-            connection.ask(APPEND, entry, answer -> callback.accept(outcomeOf(answer)),
+            byte[] body = ByteBuffer.allocate(Long.BYTES + entry.length).putLong(leader.term()).put(entry).array();
+            connection.ask(APPEND_IN_TERM, body, answer -> callback.accept(outcomeOf(answer)),
                     JRaftLog.REQUEST_TIMEOUT_MILLIS);
         }
     }

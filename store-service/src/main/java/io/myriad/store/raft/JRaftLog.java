@@ -44,7 +44,6 @@ import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.mvcc.CompactedException;
 import io.myriad.store.operation.StoreError;
 import io.myriad.store.raft.snapshot.LazySnapshotStorage;
-import io.myriad.store.raft.snapshot.PreferredCandidate;
 import io.myriad.store.raft.snapshot.SnapshotPolicy;
 import io.myriad.store.raft.snapshot.SnapshotProgress;
 import io.myriad.store.raft.snapshot.SnapshotRequests;
@@ -96,7 +95,6 @@ public final class JRaftLog implements ReplicatedLog {
     /** Why the log or a snapshot could not be read or applied; null if there was no error. */
     private volatile @Nullable String problem;
     private volatile @Nullable SegmentedLogStorage storage;
-    private final PreferredCandidate preferred = new PreferredCandidate(System::nanoTime);
     private volatile @Nullable LazySnapshotStorage snapshotStorage;
     private volatile boolean applying;
     private volatile long batchStartNanos;
@@ -128,7 +126,7 @@ public final class JRaftLog implements ReplicatedLog {
         if (transport != null) {
             transport.onCall(this::answer);
             List.of(new AppendEntriesProcessor(this::cannotLead, this::isBusy), new PingRequestProcessor(null),
-                    new VoteProcessor(preferred),
+                    new VoteProcessor(),
                     new TimeoutNowRequestProcessor(null), new ReadIndexRequestProcessor(null),
                     new InstallSnapshotRequestProcessor(null), new GetFileRequestProcessor(null))
                     .forEach(transport::register);
@@ -236,11 +234,6 @@ public final class JRaftLog implements ReplicatedLog {
         appender.append(entry, expectedTerm, failed ? Leadership.NONE : leadership, callback);
     }
 
-    @Override
-    public boolean checksTerm(long leaderTerm) {
-        return appender.checksTerm(leaderTerm);
-    }
-
     /**
      * Whether a member was removed and cannot lead. Members removed together with it may still accept it as their
      * leader. A leader that removes itself leads until the configuration change is committed.
@@ -307,8 +300,8 @@ public final class JRaftLog implements ReplicatedLog {
     }
 
     private void answer(byte kind, byte[] body, Consumer<byte[]> answer) {
-        if (EntryAppender.handles(kind)) {
-            appender.receive(kind, body, leadership, answer);
+        if (kind == EntryAppender.APPEND_IN_TERM) {
+            appender.receive(body, leadership, answer);
             return;
         }
         if (kind == CommitNotice.KIND) {

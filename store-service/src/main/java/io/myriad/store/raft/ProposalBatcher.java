@@ -155,7 +155,7 @@ public final class ProposalBatcher implements AutoCloseable {
 
         /** Ends the current attempt if it is certain to be lost, given that all terms before one are applied. */
         synchronized boolean endIfLost(long settled) {
-            return isFromBefore(settled) && !maybeInSnapshot && raftLog.checksTerm(takenInTerm) && endAttempt(attempt);
+            return isFromBefore(settled) && !maybeInSnapshot && endAttempt(attempt);
         }
 
         synchronized void snapshotLoaded() {

@@ -36,15 +36,9 @@ public interface ReplicatedLog extends AutoCloseable {
     /**
      * Appends an entry, through the leader if that is another member. The callback is called once, on any thread.
      *
-     * @param term the only term in which the entry may be appended; see {@link #checksTerm}
+     * @param term the only term in which the entry may be appended
      */
     void append(byte[] entry, long term, Consumer<Outcome> callback);
-
-    /**
-     * Whether the entries sent so far for a term cannot be appended in any other. A leader of version 0.5.0 does not
-     * check the term, so it may append a delayed entry after its re-election.
-     */
-    boolean checksTerm(long term);
 
     /**
      * Calls back when everything committed before this call is applied here, so that a local read is linearizable, or

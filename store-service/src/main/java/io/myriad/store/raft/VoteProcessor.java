@@ -1,7 +1,6 @@
 package io.myriad.store.raft;
 
 import com.alipay.sofa.jraft.Node;
-import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RaftServerService;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
@@ -9,33 +8,21 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.rpc.impl.core.RequestVoteRequestProcessor;
 import com.google.protobuf.Message;
 
-import io.myriad.store.raft.snapshot.PreferredCandidate;
-
 /**
  * Handles vote requests, and makes a leader refuse pre-votes. JRaft's leader grants one whenever its slowest follower
  * has been silent for a while, so that a member that was paused or restarted could depose it with its own vote.
- * A follower refuses them in favour of a {@link PreferredCandidate}.
  */
 final class VoteProcessor extends RequestVoteRequestProcessor {
 
-    private final PreferredCandidate preferred;
-
-    VoteProcessor(PreferredCandidate preferred) {
+    VoteProcessor() {
         super(null);
-        this.preferred = preferred;
     }
 
     @Override
     public Message processRequest0(RaftServerService node, RequestVoteRequest request, RpcRequestClosure done) {
         Message response = super.processRequest0(node, request, done);
-        return request.getPreVote() && response instanceof RequestVoteResponse vote && refuses((Node) node, request)
+        return request.getPreVote() && response instanceof RequestVoteResponse vote && ((Node) node).isLeader()
                 ? vote.toBuilder().setGranted(false).build()
                 : response;
-    }
-
-    private boolean refuses(Node node, RequestVoteRequest preVote) {
-        PeerId candidate = new PeerId();
-        return node.isLeader() || (candidate.parse(preVote.getServerId())
-                && preferred.excludes(candidate.getEndpoint(), preVote.getLastLogIndex() - node.getLastLogIndex()));
     }
 }

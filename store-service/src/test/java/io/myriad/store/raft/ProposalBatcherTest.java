@@ -251,9 +251,8 @@ final class ProposalBatcherTest {
         assertThat(log.appended).isEmpty();
     }
 
-    /** The client can try again as soon as another member leads; nobody needs to wait for the one that died. */
     @Test
-    void whatAFormerLeaderMayHaveTakenIsAnsweredWhenTheNextOneLeads() throws Exception {
+    void entriesOfAFormerLeaderDoNotHoldUpTheNextOne() throws Exception {
         List<Asked> asked = new ArrayList<>();
         ProposalBatcher driven = new ProposalBatcher(MEMBER, 1, log, 0, TIMEOUT_NANOS, () -> 0, Runnable::run);
         for (int i = 0; i < ProposalBatcher.MAX_ENTRIES_IN_FLIGHT; i++) {
@@ -274,8 +273,7 @@ final class ProposalBatcherTest {
         assertThat(driven.doWork()).as("the new leader gets what waits").isTrue();
         driven.expire();
 
-        assertThat(asked).allSatisfy(each -> assertThat(each.reply)
-                .isCompletedWithValue(StoreError.TIMEOUT_LEADER_FAILED));
+        assertThat(asked).as("proposed again instead of failed").noneMatch(each -> each.reply.isDone());
         assertThat(next.reply).isNotDone();
     }
 
@@ -299,7 +297,6 @@ final class ProposalBatcherTest {
 
     @Test
     void aLostEntryIsProposedAgainOnce() throws Exception {
-        log.checksTerm = true;
         ProposalBatcher driven = new ProposalBatcher(MEMBER, 1, log, 0, TIMEOUT_NANOS, () -> 0, Runnable::run);
         Asked asked = new Asked("lost", false);
         driven.propose(asked.proposal);
@@ -317,7 +314,6 @@ final class ProposalBatcherTest {
 
     @Test
     void anEntryThatASnapshotMayContainIsNotProposedAgain() {
-        log.checksTerm = true;
         ProposalBatcher driven = new ProposalBatcher(MEMBER, 1, log, 0, TIMEOUT_NANOS, () -> 0, Runnable::run);
         Asked asked = new Asked("unknown", false);
         driven.propose(asked.proposal);
@@ -335,18 +331,12 @@ final class ProposalBatcherTest {
         private record Append(byte[] entry, Consumer<Outcome> answer) {}
 
         private final BlockingQueue<Append> appended = new LinkedBlockingQueue<>();
-        private boolean checksTerm;
         private volatile Leadership leadership = new Leadership(MEMBER, 1, true);
 
         Append next() throws InterruptedException {
             Append next = appended.poll(10, TimeUnit.SECONDS);
             assertThat(next).as("an entry").isNotNull();
             return java.util.Objects.requireNonNull(next);
-        }
-
-        @Override
-        public boolean checksTerm(long term) {
-            return checksTerm;
         }
 
         @Override

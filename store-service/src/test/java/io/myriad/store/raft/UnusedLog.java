@@ -9,11 +9,6 @@ import io.myriad.store.operation.StoreError;
 /** A log that nobody is to use. Tests override what they need. */
 public class UnusedLog implements ReplicatedLog {
     @Override
-    public boolean checksTerm(long term) {
-        return false;
-    }
-
-    @Override
     public void append(byte[] entry, long term, Consumer<Outcome> callback) {
         throw new UnsupportedOperationException();
     }

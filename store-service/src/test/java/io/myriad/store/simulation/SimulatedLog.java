@@ -30,8 +30,6 @@ final class SimulatedLog implements ReplicatedLog {
     private static final long TICK_NANOS = 40 * Simulation.MILLISECOND;
     private static final int ENTRIES_A_MESSAGE = 8;
     private static final int NOT_TOLD = -2;
-    /** Every so many terms, the leader appends entries of any term, as version 0.5.0 does. */
-    private static final int UNCHECKED_TERM_INTERVAL = 4;
 
     private final SimulatedMember member;
     private final SimulatedCluster cluster;
@@ -347,11 +345,6 @@ final class SimulatedLog implements ReplicatedLog {
     }
 
     @Override
-    public boolean checksTerm(long term) {
-        return term % UNCHECKED_TERM_INTERVAL != 0;
-    }
-
-    @Override
     public void append(byte[] entry, long term, Consumer<Outcome> callback) {
         int leader = (int) leadership.leaderId() - 1;
         if (leader < 0) {
@@ -376,7 +369,7 @@ final class SimulatedLog implements ReplicatedLog {
     }
 
     private void appendHere(byte[] entry, long term, Consumer<Outcome> callback) {
-        if (!leads || (checksTerm(term) && term != disk.term()) || simulation.chance(0.02)) {
+        if (!leads || term != disk.term() || simulation.chance(0.02)) {
             callback.accept(Outcome.REJECTED);
             return;
         }

@@ -116,30 +116,10 @@ public final class Management {
         }
     }
 
-    /** Whether the service exports the named metric. */
-    public boolean hasMetric(String name) throws IOException {
-        return !series(name).isEmpty();
-    }
-
     private List<String> series(String name) throws IOException {
         try (InputStream metrics = open("/actuator/prometheus").getInputStream()) {
             return new String(metrics.readAllBytes(), UTF_8).lines()
                     .filter(line -> line.startsWith(name + "{") || line.startsWith(name + " ")).toList();
-        }
-    }
-
-    /** A store member's ID and its position in the Raft log. */
-    public record Raft(long memberId, long committedIndex, long appliedIndex) {}
-
-    /** Returns the Raft status of a member of the store. */
-    public Raft raft() throws IOException {
-        try {
-            Map<?, ?> status = parse(new String(read("raft", "application/json"), UTF_8));
-            return new Raft(Long.parseUnsignedLong(String.valueOf(status.get("memberId")), 16),
-                    Long.parseLong(String.valueOf(status.get("committedIndex"))),
-                    Long.parseLong(String.valueOf(status.get("appliedIndex"))));
-        } catch (YAMLException | NumberFormatException e) {
-            throw new IOException("the response at port " + port + " is not a Raft status", e);
         }
     }
 

@@ -27,20 +27,9 @@ public final class AdminClients {
 
     /** Creates a client that tries each server once. It does not use {@code admin.conf}, which users may edit. */
     public static ApiClient of(Pki pki, List<String> servers) throws IOException {
-        return create(pki, Pki.Identity.ADMIN, Pki.Authority.CLUSTER, servers);
-    }
-
-    /** Creates a client for the JSON gateway of one member of the store. */
-    public static ApiClient ofStore(Cluster cluster, Component member) throws IOException {
-        return create(cluster.directory().pki(), Pki.Identity.STORE_CLIENT, Pki.Authority.STORE,
-                List.of(cluster.url(member, Port.CLIENT)));
-    }
-
-    private static ApiClient create(Pki pki, Pki.Identity identity, Pki.Authority authority, List<String> servers)
-            throws IOException {
         CredentialChain admin = CredentialChain
-                .of(Credential.read(pki.certificate(identity), pki.key(identity)));
-        TrustManager trust = TrustedAuthorities.read(pki.certificate(authority));
+                .of(Credential.read(pki.certificate(Pki.Identity.ADMIN), pki.key(Pki.Identity.ADMIN)));
+        TrustManager trust = TrustedAuthorities.read(pki.certificate(Pki.Authority.CLUSTER));
         Credentials credentials = new Credentials(() -> admin, trust, () -> null);
         return ApiClient.create(ClientOptions.of(servers.stream().map(URI::create).toList(), credentials, USER_AGENT)
                 .withConnections(1).withRetriesMax(servers.size() - 1), new CompositeMeterRegistry());

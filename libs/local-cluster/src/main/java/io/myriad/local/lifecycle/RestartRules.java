@@ -18,19 +18,6 @@ final class RestartRules {
     }
 
     /**
-     * Returns the store's leader if it must be restarted before the remaining followers. That is so if it has version
-     * 0.5.0 and an upgraded member can take over, which keeps the log for each further member while that restarts.
-     *
-     * @param upgraded the members whose version is later than 0.5.0
-     */
-    static Optional<Component> outdatedLeader(Collection<Component> remaining, Collection<Component> leaders,
-            Collection<Component> upgraded) {
-        return leaders.stream()
-                .filter(leader -> remaining.contains(leader) && !upgraded.isEmpty() && !upgraded.contains(leader))
-                .findFirst();
-    }
-
-    /**
      * Returns what stops working while an instance restarts; empty if the others take over.
      *
      * @param readyOthers the number of the service's other instances that are ready

@@ -6,8 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import io.myriad.api.StatusException;
-import io.myriad.control.client.TransportException;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.Cluster.ProcessSpec;
 import io.myriad.local.cluster.ClusterState;
@@ -38,9 +36,6 @@ public final class RollingRestart {
      * @param ready the time from then until the new process was ready
      */
     public record Step(String process, boolean led, Duration stop, Duration ready) {}
-
-    /** @param upgraded the members of the store whose version is later than 0.5.0 */
-    private record Roles(List<Component> leaders, List<Component> upgraded) {}
 
     /** Observes a rolling restart, on the thread that runs it. */
     public interface Listener {
@@ -78,11 +73,10 @@ public final class RollingRestart {
         List<Component> remaining = new ArrayList<>(components);
         try {
             while (!remaining.isEmpty()) {
-                Roles roles = awaitRoles(RestartRules.next(remaining, List.of()).kind(), limit);
-                Component next = RestartRules.outdatedLeader(remaining, roles.leaders(), roles.upgraded())
-                        .orElseGet(() -> RestartRules.next(remaining, roles.leaders()));
+                List<Component> leaders = awaitLeaders(RestartRules.next(remaining, List.of()).kind(), limit);
+                Component next = RestartRules.next(remaining, leaders);
                 remaining.removeAll(cluster.process(next).components());
-                replace(next, roles, limit, listener);
+                replace(next, leaders.contains(next), limit, listener);
             }
         } catch (UserError e) {
             throw new UserError("the rolling restart stopped: " + e.getMessage()
@@ -92,29 +86,24 @@ public final class RollingRestart {
         }
     }
 
-    /** Waits until the control plane can spare a process, and returns the roles of a service's instances then. */
-    private Roles awaitRoles(ServiceKind kind, Duration limit) throws IOException, InterruptedException {
+    /** Waits until the control plane can spare a process, and returns a service's leaders then. */
+    private List<Component> awaitLeaders(ServiceKind kind, Duration limit) throws IOException, InterruptedException {
         List<Component> controlPlane = cluster.components()
                 .filter(component -> component.kind() != ServiceKind.HOLLOW_NODES).toList();
-        StoreMembers store = new StoreMembers(cluster);
-        Roles roles = new Roles(new ArrayList<>(), new ArrayList<>());
+        List<Component> leaders = new ArrayList<>();
         wait.until(limit, exits, wait.lines(),
-                () -> wait.firstProblem(controlPlane).or(store::lagging).or(() -> readRoles(kind, store, roles)));
+                () -> wait.firstProblem(controlPlane).or(() -> readLeaders(kind, leaders)));
         wait.failOnExit(exits);
-        return roles;
+        return leaders;
     }
 
-    private Optional<ServiceWait.Problem> readRoles(ServiceKind kind, StoreMembers store, Roles roles) {
-        roles.leaders().clear();
-        roles.upgraded().clear();
+    private Optional<ServiceWait.Problem> readLeaders(ServiceKind kind, List<Component> leaders) {
+        leaders.clear();
         for (Component component : cluster.components(kind).toList()) {
             try {
                 Optional<String> gauge = component.leaderGauge();
                 if (gauge.isPresent() && wait.management(component).readGauge(gauge.get())) {
-                    roles.leaders().add(component);
-                }
-                if (kind == ServiceKind.STORE && store.isUpgraded(component)) {
-                    roles.upgraded().add(component);
+                    leaders.add(component);
                 }
             } catch (IOException e) {
                 return Optional.of(new ServiceWait.Problem(component, "cannot read its role: " + e.getMessage()));
@@ -123,17 +112,13 @@ public final class RollingRestart {
         return Optional.empty();
     }
 
-    private void replace(Component component, Roles roles, Duration limit, Listener listener)
+    private void replace(Component component, boolean leads, Duration limit, Listener listener)
             throws IOException, InterruptedException {
-        boolean leads = roles.leaders().contains(component);
         ProcessSpec process = cluster.process(component);
         boolean newBuild = lifecycle.hasOtherBuild(process);
         lifecycle.warnOfInterruption(component, true, component.count() - 1);
         listener.replacing(process.name(), leads);
         long startNanos = System.nanoTime();
-        if (leads && newBuild && component.kind() == ServiceKind.STORE) {
-            moveLeader(component, roles.upgraded());
-        }
         String title = "Restarting " + process.name() + (leads ? " (leader)" : "")
                 + (newBuild ? " with the new build" : "");
         listener.replaced(session.progress().step(title, step -> {
@@ -144,15 +129,5 @@ public final class RollingRestart {
             return new Step(process.name(), leads, Duration.ofNanos(stoppedNanos - startNanos),
                     Duration.ofNanos(System.nanoTime() - stoppedNanos));
         }));
-    }
-
-    /** A failure does not end the rolling restart, since the other members have a quorum and elect a leader. */
-    private void moveLeader(Component leader, List<Component> upgraded) {
-        try {
-            new StoreMembers(cluster).moveLeader(leader, upgraded);
-        } catch (IOException | StatusException | TransportException e) {
-            session.progress().line("Warning: cannot transfer the leadership of " + leader.name()
-                    + ", so writes may fail while it stops: " + e.getMessage());
-        }
     }
 }

@@ -54,10 +54,6 @@ public record ProcessIdentity(ProcessHandle handle) {
     }
 
     private boolean matches(String birth, Path directory) throws IOException {
-        if (!birth.matches("\\d+|utc:.*")) {
-            // Without /proc, version 0.5.0 wrote a time in an unknown zone and locale, which cannot be compared.
-            return runsIn(directory).orElse(false);
-        }
         return output("/bin/sh", "-c", Supervisor.script(), "supervisor.sh", "", "", "birth", Long.toString(pid()))
                 .equals(birth) && runsIn(directory).orElse(true);
     }

@@ -41,7 +41,7 @@ birth() {
     shift 19
     birth=$1
   else
-    # ps formats the time for the locale and the time zone, and Apple's pads it. The prefix tells it from the local times of version 0.5.0.
+    # ps formats the time for the locale and the time zone, and Apple's pads it.
     birth=utc:$(LC_ALL=C TZ=UTC0 ps -o lstart= -p "$1" | tr -s ' ' -)
     [ "$birth" != utc: ]
   fi

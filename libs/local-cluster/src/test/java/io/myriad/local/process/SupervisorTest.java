@@ -14,8 +14,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.testing.Await;
@@ -243,28 +241,6 @@ final class SupervisorTest {
             assertThat(stranger.isAlive()).isTrue();
         } finally {
             stranger.destroyForcibly().waitFor();
-        }
-    }
-
-    /** The births are those that 0.5.0 wrote with and without /proc. */
-    @ParameterizedTest
-    @ValueSource(strings = {"$(cut -d ' ' -f 22 /proc/$$/stat || echo Sat-Jan-2-09:57:16-2027-)",
-            "Sat-Jan-2-09:57:16-2027-", "Sa-2-Jan-18:57:16-2027-"})
-    void stopsWhatAnOlderVersionStartedButNotFromACopy(String birth) throws Exception {
-        Path copy = Files.createDirectory(directory.resolve("copy"));
-        Process old = new ProcessBuilder("sh", "-c",
-                "echo $$ " + birth + " | tee ../copy/store.pid > new && mv new store.pid; exec sleep 300")
-                .directory(run.toFile()).start();
-        try {
-            ProcessIdentity store = awaitProcess("store");
-
-            new Supervisor(copy, logs).stop(List.of(), GRACE);
-            assertThat(store.isAlive()).isTrue();
-
-            supervisor.stop(List.of(), GRACE);
-            assertThat(store.isAlive()).isFalse();
-        } finally {
-            old.destroyForcibly().waitFor();
         }
     }
 
