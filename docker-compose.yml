@@ -72,7 +72,7 @@ x-store: &store
     - --listen-peer-urls=https://0.0.0.0:2380
     - --initial-cluster=store-1=https://store-1:2380,store-2=https://store-2:2380,store-3=https://store-3:2380
     - --initial-cluster-token=myriad
-    # A new volume takes the place of a lost one.
+    # A member with a new or damaged volume replaces itself, once the others agree.
     - --rejoin-when-empty
     - --cert-file=/pki/etcd/server.crt
     - --key-file=/pki/etcd/server.key
@@ -89,6 +89,7 @@ x-store: &store
     - --quota-reserve-percent=10
     # Otherwise each restart would renew the TTL of all Events.
     - --feature-gates=LeaseCheckpoint=true
+    - --corrupt-check-time=1m
     - --management-port=8081
   # For `myriad snapshot` and etcdctl, at a free port of this machine. It requires a client certificate.
   ports: ["127.0.0.1::2379"]

@@ -54,7 +54,7 @@ spec:
             - --listen-peer-urls=https://0.0.0.0:2380
             - --initial-cluster={{ include "myriad.storeMembers" . }}
             - --initial-cluster-token={{ $name }}
-            # A new volume takes the place of a lost one.
+            # A member with a new or damaged volume replaces itself, once the others agree.
             - --rejoin-when-empty
             - --cert-file=/pki/etcd/server.crt
             - --key-file=/pki/etcd/server.key
@@ -70,9 +70,10 @@ spec:
             {{- if not (regexMatch "(?i)value.?cache.?bytes" (toJson .Values.store)) }}
             # API servers cache all objects, and read them only at startup.
             - --value-cache-bytes=4194304
+            {{- end }}
             - --quota-reserve-percent=10
             - --feature-gates=LeaseCheckpoint=true
-            {{- end }}
+            - --corrupt-check-time=1m
             {{- range .Values.store.extraFlags }}
             - {{ . | quote }}
             {{- end }}

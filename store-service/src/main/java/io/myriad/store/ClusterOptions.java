@@ -27,7 +27,7 @@ import io.myriad.store.server.options.FeatureGates;
  * @param existing whether the cluster is already running
  * @param snapshot an etcd snapshot that initializes an empty data directory, or null
  * @param forceNew whether a member with data continues as a cluster of one
- * @param rejoinWhenEmpty whether a member without data rejoins its running cluster
+ * @param rejoinWhenEmpty whether a member that lacks data rejoins its running cluster; see {@link Rejoin}
  * @param from the local address of connections to peers, or null for any
  */
 record ClusterOptions(Member self, List<Member> members, boolean existing, @Nullable Path snapshot, boolean forceNew,
@@ -44,6 +44,11 @@ record ClusterOptions(Member self, List<Member> members, boolean existing, @Null
                 cluster.initialClusterState().equals("existing"),
                 cluster.initialSnapshot(), cluster.forceNewCluster(),
                 cluster.rejoinWhenEmpty(), gates.isOn("SetMemberLocalAddr") ? address(advertised) : null);
+    }
+
+    /** Returns the initial members except this one. */
+    List<Member> others() {
+        return members.stream().filter(member -> !member.equals(self)).toList();
     }
 
     private static List<Member> members(ClusterProperties cluster, Flags flags, String name, List<String> advertised) {

@@ -1,5 +1,14 @@
 package io.myriad.store;
 
+import io.myriad.store.state.Membership;
+import io.myriad.store.state.DataFormat;
+import io.myriad.store.server.cluster.MembersFile;
+import io.myriad.store.raft.RaftFiles;
+import io.myriad.store.disk.DamagedDataException;
+import java.util.Objects;
+import java.util.List;
+import java.security.SecureRandom;
+import java.nio.ByteBuffer;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -21,62 +30,43 @@ import io.myriad.store.disk.DurableFile;
 import io.myriad.store.disk.OwnerOnly;
 import io.myriad.store.raft.JRaftLog;
 
-/**
- * A member's data directory, locked by one process at a time. {@code member.properties} holds the format, cluster ID
- * and member ID. It is written when the directory is empty, by a restore and by a migration, and takes precedence over flags.
- */
-final class DataDirectory implements AutoCloseable {
+/** A member's data directory, locked by one process at a time. */
+final class DataDirectory implements DataFormat, AutoCloseable {
 
-    /**
-     * Format 1 kept the state in Raft snapshots, and 2 in a page file. In 3, the log identifies members by ID instead
-     * of by address. In 4, the page file may contain compressed values.
-     */
-    private static final int FORMAT = 4;
-    /** The oldest format that is read. Its files are valid in the current format, so only the number changes. */
-    private static final int UNCOMPRESSED_FORMAT = 3;
+    /** The directory of self-signed certificates, named as in etcd. */
+    static final String FIXTURES = "fixtures";
     private static final String RAFT = "raft";
     /** The directory in which a restore builds the next {@link #RAFT} and {@link #IDENTITY_FILE}. */
     private static final String STAGING = "restore";
     private static final String IDENTITY_FILE = "member.properties";
-    /** The directory of self-signed certificates, named as in etcd. */
-    static final String FIXTURES = "fixtures";
+    /** The ID that an empty member proposes for itself. It is deleted before the member's first vote. */
+    private static final String PROPOSED_ID = "proposed-id";
+    /** While this file is in {@link #RAFT}, the member has never run, so a missing log is not damage. */
+    private static final String UNSTARTED = "unstarted";
+    /** This file requests a recovery at the next start, and is deleted when that is complete. */
+    private static final String RECOVER = "recover";
 
     private final Path directory;
     private final FileChannel lockFile;
     private final FileLock lock;
-    private final Identity identity;
+    private volatile @Nullable Identity identity;
 
-    /**
-     * The member that owns the directory.
-     *
-     * @param joined whether the member joined a running cluster
-     */
-    record Identity(long clusterId, long memberId, boolean joined) {}
-
-    /** Initializes an empty directory; throws with a message for the user. */
-    interface First {
-        /** Determines the cluster ID and member ID. */
-        Identity identity() throws IOException;
-
-        /**
-         * Creates the initial files, if any, in a directory that does not exist yet. If it fails, the directory is
-         * deleted.
-         */
-        void makeState(Identity identity, Path raftDirectory) throws IOException;
+    /** Creates a member's initial state, if it has any, in a directory that does not exist yet. */
+    interface FirstState {
+        void make(Path raftDirectory) throws IOException;
     }
 
-    private DataDirectory(Path directory, FileChannel lockFile, FileLock lock, Identity identity) {
-        this.identity = identity;
+    private DataDirectory(Path directory, FileChannel lockFile, FileLock lock) {
         this.directory = directory;
         this.lockFile = lockFile;
         this.lock = lock;
     }
 
     /**
-     * Opens or creates the directory. If it is in use or is not a store's, changes nothing and throws with a message
-     * for the user.
+     * Opens or creates the directory. If it is in use or is etcd's, changes nothing and throws with a message for the
+     * user.
      */
-    static DataDirectory open(Path directory, First first) throws IOException {
+    static DataDirectory open(Path directory) throws IOException {
         OwnerOnly.create(directory);
         FileChannel lockFile = OwnerOnly.open(directory.resolve("lock"), Set.of(StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE));
@@ -85,10 +75,12 @@ final class DataDirectory implements AutoCloseable {
             if (lock == null) {
                 throw new IOException("data directory " + directory + " is in use by another process");
             }
+            if (Files.exists(directory.resolve("member")) && Files.notExists(directory.resolve(IDENTITY_FILE))) {
+                throw new IOException("data directory " + directory + " was written by etcd and is not compatible");
+            }
             finishRestore(directory);
-            Identity identity = identity(directory, first);
             OwnerOnly.restrict(directory);
-            return new DataDirectory(directory, lockFile, lock, identity);
+            return new DataDirectory(directory, lockFile, lock);
         } catch (IOException | RuntimeException e) {
             lockFile.close();
             throw e;
@@ -111,7 +103,9 @@ final class DataDirectory implements AutoCloseable {
         Path staging = directory.resolve(STAGING);
         if (Files.exists(staging.resolve(IDENTITY_FILE))) {
             if (Files.exists(staging.resolve(RAFT))) {
-                deleteLinkedLog(directory.resolve(RAFT).resolve(JRaftLog.LOG_DIRECTORY));
+                for (Path file : linkedLog(directory)) {
+                    delete(file);
+                }
                 delete(directory.resolve(RAFT));
                 Files.move(staging.resolve(RAFT), directory.resolve(RAFT));
                 DurableFile.force(directory);
@@ -123,59 +117,118 @@ final class DataDirectory implements AutoCloseable {
         delete(staging);
     }
 
-    /** Empties {@code --wal-dir}, which may be a mount point. */
-    private static void deleteLinkedLog(Path log) throws IOException {
-        if (Files.isSymbolicLink(log) && Files.isDirectory(log)) {
-            try (Stream<Path> files = Files.list(log)) {
-                for (Path file : files.toList()) {
-                    delete(file);
-                }
-            }
-        }
-    }
-
-    private static Identity identity(Path directory, First first) throws IOException {
-        Path file = directory.resolve(IDENTITY_FILE);
-        if (!Files.exists(file)) {
-            requireUnused(directory);
-            return begin(directory, first);
-        }
-        Properties identity = new Properties();
-        try (var in = Files.newInputStream(file)) {
-            identity.load(in);
-        }
-        String format = identity.getProperty("format", "");
-        boolean outdated = format.equals(Integer.toString(UNCOMPRESSED_FORMAT));
-        if (!outdated && !format.equals(Integer.toString(FORMAT))) {
-            throw new IOException("data directory " + directory + " has format " + format
-                    + ", this version reads formats " + UNCOMPRESSED_FORMAT + " and " + FORMAT);
-        }
-        Identity found = new Identity(Long.parseUnsignedLong(identity.getProperty("cluster-id", ""), 16),
-                Long.parseUnsignedLong(identity.getProperty("member-id", ""), 16),
-                Boolean.parseBoolean(identity.getProperty("joined")));
-        if (outdated) {
-            // This precedes the first compressed value, which older versions would misread.
-            writeIdentity(file, found);
-        }
-        return found;
+    /** Returns the files in {@code --wal-dir}, which may be a mount point; none without that flag. */
+    private static List<Path> linkedLog(Path directory) throws IOException {
+        Path log = directory.resolve(RAFT).resolve(JRaftLog.LOG_DIRECTORY);
+        return Files.isSymbolicLink(log) ? DamagedFiles.othersIn(log) : List.of();
     }
 
     /**
-     * The state is created under a temporary name and renamed ({@link #raft}) once the identity is written. If the
-     * process is killed before that, the next start begins again.
+     * Whether no member has used the directory. Other files do not count, since it may be a mount point or contain
+     * certificates.
      */
-    private static Identity begin(Path directory, First first) throws IOException {
-        Identity made = first.identity();
-        Path state = DurableFile.temporaryPath(directory.resolve(RAFT));
+    boolean isEmpty() throws IOException {
+        return Files.notExists(directory.resolve(IDENTITY_FILE)) && Files.notExists(directory.resolve(RAFT))
+                && DamagedFiles.in(directory).isEmpty();
+    }
+
+    /** Returns a random member ID, which stays the same until the member has an identity. */
+    long proposedId() throws IOException {
+        Path file = directory.resolve(PROPOSED_ID);
+        if (Files.notExists(file) || Files.size(file) != Long.BYTES) {
+            DurableFile.replace(file,
+                    ByteBuffer.allocate(Long.BYTES).putLong(new SecureRandom().nextLong() | 1).array());
+        }
+        return ByteBuffer.wrap(Files.readAllBytes(file)).getLong();
+    }
+
+    /**
+     * Gives the directory to a new member. The state is created under a temporary name and renamed ({@link #load})
+     * once the identity is written. If the process is killed before that, the next start begins again.
+     */
+    void begin(NewMember first, FirstState content) throws IOException {
+        Path state = DurableFile.temporaryPath(raft());
         delete(state);
         try {
-            first.makeState(made, state);
+            content.make(state);
+            markUnstarted(state, first);
         } catch (IOException | RuntimeException e) {
             delete(state);
             throw e;
         }
-        writeIdentity(directory.resolve(IDENTITY_FILE), made);
-        return made;
+        first.identity().write(directory.resolve(IDENTITY_FILE));
+    }
+
+    private static void markUnstarted(Path raft, NewMember member) throws IOException {
+        OwnerOnly.create(raft);
+        new MembersFile(raft).write(member.membership());
+        DurableFile.replace(raft.resolve(UNSTARTED), new byte[0]);
+    }
+
+    /**
+     * Reads the identity, and creates the log of a member that has never run.
+     *
+     * @param logDirectory the value of {@code --wal-dir}, or null
+     * @throws DamagedDataException if the identity or the Raft directory is lost
+     */
+    Identity load(@Nullable Path logDirectory) throws IOException {
+        Path file = directory.resolve(IDENTITY_FILE);
+        if (Files.notExists(file)) {
+            throw new DamagedDataException("data directory " + directory + " has a member's files but no " + IDENTITY_FILE);
+        }
+        Identity found = Identity.read(file);
+        if (found.format() < OLDEST || found.format() > LATEST) {
+            throw new IOException("data directory " + directory + " has format " + found.format()
+                    + ", this version reads formats " + OLDEST + " to " + LATEST);
+        }
+        found.write(file);
+        identity = found;
+        deleteDurably(directory.resolve(PROPOSED_ID));
+        if (Files.exists(DurableFile.temporaryPath(raft()))) {
+            DurableFile.publish(raft());
+        }
+        if (Files.notExists(raft())) {
+            throw new DamagedDataException("the Raft log and the state are missing: there is no " + raft());
+        }
+        OwnerOnly.restrictAll(raft());
+        if (logDirectory != null) {
+            keepLogIn(logDirectory);
+        }
+        if (Files.exists(raft().resolve(UNSTARTED))) {
+            RaftFiles.create(raft());
+            DurableFile.force(raft());
+            deleteDurably(raft().resolve(UNSTARTED));
+        }
+        return found;
+    }
+
+    /** Moves the remaining files of a damaged member aside, so that a new member can {@link #begin}. */
+    void moveAside() throws IOException {
+        DamagedFiles.moveAside(linkedLog(directory));
+        DamagedFiles.moveAside(List.of(directory.resolve(IDENTITY_FILE), raft()));
+    }
+
+    /** Returns the file that requests a recovery. */
+    Path recoveryRequest() {
+        return directory.resolve(RECOVER);
+    }
+
+    boolean isRecoveryRequested() {
+        return Files.exists(recoveryRequest());
+    }
+
+    void requestRecovery() throws IOException {
+        DurableFile.replace(recoveryRequest(), new byte[0]);
+    }
+
+    void endRecovery() throws IOException {
+        deleteDurably(recoveryRequest());
+    }
+
+    private static void deleteDurably(Path file) throws IOException {
+        if (Files.deleteIfExists(file)) {
+            DurableFile.force(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+        }
     }
 
     private static void delete(Path directory) throws IOException {
@@ -189,30 +242,19 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /**
-     * Rejects only files that would be mistaken for a member's, since the directory may be a mount point or contain
-     * certificates.
-     */
-    private static void requireUnused(Path directory) throws IOException {
-        if (Files.exists(directory.resolve("member"))) {
-            throw new IOException(
-                    "data directory " + directory + " was written by etcd and is not compatible");
-        }
-        if (Files.exists(directory.resolve(RAFT))) {
-            throw new IOException("data directory " + directory + " has a member's " + RAFT + " but no " + IDENTITY_FILE
-                    + ": restore it from a backup, or remove the directory and add the member again");
-        }
+    @Override
+    public int current() {
+        return Objects.requireNonNull(identity).format();
     }
 
-    private static void writeIdentity(Path file, Identity made) throws IOException {
-        String text = "# Do not edit.\nformat=" + FORMAT + "\ncluster-id="
-                + Long.toHexString(made.clusterId) + "\nmember-id=" + Long.toHexString(made.memberId) + "\njoined="
-                + made.joined + "\n";
-        DurableFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    Identity identity() {
-        return identity;
+    @Override
+    public synchronized void raise(int format) throws IOException {
+        Identity before = Objects.requireNonNull(identity);
+        if (format > before.format()) {
+            Identity raised = new Identity(before.clusterId(), before.memberId(), before.joined(), format);
+            raised.write(directory.resolve(IDENTITY_FILE));
+            identity = raised;
+        }
     }
 
     /** Returns the directory for the files of a restore, which need not exist. */
@@ -225,10 +267,11 @@ final class DataDirectory implements AutoCloseable {
         return staging().resolve(RAFT);
     }
 
-    /** Makes the next start use {@link #stagedRaft}, with this identity. */
-    void commitStaged(Identity restored) throws IOException {
+    /** Makes the next start use {@link #stagedRaft}, as the given member. */
+    void commitStaged(NewMember restored) throws IOException {
+        markUnstarted(stagedRaft(), restored);
         DurableFile.force(directory);
-        writeIdentity(staging().resolve(IDENTITY_FILE), restored);
+        restored.identity().write(staging().resolve(IDENTITY_FILE));
     }
 
     /** Deletes the files of a restore that is not committed. */
@@ -237,14 +280,8 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /** Returns the directory of the Raft log, hard state and snapshots. */
-    Path raft() throws IOException {
-        Path raft = directory.resolve(RAFT);
-        if (Files.exists(DurableFile.temporaryPath(raft))) {
-            DurableFile.publish(raft);
-        }
-        Files.createDirectories(raft);
-        OwnerOnly.restrictAll(raft);
-        return raft;
+    Path raft() {
+        return directory.resolve(RAFT);
     }
 
     /**
@@ -254,7 +291,7 @@ final class DataDirectory implements AutoCloseable {
      * @throws IOException with a message for the user if the log is already elsewhere, or the directory belongs to
      *         another member
      */
-    void keepLogIn(Path elsewhere) throws IOException {
+    private void keepLogIn(Path elsewhere) throws IOException {
         Path place = elsewhere.toAbsolutePath().normalize();
         Path log = raft().resolve(JRaftLog.LOG_DIRECTORY);
         OwnerOnly.create(place);
@@ -266,14 +303,18 @@ final class DataDirectory implements AutoCloseable {
             }
             return;
         }
-        try (Stream<Path> files = Files.list(place)) {
-            if (files.findAny().isPresent()) {
-                throw new IOException("--wal-dir " + place + " is not empty and does not belong to this member");
-            }
-        }
+        requireOwnLog(place);
         OwnerOnly.restrict(place);
         Files.createSymbolicLink(log, place);
         DurableFile.force(raft());
+    }
+
+    /** Refuses a {@code --wal-dir} whose files no link claims, since they may be those of another, running member. */
+    void requireOwnLog(Path place) throws IOException {
+        if (!Files.isSymbolicLink(raft().resolve(JRaftLog.LOG_DIRECTORY)) && !DamagedFiles.othersIn(place).isEmpty()) {
+            throw new IOException("--wal-dir " + place + " is not empty and does not belong to this member;"
+                    + " if its member has lost its data, move the files elsewhere");
+        }
     }
 
     @Override

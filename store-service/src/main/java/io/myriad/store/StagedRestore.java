@@ -1,5 +1,7 @@
 package io.myriad.store;
 
+import io.myriad.store.state.Membership;
+import io.myriad.store.raft.Member;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -80,7 +82,7 @@ final class StagedRestore implements RestoreService.Steps {
                         + request.getMembers() + " are being restored");
             }
             InitialState.make(snapshot(), request.getRevision(), directory.stagedRaft(), cluster.members(),
-                    usableBytes);
+                    usableBytes, directory.current());
             Files.delete(snapshot());
         } catch (IOException | RuntimeException e) {
             discard();
@@ -92,7 +94,8 @@ final class StagedRestore implements RestoreService.Steps {
     @Override
     public synchronized void commit(RestoreRequest request) throws IOException {
         require(request.getClusterId(), Phase.PREPARED);
-        directory.commitStaged(new DataDirectory.Identity(clusterId, cluster.self().id(), false));
+        directory.commitStaged(
+                new NewMember(new Identity(clusterId, cluster.self().id(), false, directory.current()), cluster.members()));
         phase = Phase.COMMITTED;
         log.info("Restored a snapshot, restarting as a member of cluster {}", Long.toHexString(clusterId));
     }
@@ -102,6 +105,15 @@ final class StagedRestore implements RestoreService.Steps {
         if (request.getClusterId() == clusterId && phase != Phase.COMMITTED) {
             discard();
         }
+    }
+
+    @Override
+    public synchronized void recover() throws IOException {
+        if (phase == Phase.COMMITTED) {
+            throw new IOException("a restore has been committed");
+        }
+        directory.requestRecovery();
+        log.warn("Recovery requested, restarting as the only member of the cluster");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.myriad.store;
 
+import java.util.stream.Stream;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,6 +65,10 @@ public final class StoreConfiguration {
      */
     private static Health health(StoreService service) {
         StoreMember member = service.member();
+        String waiting = service.waiting();
+        if (waiting != null) {
+            return Health.outOfService().withDetail("lacks data", waiting).build();
+        }
         if (member == null) {
             return Health.outOfService().withDetail("leader", "none")
                     .withDetail("data", "loading, " + (service.loadedBytes() >> 20) + " MiB read").build();
@@ -79,7 +84,8 @@ public final class StoreConfiguration {
         }
         String failure = member.failure();
         return (failure == null ? Health.up() : Health.down().withDetail("failure", failure))
-                .withDetails(Readiness.warnings(member.quotaShortage().stream().toList()))
+                .withDetails(Readiness.warnings(Stream.of(member.quotaShortage().stream(), member.inconsistency().stream(),
+                        service.damagedFiles().stream()).flatMap(lines -> lines).toList()))
                 .withDetail("leader", Long.toHexString(member.log().leadership().leaderId())).build();
     }
 }

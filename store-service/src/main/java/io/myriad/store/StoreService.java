@@ -1,5 +1,7 @@
 package io.myriad.store;
 
+import io.myriad.store.server.member.Recovery;
+import io.myriad.store.disk.DamagedDataException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -60,6 +62,7 @@ public final class StoreService implements Service {
     private volatile @Nullable StoreMember member;
     private volatile List<Integer> clientPorts = List.of();
     private volatile boolean caughtUp;
+    private volatile @Nullable DirectoryPreparation preparation;
 
     StoreService(StoreOptions options, MeterRegistry registry, MetricsText metricsText) {
         this.metrics = new StoreMetrics(registry, metricsText);
@@ -70,6 +73,24 @@ public final class StoreService implements Service {
     @Nullable
     StoreMember member() {
         return member;
+    }
+
+    /** Returns the reason why a member that lacks data waits for the others; null if it does not. */
+    @Nullable
+    String waiting() {
+        DirectoryPreparation preparing = preparation;
+        return preparing == null ? null : preparing.waiting();
+    }
+
+    /** Returns a warning for each directory with files of a damaged member, since they take disk space. */
+    List<String> damagedFiles() {
+        try {
+            return DamagedFiles.in(options.dataDirectory()).stream()
+                    .map(each -> "the files of a damaged member are kept in " + each + "; delete them to free the space")
+                    .toList();
+        } catch (IOException e) {
+            return List.of("cannot list the data directory: " + e);
+        }
     }
 
     /** Returns how much data has been loaded from the page file so far. */
@@ -115,19 +136,23 @@ public final class StoreService implements Service {
     private void open() throws IOException {
         createCertificates();
         SslContext peerTls = peerClientTls();
-        MemberBootstrap bootstrap = new MemberBootstrap(options, peerTls);
-        DataDirectory directory = openDataDirectory(bootstrap);
-        Path raft = openRaftDirectory(directory);
-        Member self = new Member(directory.identity().memberId(), options.name(), options.cluster().self().peerUrls());
-        Membership known = readMembers(raft, self, bootstrap);
-        PeerTransport transport = openTransport(directory.identity(), peerTls);
-        StoreMember opening = openMember(directory.identity(), self, raft, known, transport);
+        DataDirectory directory = DataDirectory.open(options.dataDirectory());
+        opened.add(directory);
+        Loaded loaded = loadOrReplace(directory, peerTls);
+        StoreMember opening = loaded.member();
+        PeerTransport transport = loaded.transport();
+        Path raft = directory.raft();
         boolean soleVoter = opening.log().group().isSoleVoter();
         if (soleVoter) {
             // Wins the election before peers can connect, since removed members may still campaign.
             awaitLeader(opening);
         }
-        listenForPeers(transport, soleVoter);
+        if (transport != null) {
+            listenForPeers(transport);
+            options.listen().peers().forEach(url -> log.info("serving member traffic on {}", url));
+        } else if (!soleVoter) {
+            throw new IOException("--listen-peer-urls is required: the cluster has other members");
+        }
         GrpcEndpoint endpoint = listenForClients(opening,
                 new StagedRestore(directory, options.cluster(), Bootstrap.diskOf(raft),
                         () -> restored.complete(null)));
@@ -151,30 +176,53 @@ public final class StoreService implements Service {
         return secure ? tls(TlsContexts.peerClient(options.tls().toPeers(), options.tls().rules())) : null;
     }
 
-    private DataDirectory openDataDirectory(MemberBootstrap bootstrap) throws IOException {
-        DataDirectory directory = DataDirectory.open(options.dataDirectory(), bootstrap);
-        opened.add(directory);
-        return directory;
+    private record Loaded(StoreMember member, @Nullable PeerTransport transport) {}
+
+    private Loaded loadOrReplace(DataDirectory directory, @Nullable SslContext peerTls) throws IOException {
+        DirectoryPreparation preparing = new DirectoryPreparation(options, directory, peerTls, this::listenForPeers);
+        preparation = preparing;
+        if (directory.isEmpty()) {
+            preparing.begin();
+        }
+        int before = opened.size();
+        try {
+            return load(directory, peerTls);
+        } catch (DamagedDataException e) {
+            closeAll(opened.subList(before, opened.size()));
+            preparing.replace(e);
+            return load(directory, peerTls);
+        }
     }
 
-    private Path openRaftDirectory(DataDirectory directory) throws IOException {
+    /** @throws DamagedDataException if a part of the member's state is lost */
+    private Loaded load(DataDirectory directory, @Nullable SslContext peerTls) throws IOException {
+        Identity identity = directory.load(options.logDirectory());
         Path raft = directory.raft();
-        Path logDirectory = options.logDirectory();
-        if (logDirectory != null) {
-            directory.keepLogIn(logDirectory);
+        Member self = new Member(identity.memberId(), options.name(), options.cluster().self().peerUrls());
+        ExternalValues values = openValues(identity, raft);
+        if (directory.isRecoveryRequested()) {
+            Recovery.run(raft, self, directory, values, DamagedFiles::moveAside);
+            directory.endRecovery();
         }
-        return raft;
+        Membership known = readMembers(raft, self);
+        PeerTransport transport = openTransport(identity, peerTls);
+        StoreMember opening = new StoreMember(bootstrap(directory, identity, self, known, transport != null),
+                options.member(), transport, values, metrics.forceNanos(), loadedBytes::add);
+        metrics.register(opening);
+        if (transport != null) {
+            metrics.register(transport);
+        }
+        opened.add(opening);
+        opening.checkAtStart();
+        return new Loaded(opening, transport);
     }
 
     /** Returns the last known membership. With --force-new-cluster, removes all other members first. */
-    private Membership readMembers(Path raft, Member self, MemberBootstrap bootstrap) throws IOException {
+    private Membership readMembers(Path raft, Member self) throws IOException {
         Membership known = new MembersFile(raft).read();
         if (known.removed().contains(self.id())) {
             throw new IOException("the member has been permanently removed from the cluster; remove its data directory "
                     + options.dataDirectory() + " before adding it again");
-        }
-        if (!known.known()) {
-            return bootstrap.known();
         }
         if (options.cluster().forceNew()) {
             ForceNewCluster.apply(raft, self);
@@ -182,14 +230,9 @@ public final class StoreService implements Service {
         return known;
     }
 
-    /** The members that the cluster starts with; none if this one joins a running cluster. */
-    private List<Member> initialMembers(DataDirectory.Identity identity) {
-        return identity.joined() ? List.of() : options.cluster().members();
-    }
-
     /** Null in a cluster of one member that does not listen for peers. */
-    private @Nullable PeerTransport openTransport(DataDirectory.Identity identity, @Nullable SslContext tls) {
-        if (!options.listen().isForPeers() && initialMembers(identity).size() == 1) {
+    private @Nullable PeerTransport openTransport(Identity identity, @Nullable SslContext tls) {
+        if (!options.listen().isForPeers() && !identity.joined() && options.cluster().others().isEmpty()) {
             return null;
         }
         PeerTransport transport = new PeerTransport(identity.clusterId(), tls, options.cluster().from());
@@ -197,28 +240,15 @@ public final class StoreService implements Service {
         return transport;
     }
 
-    private StoreMember openMember(DataDirectory.Identity identity, Member self, Path raft, Membership known,
-            @Nullable PeerTransport transport) throws IOException {
-        StoreMember opening = new StoreMember(bootstrap(identity, self, raft, known, transport != null),
-                options.member(), transport,
-                openValues(identity, raft), metrics.forceNanos(), loadedBytes::add);
-        metrics.register(opening);
-        if (transport != null) {
-            metrics.register(transport);
-        }
-        opened.add(opening);
-        opening.checkAtStart();
-        return opening;
-    }
-
-    private Bootstrap bootstrap(DataDirectory.Identity identity, Member self, Path raft, Membership known,
+    private Bootstrap bootstrap(DataDirectory directory, Identity identity, Member self, Membership known,
             boolean listening) {
         long clusterId = identity.clusterId();
         // Several clusters of one member may run in one process, all with etcd's default peer URL.
         String group = "store-" + Long.toHexString(clusterId) + (listening ? "" : "-" + UUID.randomUUID());
+        Path raft = directory.raft();
         Path logDirectory = options.logDirectory();
-        return new Bootstrap(clusterId, group, self, initialMembers(identity), known, options.listen().advertised(),
-                raft, logDirectory == null ? Bootstrap.diskOf(raft) : Bootstrap.diskOf(raft, logDirectory));
+        return new Bootstrap(clusterId, group, self, identity.joined(), known, options.listen().advertised(), raft,
+                logDirectory == null ? Bootstrap.diskOf(raft) : Bootstrap.diskOf(raft, logDirectory), directory);
     }
 
     private GrpcEndpoint listenForClients(StoreMember opening, StagedRestore restore) throws IOException {
@@ -284,7 +314,7 @@ public final class StoreService implements Service {
         return urls.stream().map(URI::getHost).distinct().toList();
     }
 
-    private @Nullable ExternalValues openValues(DataDirectory.Identity identity, Path raft) throws IOException {
+    private @Nullable ExternalValues openValues(Identity identity, Path raft) throws IOException {
         if (options.valueStore() == null) {
             return null;
         }
@@ -301,19 +331,12 @@ public final class StoreService implements Service {
         return values;
     }
 
-    private void listenForPeers(@Nullable PeerTransport transport, boolean soleVoter) throws IOException {
-        if (transport == null) {
-            if (!soleVoter) {
-                throw new IOException("--listen-peer-urls is required: the cluster has other members");
-            }
-            return;
-        }
+    private void listenForPeers(PeerTransport transport) throws IOException {
         for (URI url : options.listen().peers()) {
             transport.listen(new InetSocketAddress(url.getHost(), url.getPort()),
                     url.getScheme().equals("https")
                             ? tls(TlsContexts.peerServer(options.tls().peers(), options.tls().rules()))
                             : null);
-            log.info("serving member traffic on {}", url);
         }
     }
 
@@ -370,13 +393,17 @@ public final class StoreService implements Service {
 
     @Override
     public void close() {
-        for (AutoCloseable each : opened.reversed()) {
+        closeAll(opened);
+    }
+
+    private static void closeAll(List<AutoCloseable> resources) {
+        for (AutoCloseable each : resources.reversed()) {
             try {
                 each.close();
             } catch (Exception e) {
                 log.warn("Failed to close {}: {}", each.getClass().getSimpleName(), e.toString());
             }
         }
-        opened.clear();
+        resources.clear();
     }
 }

@@ -1,5 +1,10 @@
 package io.myriad.store;
 
+import io.myriad.store.api.upgrade.UpgradeStatus;
+import io.myriad.store.api.upgrade.UpgradeRequest;
+import io.myriad.store.api.upgrade.UpgradeGrpc;
+import io.myriad.store.api.DefragmentRequest;
+import java.nio.charset.StandardCharsets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -52,16 +57,34 @@ final class ReleasedDirectoryTest {
     }
 
     @Test
-    void aMigrationThatWasInterruptedIsRepeated() throws IOException {
+    void theFormatChangesOnlyWhenTheUpgradeIsFinalized() throws IOException {
         unpack("/released/data-directory.zip", directory);
         Path identity = directory.resolve("member.properties");
         List<String> ids = Files.readAllLines(identity).stream().filter(line -> line.contains("-id=")).toList();
         Files.writeString(DurableFile.temporaryPath(identity), "format=4\ncluster-");
+
+        try (TestStore store = TestStore.start(directory)) {
+            var upgrade = UpgradeGrpc.newBlockingStub(store.channel());
+            assertThat(pagesAfterWriting(store, "old-format ")).contains("old-format ".repeat(100));
+            assertThat(upgrade.status(UpgradeRequest.getDefaultInstance()))
+                    .isEqualTo(UpgradeStatus.newBuilder().setFormat(3).setLatestFormat(4).build());
+            assertThat(Files.readAllLines(identity)).contains("format=3").containsAll(ids);
+
+            assertThat(upgrade.finalize(UpgradeRequest.getDefaultInstance()).getFormat()).isEqualTo(4);
+
+            assertThat(Files.readAllLines(identity)).contains("format=4").containsAll(ids);
+            assertThat(pagesAfterWriting(store, "new-format ")).doesNotContain("new-format ".repeat(100));
+        }
         try (TestStore store = TestStore.start(directory)) {
             assertThat(store.maintenance().hashKV(HashKVRequest.newBuilder().setRevision(REVISION).build()).getHash())
                     .isEqualTo(CHECKSUM);
         }
-        assertThat(Files.readAllLines(identity)).contains("format=4").containsAll(ids);
+    }
+
+    private String pagesAfterWriting(TestStore store, String word) throws IOException {
+        store.kv().put(put(word, word.repeat(9000)));
+        store.maintenance().defragment(DefragmentRequest.getDefaultInstance());
+        return Files.readString(directory.resolve("raft/state.pages"), StandardCharsets.ISO_8859_1);
     }
 
     /** The directory is the one above, in which a large value was then written and saved in a checkpoint. */

@@ -149,7 +149,7 @@ final class StoreRestartTest {
                                 + ": move the log files and update the symbolic link "
                                 + directory.resolve("data/raft/log"));
         assertThatThrownBy(() -> TestStore.start(directory.resolve("data2"), "--wal-dir", elsewhere.toString()))
-                .hasMessage("--wal-dir " + elsewhere + " is not empty and does not belong to this member");
+                .hasMessageStartingWith("--wal-dir " + elsewhere + " is not empty and does not belong to this member");
     }
 
     private void restart(int snapshotCount) {
@@ -208,7 +208,7 @@ final class StoreRestartTest {
         String text = Files.readString(identity);
         Files.writeString(identity, text.replace("format=4", "format=5"));
         assertThatThrownBy(() -> TestStore.start(data)).isInstanceOf(StoreStartException.class)
-                .hasMessage("data directory " + data + " has format 5, this version reads formats 3 and 4");
+                .hasMessage("data directory " + data + " has format 5, this version reads formats 3 to 4");
         Files.writeString(identity, text);
         try (TestStore store = TestStore.start(data)) {
             assertThat(store.kv().put(put("a", "1")).getHeader().getRevision()).isEqualTo(2);
@@ -219,7 +219,7 @@ final class StoreRestartTest {
         assertThat(etcd).isDirectory();
         Files.delete(identity);
         assertThatThrownBy(() -> TestStore.start(data)).isInstanceOf(StoreStartException.class)
-                .hasMessageContaining("has a member's raft but no member.properties");
+                .hasMessageContaining("has a member's files but no member.properties");
         // The root of a disk.
         Files.createDirectories(directory.resolve("disk/lost+found"));
         try (TestStore store = TestStore.start(directory.resolve("disk"))) {

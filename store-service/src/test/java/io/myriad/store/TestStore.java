@@ -34,7 +34,7 @@ final class TestStore implements AutoCloseable {
     private final ConfigurableApplicationContext context;
     private final ManagedChannel channel;
 
-    private TestStore(ConfigurableApplicationContext context) {
+    TestStore(ConfigurableApplicationContext context) {
         this.context = context;
         this.channel = NettyChannelBuilder.forAddress("127.0.0.1", port()).usePlaintext().maxInboundMessageSize(1 << 30)
                 .build();

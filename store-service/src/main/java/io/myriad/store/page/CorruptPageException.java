@@ -1,11 +1,11 @@
 package io.myriad.store.page;
 
-import java.io.IOException;
+import io.myriad.store.disk.DamagedDataException;
 
 /**
  * A page is corrupt: its checksum does not match or its content is invalid. Its data is lost; none of it was returned.
  */
-public final class CorruptPageException extends IOException {
+public final class CorruptPageException extends DamagedDataException {
 
     private static final long serialVersionUID = 1L;
 

@@ -1,5 +1,6 @@
 package io.myriad.store.raft;
 
+import io.myriad.store.operation.Command;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -27,6 +28,23 @@ final class EntryFormat {
             entry.put(proposal.command().number()).putInt(proposal.payload().length).put(proposal.payload());
         }
         return entry.array();
+    }
+
+    /** Applies the operations of an entry that no proposal waits for. */
+    static void apply(long term, ByteBuffer entry, OperationHandler handler) {
+        checkFormat(entry);
+        entry.position(entry.position() + 2 * Long.BYTES);
+        for (int left = entry.getInt(); left > 0; left--) {
+            applyNext(term, entry, handler);
+        }
+    }
+
+    /** Applies the operation at the buffer's position, for which no proposal waits, and advances past it. */
+    static void applyNext(long term, ByteBuffer entry, OperationHandler handler) {
+        Command command = Command.of(entry.get());
+        byte[] payload = new byte[entry.getInt()];
+        entry.get(payload);
+        handler.apply(command, payload, null, term, false);
     }
 
     /** Checks the format byte of an entry and advances the buffer past it. */

@@ -49,51 +49,24 @@ public final class ForceNewClusterLog {
      */
     public static void append(long self, Path directory, Progress progress, Command command, byte[] payload)
             throws IOException {
-        LogId snapshot = new LogId();
-        long applied = 0;
-        try (SnapshotReader reader = newestSnapshot(directory)) {
-            if (reader != null) {
-                SnapshotMeta meta = (SnapshotMeta) reader.load();
-                snapshot = new LogId(meta.getLastIncludedIndex(), meta.getLastIncludedTerm());
-                applied = progress.appliedIndex(Path.of(reader.getPath()));
-            }
-        }
-        // Use a new term, so that no other member's log can have entries with the same index and term.
-        long term = RaftTerm.read(directory) + 1;
-        RaftTerm.write(directory, term, RaftGroup.peerOf(self));
+        RaftFiles.Snapshot snapshot = RaftFiles.newestSnapshot(directory);
+        Path state = snapshot.directory();
+        long applied = state == null ? 0 : progress.appliedIndex(state);
         byte[] operation = EntryFormat.pack(self, 0,
                 List.of(new Proposal(command, payload, null, null, false, () -> false, reply -> {})));
         AtomicReference<String> problem = new AtomicReference<>("");
-        SegmentedLogStorage log = new SegmentedLogStorage(directory.resolve(JRaftLog.LOG_DIRECTORY), true,
-                nanos -> {}, problem::set);
+        SegmentedLogStorage log = RaftFiles.openLog(directory, true, nanos -> {}, problem::set);
         try {
-            LogStorageOptions options = new LogStorageOptions();
-            options.setConfigurationManager(new ConfigurationManager());
-            if (!log.init(options) || !follows(log, snapshot) && !log.reset(snapshot.getIndex() + 1)
+            // Use a new term, so that no other member's log can have entries with the same index and term.
+            long term = RaftTerm.read(directory) + 1;
+            RaftTerm.write(directory, term, RaftGroup.peerOf(self));
+            if (!snapshot.isFollowedBy(log) && !log.reset(snapshot.last().getIndex() + 1)
                     || log.appendEntries(entries(self, log.getLastLogIndex() + 1, applied, term, operation)) == 0) {
                 throw new IOException(problem.get());
             }
         } finally {
             log.shutdown();
         }
-    }
-
-    private static @Nullable SnapshotReader newestSnapshot(Path directory) throws IOException {
-        LocalSnapshotStorage snapshots = new LocalSnapshotStorage(
-                directory.resolve(JRaftLog.SNAPSHOT_DIRECTORY).toString(), null, new RaftOptions());
-        if (!snapshots.init(null)) {
-            throw new IOException("failed to open the snapshots in " + directory);
-        }
-        return snapshots.open();
-    }
-
-    /**
-     * Whether the log continues from the snapshot. It may not if a snapshot was received from another member and the
-     * log was not reset yet; JRaft does that when it next opens both.
-     */
-    private static boolean follows(SegmentedLogStorage log, LogId snapshot) {
-        return log.getFirstLogIndex() > snapshot.getIndex()
-                || log.getTerm(snapshot.getIndex()) == snapshot.getTerm();
     }
 
     /**

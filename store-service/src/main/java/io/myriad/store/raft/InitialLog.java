@@ -31,15 +31,16 @@ public final class InitialLog {
     public static void create(Path directory, List<Member> members, ReplicatedState.Snapshot state)
             throws IOException {
         try (state) {
-            saveSnapshot(directory, members, state);
+            saveSnapshot(directory, members.stream().map(Member::id).toList(), INDEX, TERM, state);
         }
         // The first leader is elected in the next term, so no real entry has the snapshot's index and term.
         RaftTerm.write(directory, TERM, PeerId.emptyPeer());
     }
 
-    private static void saveSnapshot(Path directory, List<Member> members, ReplicatedState.Snapshot state)
+    /** Makes a state the newest snapshot of a closed log, with the given voters. */
+    static void saveSnapshot(Path directory, List<Long> voters, long index, long term, ReplicatedState.Snapshot state)
             throws IOException {
-        List<String> peers = members.stream().map(each -> RaftGroup.peerOf(each.id()).toString()).toList();
+        List<String> peers = voters.stream().map(id -> RaftGroup.peerOf(id).toString()).toList();
         LocalSnapshotStorage storage = new LocalSnapshotStorage(
                 directory.resolve(JRaftLog.SNAPSHOT_DIRECTORY).toString(), null, new RaftOptions());
         SnapshotWriter writer = storage.init(null) ? storage.create() : null;
@@ -47,8 +48,8 @@ public final class InitialLog {
             throw new IOException("failed to create a snapshot in " + directory);
         }
         try {
-            boolean complete = writer.saveMeta(SnapshotMeta.newBuilder().setLastIncludedIndex(INDEX)
-                    .setLastIncludedTerm(TERM)
+            boolean complete = writer.saveMeta(SnapshotMeta.newBuilder().setLastIncludedIndex(index)
+                    .setLastIncludedTerm(term)
                     .addAllPeers(peers).build());
             for (String file : state.write(Path.of(writer.getPath()))) {
                 complete &= writer.addFile(file);

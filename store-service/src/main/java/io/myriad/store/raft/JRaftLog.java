@@ -1,5 +1,6 @@
 package io.myriad.store.raft;
 
+import io.myriad.store.disk.DamagedDataException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -94,7 +95,9 @@ public final class JRaftLog implements ReplicatedLog {
     private volatile boolean failed;
     /** Why the log or a snapshot could not be read or applied; null if there was no error. */
     private volatile @Nullable String problem;
-    private volatile @Nullable SegmentedLogStorage storage;
+    /** Set if {@link #problem} is damage to the snapshot or the page file. */
+    private volatile @Nullable DamagedDataException damage;
+    private final SegmentedLogStorage storage;
     private volatile @Nullable LazySnapshotStorage snapshotStorage;
     private volatile boolean applying;
     private volatile long batchStartNanos;
@@ -109,6 +112,7 @@ public final class JRaftLog implements ReplicatedLog {
      *         when the log is open: earlier requests would be lost, and JRaft waits minutes for the response to a
      *         snapshot
      * @param forceNanos receives the duration of each fsync of the log
+     * @throws DamagedDataException if a part of the member's state is lost; no other member has heard from it then
      */
     public JRaftLog(String group, long self, Collection<Long> initial, Path directory,
             @Nullable PeerTransport transport,
@@ -118,9 +122,7 @@ public final class JRaftLog implements ReplicatedLog {
         this.self = self;
         this.state = state;
         this.snapshots = snapshots;
-        // Create JRaft's directories first; it would use the default umask.
-        OwnerOnly.create(directory.resolve(META_DIRECTORY));
-        OwnerOnly.create(directory.resolve(SNAPSHOT_DIRECTORY));
+        this.storage = RaftFiles.openLog(directory, replication.sync(), forceNanos, reason -> problem = reason);
         PeerId peer = RaftGroup.peerOf(self);
         NodeManager.getInstance().addAddress(peer.getEndpoint());
         if (transport != null) {
@@ -138,8 +140,12 @@ public final class JRaftLog implements ReplicatedLog {
         if (transport != null) {
             transport.onEnd(new LeaderFailureDetector(node, this.group, self)::refused);
         }
-        if (!node.init(options(initial, directory, replication, forceNanos))) {
-            node.shutdown();
+        if (!node.init(options(initial, directory, replication))) {
+            stopNode();
+            DamagedDataException found = damage;
+            if (found != null) {
+                throw found;
+            }
             String known = problem;
             throw new IOException(known != null
                     ? known
@@ -148,16 +154,12 @@ public final class JRaftLog implements ReplicatedLog {
         this.group.refresh();
     }
 
-    private NodeOptions options(Collection<Long> initial, Path directory, ReplicationOptions replication,
-            LongConsumer forceNanos) {
+    private NodeOptions options(Collection<Long> initial, Path directory, ReplicationOptions replication) {
         NodeOptions options = new JRaftOptions(directory, replication, transport);
         options.setServiceFactory(new DefaultJRaftServiceFactory() {
             @Override
             public LogStorage createLogStorage(String uri, RaftOptions unused) {
-                var opened = new SegmentedLogStorage(Path.of(uri), replication.sync(), forceNanos,
-                        reason -> problem = reason);
-                storage = opened;
-                return opened;
+                return storage;
             }
 
             @Override
@@ -189,21 +191,17 @@ public final class JRaftLog implements ReplicatedLog {
 
     /** Number of obsolete log files waiting for deletion. */
     public int unusedFiles() {
-        return files().unusedFiles();
-    }
-
-    private SegmentedLogStorage files() {
-        return Objects.requireNonNull(storage);
+        return storage.unusedFiles();
     }
 
     /** Size of the log files, without obsolete ones. */
     public long fileBytes() {
-        return files().fileBytes();
+        return storage.fileBytes();
     }
 
     /** Bytes written to the log since it was opened. */
     public long writtenBytes() {
-        return files().writtenBytes();
+        return storage.writtenBytes();
     }
 
     /**
@@ -214,7 +212,7 @@ public final class JRaftLog implements ReplicatedLog {
         if (isWritingSnapshot()) {
             return false;
         }
-        files().beginFile();
+        storage.beginFile();
         snapshots.release();
         // JRaft truncates the log only up to the previous snapshot, so two snapshots are needed.
         requestSnapshot(() -> {
@@ -282,21 +280,26 @@ public final class JRaftLog implements ReplicatedLog {
      * @param answer receives the response, or null if there was none; called on any thread
      */
     public void ask(long memberId, byte kind, byte[] body, Consumer<byte @Nullable []> answer) {
+        ask(memberId, kind, body, REQUEST_TIMEOUT_MILLIS, answer);
+    }
+
+    /** Sends a request whose response may take longer than usual. */
+    public void ask(long memberId, byte kind, byte[] body, long timeoutMillis, Consumer<byte @Nullable []> answer) {
         if (memberId == 0 || transport == null) {
-            ask(null, kind, body, answer);
+            answer.accept(null);
         } else {
             transport.whenConnected(RaftGroup.peerOf(memberId).getEndpoint(),
-                    connection -> ask(connection, kind, body, answer));
+                    connection -> ask(connection, kind, body, timeoutMillis, answer));
         }
     }
 
-    private static void ask(@Nullable PeerConnection connection, byte kind, byte[] body,
+    private static void ask(@Nullable PeerConnection connection, byte kind, byte[] body, long timeoutMillis,
             Consumer<byte @Nullable []> answer) {
         if (connection == null) {
             answer.accept(null);
             return;
         }
-        connection.ask(kind, body, answer, REQUEST_TIMEOUT_MILLIS);
+        connection.ask(kind, body, answer, timeoutMillis);
     }
 
     private void answer(byte kind, byte[] body, Consumer<byte[]> answer) {
@@ -396,16 +399,20 @@ public final class JRaftLog implements ReplicatedLog {
 
     @Override
     public void close() {
+        stopNode();
+        if (transport != null) {
+            transport.close();
+        }
+        // The address stays registered in JRaft's NodeManager: several clusters in this process may share it.
+    }
+
+    private void stopNode() {
         node.shutdown();
         try {
             node.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        if (transport != null) {
-            transport.close();
-        }
-        // The address stays registered in JRaft's NodeManager: several clusters in this process may share it.
     }
 
     /** JRaft's callbacks, all on its apply thread. */
@@ -484,6 +491,7 @@ public final class JRaftLog implements ReplicatedLog {
                 snapshots.loaded();
                 return true;
             } catch (IOException | RuntimeException e) {
+                damage = e instanceof DamagedDataException found ? found : null;
                 problem = "failed to load snapshot " + reader.getPath() + ": " + e.getMessage();
                 log.error("{}", problem);
                 return false;

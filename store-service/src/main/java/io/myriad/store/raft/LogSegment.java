@@ -1,5 +1,7 @@
 package io.myriad.store.raft;
 
+import io.myriad.store.disk.DurableFile;
+import io.myriad.store.disk.DamagedDataException;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
@@ -22,6 +24,9 @@ import io.myriad.store.disk.OwnerOnly;
  * data that may have been acknowledged, and is an error.
  *
  * <p>The length has its own checksum, so that a damaged one cannot point into the trailing zeros.
+ *
+ * <p>Lost frames are detected too. A file that ends without its zeros was truncated. A segment that has a successor
+ * has a seal among the zeros, so a sealed segment cannot be the last one.
  */
 final class LogSegment implements AutoCloseable {
 
@@ -33,6 +38,8 @@ final class LogSegment implements AutoCloseable {
     static final int FRAME_HEADER_BYTES = 16;
     private static final long FILE_MAGIC = 0x4D59524C4F470001L;
     private static final int FRAME_MAGIC = 0x4D46524D;
+    /** Follows the first eight zeros. Read as a frame's length it is negative, so no torn frame looks like it. */
+    private static final long SEAL = 0xFF4D5345414C0001L;
     private static final int SECTOR_BYTES = 512;
     /** Size of each preallocation of zeros. The frame that triggers it is delayed by about half a millisecond. */
     private static final int PREALLOCATE_BYTES = 256 << 10;
@@ -44,6 +51,7 @@ final class LogSegment implements AutoCloseable {
     private final long nextIndex;
     private long end = HEADER_BYTES;
     private long allocated;
+    private boolean sealed;
 
     private LogSegment(Path path, FileChannel channel, long number, long nextIndex) {
         this.path = path;
@@ -59,14 +67,15 @@ final class LogSegment implements AutoCloseable {
          * Receives a frame. {@code payloadOffset} is the payload's offset in the file. The payload is valid only during
          * the call.
          */
-        void frame(byte kind, ByteBuffer payload, long payloadOffset);
+        void frame(byte kind, ByteBuffer payload, long payloadOffset) throws IOException;
     }
 
     /** Creates a segment whose first entry will have the index {@code nextIndex}, unless the log is truncated first. */
     static LogSegment create(Path directory, long number, long nextIndex) throws IOException {
         Path path = directory.resolve(String.format("%016x.log", number));
-        FileChannel channel = OwnerOnly.open(path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.READ,
-                StandardOpenOption.WRITE));
+        Path temporary = DurableFile.temporaryPath(path);
+        FileChannel channel = OwnerOnly.open(temporary, Set.of(StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.READ, StandardOpenOption.WRITE));
         LogSegment segment = new LogSegment(path, channel, number, nextIndex);
         try {
             ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES).putLong(FILE_MAGIC).putLong(number).putLong(nextIndex)
@@ -74,10 +83,11 @@ final class LogSegment implements AutoCloseable {
             segment.allocated = HEADER_BYTES;
             writeFully(channel, header, 0);
             segment.allocate(0);
+            DurableFile.publish(path);
             return segment;
         } catch (IOException e) {
             channel.close();
-            Files.deleteIfExists(path);
+            Files.deleteIfExists(temporary);
             throw e;
         }
     }
@@ -88,7 +98,7 @@ final class LogSegment implements AutoCloseable {
         try (Arena arena = Arena.ofConfined()) {
             ByteBuffer content = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena).asByteBuffer();
             if (content.remaining() < HEADER_BYTES || content.getLong(0) != FILE_MAGIC) {
-                throw new IOException(path + " is not a log file, or has an unsupported version");
+                throw new DamagedDataException(path + " is not a log file, or has an unsupported version");
             }
             LogSegment segment = new LogSegment(path, channel, content.getLong(8), content.getLong(16));
             segment.allocated = content.limit();
@@ -103,7 +113,10 @@ final class LogSegment implements AutoCloseable {
 
     private long readFrames(ByteBuffer content, boolean last, FrameReader reader) throws IOException {
         int at = HEADER_BYTES;
+        // Zeros are allocated at the end of a frame, and later frames may fill them exactly.
+        boolean mayBeFull = false;
         while (isFrame(content, at)) {
+            mayBeFull |= at + PREALLOCATE_BYTES == content.limit();
             int length = content.getInt(at + 8);
             reader.frame((byte) content.getInt(at + 4), content.slice(at + FRAME_HEADER_BYTES, length),
                     at + FRAME_HEADER_BYTES);
@@ -111,25 +124,30 @@ final class LogSegment implements AutoCloseable {
         }
         for (int next = at + 8; next + FRAME_HEADER_BYTES <= content.limit(); next += 8) {
             if (content.getInt(next) == FRAME_MAGIC && isFrame(content, next)) {
-                throw new IOException(path + " is corrupt at byte " + at + ": valid data follows at byte " + next);
+                throw new DamagedDataException(path + " is corrupt at byte " + at + ": valid data follows at byte " + next);
             }
         }
-        boolean nothing = at + Long.BYTES > content.limit() || content.getLong(at) == 0;
+        boolean full = mayBeFull && at == content.limit();
+        if (!full && at + Long.BYTES > content.limit()) {
+            throw new DamagedDataException(path + " is truncated at byte " + content.limit());
+        }
+        boolean nothing = full || content.getLong(at) == 0;
+        sealed = nothing && at + 2 * Long.BYTES <= content.limit() && content.getLong(at + Long.BYTES) == SEAL;
         if (!last && !nothing) {
-            throw new IOException(path + " is corrupt at byte " + at + " and is not the last log file");
+            throw new DamagedDataException(path + " is corrupt at byte " + at + " and is not the last log file");
         }
         if (!nothing && !isTorn(content, at)) {
-            throw new IOException(path + " is corrupt at byte " + at);
+            throw new DamagedDataException(path + " is corrupt at byte " + at);
         }
         return at;
     }
 
     /** Whether the frame at an offset is a torn write, that is, one of its sectors is still zero. */
     private static boolean isTorn(ByteBuffer content, int at) {
-        if (content.getInt(at) != FRAME_MAGIC) {
+        if (content.getInt(at) != FRAME_MAGIC || at + FRAME_HEADER_BYTES > content.limit()) {
             return false;
         }
-        if (at + FRAME_HEADER_BYTES <= content.limit() && content.getLong(at + 8) == 0) {
+        if (content.getLong(at + 8) == 0) {
             return true; // the sector ended in the middle of the header
         }
         int length = content.getInt(at + 8);
@@ -217,11 +235,23 @@ final class LogSegment implements AutoCloseable {
 
     /** Discards the data after the last valid frame, so that it cannot be read as a frame later. */
     void clearTail() throws IOException {
-        if (allocated > end) {
-            channel.truncate(end);
-            allocated = end;
-            allocate(0);
+        // Zeros first: a file that ended with its last frame would count as truncated.
+        allocated = end;
+        allocate(0);
+        channel.truncate(allocated);
+    }
+
+    /** Records durably that a later segment exists. No frame may be appended afterwards. */
+    void seal() throws IOException {
+        if (!sealed) {
+            writeFully(channel, ByteBuffer.allocate(Long.BYTES).putLong(0, SEAL), end + Long.BYTES);
+            force();
+            sealed = true;
         }
+    }
+
+    boolean isSealed() {
+        return sealed;
     }
 
     void force() throws IOException {

@@ -54,6 +54,16 @@ public record Member(long id, String name, List<String> peerUrls) {
         }
     }
 
+    /** Converts an API message. */
+    public static Member of(io.myriad.store.api.Member message) {
+        return new Member(message.getID(), message.getName(), message.getPeerURLsList());
+    }
+
+    /** Returns the API message of a member that has never started, and therefore has no name. */
+    public io.myriad.store.api.Member unstarted() {
+        return io.myriad.store.api.Member.newBuilder().setID(id).addAllPeerURLs(peerUrls).build();
+    }
+
     /** Host of the first peer URL. */
     public String host() {
         return URI.create(peerUrls.getFirst()).getHost();

@@ -1,5 +1,10 @@
 package io.myriad.store.raft;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.myriad.store.api.peer.ClusterView;
+import java.net.URI;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -15,20 +20,35 @@ public final class MemberQuery {
     private static final long ANY_CLUSTER = 1;
     private static final long TIMEOUT_MILLIS = 5000;
 
+    private static final Logger log = LoggerFactory.getLogger(MemberQuery.class);
+
     private MemberQuery() {}
 
-    /** Requests the member list without knowing the cluster ID, like etcd's {@code GET /members}. See {@link #ask}. */
-    public static byte @Nullable [] members(InetSocketAddress address, @Nullable SslContext tls)
-            throws InterruptedException {
-        return ask(PeerTransport.UNKNOWN_CLUSTER, address, tls, PeerTransport.MEMBERS, new byte[0]);
+    /**
+     * Requests a member's view of its cluster without knowing the cluster ID, like etcd's {@code GET /members}.
+     * Returns null if none of its URLs gives one.
+     */
+    public static @Nullable ClusterView view(Member member, @Nullable SslContext tls) throws InterruptedException {
+        for (String url : member.peerUrls()) {
+            byte[] answer = ask(PeerTransport.UNKNOWN_CLUSTER, url, tls, PeerTransport.MEMBERS, new byte[0]);
+            try {
+                if (answer != null && answer.length > 0) {
+                    return ClusterView.parseFrom(answer);
+                }
+            } catch (InvalidProtocolBufferException e) {
+                log.warn("Failed to get cluster members from {}: {}", url, e.getMessage());
+            }
+        }
+        return null;
     }
 
     /** Sends a request to a member of the given cluster and waits for the response; returns null if there is none. */
-    public static byte @Nullable [] ask(long clusterId, InetSocketAddress address, @Nullable SslContext tls, byte kind,
+    public static byte @Nullable [] ask(long clusterId, String url, @Nullable SslContext tls, byte kind,
             byte[] body) throws InterruptedException {
         CompletableFuture<byte @Nullable []> answer = new CompletableFuture<>();
         try (PeerTransport transport = new PeerTransport(clusterId, tls, null)) {
-            transport.locate(ANY_CLUSTER, address);
+            URI uri = URI.create(url);
+            transport.locate(ANY_CLUSTER, InetSocketAddress.createUnresolved(uri.getHost(), uri.getPort()));
             PeerConnection connection = transport.awaitConnection(RaftGroup.peerOf(ANY_CLUSTER).getEndpoint());
             if (connection == null) {
                 return null;

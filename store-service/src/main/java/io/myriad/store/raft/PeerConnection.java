@@ -50,6 +50,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
     private long lastReadNanos = System.nanoTime();
     /** The only request type that the other side may send; 0 allows all. Accessed on the event loop. */
     private byte onlyKind;
+    private boolean received;
     private @Nullable ScheduledFuture<?> expiry;
 
     private record Pending(InvokeCallback callback, long timeoutMillis, long deadlineNanos) {}
@@ -68,6 +69,11 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
     boolean mayAsk(Object request) {
         return onlyKind == 0 || request instanceof PeerMessages.Call call && call.kind() == onlyKind;
+    }
+
+    /** Whether the other side has sent a frame. Called on the event loop. */
+    boolean hasReceived() {
+        return received;
     }
 
     boolean isActive() { return channel.isActive(); }
@@ -178,6 +184,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) throws Exception {
         lastReadNanos = System.nanoTime();
+        received = true;
         transport.received(frame.readableBytes() + Integer.BYTES);
         byte kind = frame.readByte();
         int number = frame.readInt();

@@ -1,5 +1,6 @@
 package io.myriad.store.raft;
 
+import java.util.function.Supplier;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -166,6 +167,16 @@ public final class PeerTransport implements AutoCloseable {
         return connection(RaftGroup.peerOf(memberId).getEndpoint(), true) != null;
     }
 
+    /**
+     * Returns a transport for a process that belongs to no cluster yet. Once it listens, it answers the requests for
+     * the list of members, and ignores all others.
+     */
+    public static PeerTransport outsideOfCluster(Supplier<byte[]> members) {
+        PeerTransport transport = new PeerTransport(UNKNOWN_CLUSTER, null, null);
+        transport.onCall((_, _, answer) -> answer.accept(members.get()));
+        return transport;
+    }
+
     /** Listens for other members. */
     public void listen(InetSocketAddress address, @Nullable SslContext serverTls) throws IOException {
         ServerBootstrap bootstrap = new ServerBootstrap().group(loop).channel(NioServerSocketChannel.class)
@@ -217,14 +228,14 @@ public final class PeerTransport implements AutoCloseable {
             received = null;
             boolean greeted = all.readLong() == PREAMBLE;
             long cluster = all.readLong();
-            if (!greeted || cluster != clusterId && cluster != UNKNOWN_CLUSTER) {
+            if (!greeted || cluster != clusterId && cluster != UNKNOWN_CLUSTER && clusterId != UNKNOWN_CLUSTER) {
                 log.warn("Rejected peer connection from {}: protocol or cluster ID mismatch",
                         context.channel().remoteAddress());
                 all.release();
                 context.close();
                 return;
             }
-            if (cluster != clusterId) {
+            if (cluster == UNKNOWN_CLUSTER) {
                 context.pipeline().get(PeerConnection.class).restrictTo(MEMBERS);
             }
             context.pipeline().remove(this);
@@ -332,8 +343,10 @@ public final class PeerTransport implements AutoCloseable {
                             channel.alloc().buffer(2 * Long.BYTES).writeLong(PREAMBLE).writeLong(clusterId));
                     processors.execute(() -> connectListeners.forEach(listener -> listener.accept(endpoint)));
                     reached.add(endpoint);
+                    PeerConnection established = channel.pipeline().get(PeerConnection.class);
                     channel.closeFuture().addListener(lost -> {
-                        if (outgoing.get(endpoint) == connecting) {
+                        // Without a response, the peer may have rejected the connection, and would do so without end.
+                        if (outgoing.get(endpoint) == connecting && established != null && established.hasReceived()) {
                             connection(endpoint, true); // a refused reconnect shows that the member's process has ended
                         }
                     });
@@ -376,6 +389,9 @@ public final class PeerTransport implements AutoCloseable {
             log.warn("Rejected request from {}: not a member of this cluster", connection.remoteAddress());
             connection.close();
             return;
+        }
+        if (clusterId == UNKNOWN_CLUSTER && !(request instanceof PeerMessages.Call call && call.kind() == MEMBERS)) {
+            return; // meant for the member that will have this address, or that had it
         }
         if (request instanceof PeerMessages.Call call) {
             CallHandler handler = calls;

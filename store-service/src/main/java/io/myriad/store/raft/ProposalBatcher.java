@@ -478,16 +478,14 @@ public final class ProposalBatcher implements AutoCloseable {
                 commitNanos.add(nanoTime.getAsLong() - (batch.deadlineNanos - timeoutNanos));
             }
             for (int i = 0; i < count; i++) {
-                Command command = Command.of(entry.get());
-                int length = entry.getInt();
                 if (batch != null) {
+                    Command command = Command.of(entry.get());
+                    int length = entry.getInt();
                     Proposal proposal = batch.proposals.get(i);
                     entry.position(entry.position() + length);
                     answer(proposal, handler.apply(command, proposal.payload(), proposal.decoded(), term, true));
                 } else {
-                    byte[] payload = new byte[length];
-                    entry.get(payload);
-                    handler.apply(command, payload, null, term, false);
+                    EntryFormat.applyNext(term, entry, handler);
                 }
             }
             if (batch != null) {

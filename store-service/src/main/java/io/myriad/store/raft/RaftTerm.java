@@ -1,5 +1,10 @@
 package io.myriad.store.raft;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import java.nio.charset.StandardCharsets;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import io.myriad.store.disk.DamagedDataException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,14 +25,42 @@ final class RaftTerm {
         return logDirectory.resolve(JRaftLog.META_DIRECTORY).resolve(FILE);
     }
 
-    /** Returns the member's current term, or 0 if none is stored. */
-    static long read(Path logDirectory) throws IOException {
-        try {
-            StablePBMeta meta = new ProtoBufFile(file(logDirectory).toString()).load();
-            return meta == null ? 0 : meta.getTerm();
-        } catch (FileNotFoundException e) {
-            return 0;
+    /** Stores term 0, unless there is a term. */
+    static void create(Path logDirectory) throws IOException {
+        if (Files.notExists(file(logDirectory))) {
+            write(logDirectory, 0, PeerId.emptyPeer());
         }
+    }
+
+    /**
+     * Returns the member's current term.
+     *
+     * @throws DamagedDataException if the file is missing or invalid
+     */
+    static long read(Path logDirectory) throws IOException {
+        Path file = file(logDirectory);
+        if (Files.notExists(file)) {
+            throw new DamagedDataException("the term and the vote are missing: there is no " + file);
+        }
+        // Two fields, each after its length: the name of the message's type, and the message.
+        ByteBuffer content = ByteBuffer.wrap(Files.readAllBytes(file));
+        try {
+            String type = StandardCharsets.UTF_8.decode(field(content)).toString();
+            StablePBMeta meta = StablePBMeta.parseFrom(field(content));
+            if (type.equals(StablePBMeta.getDescriptor().getFullName())) {
+                return meta.getTerm();
+            }
+        } catch (InvalidProtocolBufferException | IndexOutOfBoundsException | BufferUnderflowException e) {
+            throw new DamagedDataException(file + " is corrupt: " + e);
+        }
+        throw new DamagedDataException(file + " is corrupt: it has no term");
+    }
+
+    private static ByteBuffer field(ByteBuffer content) {
+        int length = content.getInt();
+        ByteBuffer field = content.slice(content.position(), length);
+        content.position(content.position() + length);
+        return field;
     }
 
     /** Writes the term and the member's vote in it, and syncs them to disk. */

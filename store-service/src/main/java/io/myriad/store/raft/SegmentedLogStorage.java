@@ -1,5 +1,6 @@
 package io.myriad.store.raft;
 
+import io.myriad.store.disk.DamagedDataException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -55,6 +56,8 @@ final class SegmentedLogStorage implements LogStorage {
     /** Size at which a new segment file is started. */
     static final int SEGMENT_BYTES = 64 << 20;
 
+    static final String SUFFIX = ".log";
+
     private static final int ENTRY_HEADER_BYTES = 8;
     private static final int OFFSET_BITS = 32;
     private static final int INITIAL_BUFFER_BYTES = 64 << 10;
@@ -81,19 +84,38 @@ final class SegmentedLogStorage implements LogStorage {
     private boolean broken;
     private final AtomicLong writtenBytes = new AtomicLong();
 
-    SegmentedLogStorage(Path directory, boolean sync, LongConsumer forceNanos) {
-        this(directory, sync, forceNanos, reason -> {});
-    }
-
-    /**
-     * @param forceNanos receives the duration of each fsync
-     * @param onProblem receives the reason of each failure to read or write the files, once
-     */
-    SegmentedLogStorage(Path directory, boolean sync, LongConsumer forceNanos, Consumer<String> onProblem) {
+    private SegmentedLogStorage(Path directory, boolean sync, LongConsumer forceNanos, Consumer<String> onProblem) {
         this.onProblem = onProblem;
         this.directory = directory;
         this.sync = sync;
         this.forceNanos = forceNanos;
+    }
+
+    /** Creates an empty log, unless the directory has a segment. */
+    static void create(Path directory) throws IOException {
+        OwnerOnly.create(directory);
+        if (filesEndingWith(directory, SUFFIX).isEmpty()) {
+            LogSegment.create(directory, 1, 1).close();
+        }
+    }
+
+    /**
+     * Reads and verifies an existing log.
+     *
+     * @param forceNanos receives the duration of each fsync
+     * @param onProblem receives the reason of each later failure to read or write the files, once
+     * @throws DamagedDataException if a segment is missing, truncated or corrupt
+     */
+    static SegmentedLogStorage open(Path directory, boolean sync, LongConsumer forceNanos, Consumer<String> onProblem)
+            throws IOException {
+        SegmentedLogStorage storage = new SegmentedLogStorage(directory, sync, forceNanos, onProblem);
+        try {
+            storage.load();
+            return storage;
+        } catch (IOException | RuntimeException e) {
+            storage.shutdown();
+            throw e;
+        }
     }
 
     /** Number of obsolete files waiting for deletion. */
@@ -105,8 +127,6 @@ final class SegmentedLogStorage implements LogStorage {
     public boolean init(LogStorageOptions options) {
         lock.writeLock().lock();
         try {
-            OwnerOnly.create(directory);
-            load();
             ConfigurationManager configurations = options.getConfigurationManager();
             for (long index : configurationIndexes) {
                 addConfiguration(index, configurations);
@@ -123,41 +143,46 @@ final class SegmentedLogStorage implements LogStorage {
     }
 
     private void load() throws IOException {
-        List<Path> files;
-        try (Stream<Path> listed = Files.list(directory)) {
-            files = listed.sorted().toList();
+        List<Path> files = filesEndingWith(directory, SUFFIX);
+        if (files.isEmpty()) {
+            throw new DamagedDataException("the Raft log is missing: " + directory + " has no *" + SUFFIX + " file");
         }
-        for (Path file : endingWith(UnusedSegments.SUFFIX, files)) {
-            unusedSegments.add(file);
-        }
-        files = endingWith(".log", files);
         for (int i = 0; i < files.size(); i++) {
             boolean last = i == files.size() - 1;
-            if (last && i > 0 && Files.size(files.get(i)) < LogSegment.HEADER_BYTES) {
-                // The process crashed while creating this file.
-                Files.delete(files.get(i));
-                break;
-            }
             long number = Long.parseLong(files.get(i).getFileName().toString().substring(0, 16), 16);
             LogSegment segment = LogSegment.open(files.get(i), last,
                     (kind, payload, offset) -> replay(number, kind, payload, offset));
-            if (segment.number() != number || !segments.isEmpty() && segments.getLast().number() + 1 != number) {
-                throw new IOException("log file missing before " + files.get(i));
-            }
+            boolean follows = segments.isEmpty() || segments.getLast().number() + 1 == number;
             add(segment);
+            if (segment.number() != number || !follows) {
+                throw new DamagedDataException("log file missing before " + files.get(i));
+            }
         }
-        if (segments.isEmpty()) {
-            roll();
-        } else {
-            segments.getLast().clearTail();
+        if (segments.getLast().isSealed()) {
+            throw new DamagedDataException("log file missing after " + files.getLast());
+        }
+        for (LogSegment segment : segments) {
+            if (segment.number() < segments.getLast().number()) {
+                segment.seal(); // The process may have stopped between a creation and its seal.
+            }
+        }
+        segments.getLast().clearTail();
+        for (Path file : filesEndingWith(directory, UnusedSegments.SUFFIX)) {
+            unusedSegments.add(file);
         }
     }
 
-    private static List<Path> endingWith(String suffix, List<Path> files) {
-        return files.stream().filter(file -> file.getFileName().toString().endsWith(suffix)).toList();
+    /** Returns the matching files in the order of their names; none if the directory is missing. */
+    static List<Path> filesEndingWith(Path directory, String suffix) throws IOException {
+        if (Files.notExists(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> listed = Files.list(directory)) {
+            return listed.filter(file -> file.getFileName().toString().endsWith(suffix)).sorted().toList();
+        }
     }
 
-    private void replay(long number, byte kind, ByteBuffer payload, long offset) {
+    private void replay(long number, byte kind, ByteBuffer payload, long offset) throws DamagedDataException {
         long index = payload.getLong();
         if (kind == LogSegment.BEGIN) {
             if (index != firstIndex + count) {
@@ -175,7 +200,7 @@ final class SegmentedLogStorage implements LogStorage {
         if (count == 0) {
             firstIndex = index;
         } else if (index != firstIndex + count) {
-            throw new IllegalStateException("log entry " + index + " found after entry " + (firstIndex + count - 1));
+            throw new DamagedDataException("log entry " + index + " found after entry " + (firstIndex + count - 1));
         }
         while (payload.hasRemaining()) {
             addLocation(number, offset + payload.position());
@@ -224,7 +249,7 @@ final class SegmentedLogStorage implements LogStorage {
     void beginFile() {
         changing.lock();
         try {
-            if (!broken && !segments.isEmpty() && segments.getLast().end() > LogSegment.HEADER_BYTES) {
+            if (!broken && segments.getLast().end() > LogSegment.HEADER_BYTES) {
                 roll();
             }
         } catch (IOException e) {
@@ -236,21 +261,15 @@ final class SegmentedLogStorage implements LogStorage {
 
     /** Starts a segment. Its fsyncs need not block readers, one of which is the sender of heartbeats. */
     private void roll() throws IOException {
-        long number = segments.isEmpty() ? 1 : segments.getLast().number() + 1;
-        LogSegment created = LogSegment.create(directory, number, firstIndex + count);
+        LogSegment previous = segments.getLast();
+        LogSegment created = LogSegment.create(directory, previous.number() + 1, firstIndex + count);
         lock.writeLock().lock();
         try {
             add(created);
         } finally {
             lock.writeLock().unlock();
         }
-        forceDirectory();
-    }
-
-    private void forceDirectory() throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        previous.seal();
     }
 
     private void addLocation(long segmentNumber, long offset) {

@@ -1,5 +1,6 @@
 package io.myriad.store.state;
 
+import java.util.function.BooleanSupplier;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -71,6 +72,7 @@ public final class StateCheckpoint implements AutoCloseable {
     private volatile int generation;
     private volatile LongConsumer commitNanos = nanos -> {};
     private volatile LongConsumer loadedBytes = bytes -> {};
+    private volatile BooleanSupplier compress = () -> true;
     private volatile RemovedVersions removed = new RemovedVersions();
 
     /** Opens a page file, creating an empty one if it does not exist. */
@@ -108,6 +110,11 @@ public final class StateCheckpoint implements AutoCloseable {
                 removed.add(modRevision, subRevision, bytes);
             }
         });
+    }
+
+    /** Sets whether the format of the data directory allows compressed values. By default it does. */
+    public void compressIf(BooleanSupplier allowed) {
+        compress = allowed;
     }
 
     /** Whether a closed page file refers to values in a value store. */
@@ -211,7 +218,7 @@ public final class StateCheckpoint implements AutoCloseable {
         public void write() throws IOException {
             synchronized (changes) {
                 Failpoint.BEFORE_START_DB_TXN.hit();
-                try (PageTransaction transaction = begin(); VersionWriter writer = new VersionWriter(transaction)) {
+                try (PageTransaction transaction = begin(); VersionWriter writer = new VersionWriter(transaction, compress.getAsBoolean())) {
                     Failpoint.AFTER_START_DB_TXN.hit();
                     if (generation != captured) {
                         throw new IOException(path + " was replaced after this checkpoint was captured");
@@ -492,7 +499,7 @@ public final class StateCheckpoint implements AutoCloseable {
     }
 
     private void overwrite(Source source) throws IOException {
-        try (PageTransaction transaction = begin(); VersionWriter writer = new VersionWriter(transaction)) {
+        try (PageTransaction transaction = begin(); VersionWriter writer = new VersionWriter(transaction, compress.getAsBoolean())) {
             transaction.unthrottle(); // No throttling: no client is served until the restore has finished.
             transaction.deleteRange(new byte[0], null);
             long appliedIndex = source.read((key, value) -> {

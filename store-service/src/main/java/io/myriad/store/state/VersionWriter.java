@@ -28,6 +28,7 @@ final class VersionWriter implements AutoCloseable {
     private static final byte[] POD_PREFIX = "/registry/pods/".getBytes(StandardCharsets.US_ASCII);
 
     private final PageTransaction transaction;
+    private final boolean compress;
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
     /** Created for the first large value. */
     private @Nullable ZstdCompressCtx compressor;
@@ -36,14 +37,15 @@ final class VersionWriter implements AutoCloseable {
     private int misses;
 
     /** The transaction must not delete dictionaries after the first version has been written. */
-    VersionWriter(PageTransaction transaction) {
+    VersionWriter(PageTransaction transaction, boolean compress) {
+        this.compress = compress;
         this.transaction = transaction;
     }
 
     /** Writes a version with its value. Such an entry may be compressed, so it must not leave the page file. */
     void put(long modRevision, int subRevision, byte[] keyValue, boolean tombstone) throws IOException {
         byte[] key = StateEntries.versionKey(modRevision, subRevision);
-        if (tombstone || keyValue.length < CompressedKeyValue.MIN_BYTES) {
+        if (!compress || tombstone || keyValue.length < CompressedKeyValue.MIN_BYTES) {
             transaction.put(key, StateEntries.version(keyValue, tombstone, buffer));
             return;
         }

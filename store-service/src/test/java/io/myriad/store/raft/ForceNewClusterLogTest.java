@@ -1,5 +1,6 @@
 package io.myriad.store.raft;
 
+import org.junit.jupiter.api.BeforeEach;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -29,16 +30,18 @@ final class ForceNewClusterLogTest {
     @TempDir
     Path directory = Path.of("");
 
-    private SegmentedLogStorage open() {
-        SegmentedLogStorage log = new SegmentedLogStorage(directory.resolve(JRaftLog.LOG_DIRECTORY), false,
-                nanos -> {});
-        LogStorageOptions options = new LogStorageOptions();
-        options.setConfigurationManager(new ConfigurationManager());
-        assertThat(log.init(options)).isTrue();
+    @BeforeEach
+    void create() throws IOException {
+        RaftFiles.create(directory);
+    }
+
+    private SegmentedLogStorage open() throws IOException {
+        SegmentedLogStorage log = SegmentedLogStorage.open(directory.resolve(JRaftLog.LOG_DIRECTORY), false,
+                nanos -> {}, reason -> {});
         return log;
     }
 
-    private void write(int entries, long term) {
+    private void write(int entries, long term) throws IOException {
         SegmentedLogStorage log = open();
         for (long index = 1; index <= entries; index++) {
             LogEntry entry = new LogEntry(EntryType.ENTRY_TYPE_DATA);
@@ -66,7 +69,7 @@ final class ForceNewClusterLogTest {
     }
 
     /** The log's entries, each as index, term and who has a part in it; nobody for an operation. */
-    private List<String> entries() {
+    private List<String> entries() throws IOException {
         SegmentedLogStorage log = open();
         List<String> entries = new ArrayList<>();
         for (long index = log.getFirstLogIndex(); index <= log.getLastLogIndex(); index++) {
@@ -100,7 +103,8 @@ final class ForceNewClusterLogTest {
     void theLogMayNotBelongToTheSnapshot() throws IOException {
         write(3, 9);
         writeSnapshot();
+        RaftTerm.write(directory, 9, RaftGroup.peerOf(1));
         ForceNewClusterLog.append(SELF, directory, snapshot -> 1, COMMAND, new byte[0]);
-        assertThat(entries()).containsExactly("2 2 [7:1]", "3 2 ");
+        assertThat(entries()).containsExactly("2 10 [7:1]", "3 10 ");
     }
 }

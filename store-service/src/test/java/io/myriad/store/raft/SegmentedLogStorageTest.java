@@ -1,5 +1,9 @@
 package io.myriad.store.raft;
 
+import io.myriad.store.disk.DamagedDataException;
+import java.util.function.LongConsumer;
+import java.util.Arrays;
+import java.io.UncheckedIOException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -29,6 +33,7 @@ import io.myriad.testing.Await;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** The log's files against a list, with restarts, torn writes and damage. */
 final class SegmentedLogStorageTest {
@@ -43,9 +48,23 @@ final class SegmentedLogStorageTest {
     }
 
     private SegmentedLogStorage open() {
-        SegmentedLogStorage storage = new SegmentedLogStorage(directory, false, nanos -> {});
-        assertThat(init(storage)).isTrue();
-        return storage;
+        return open(false, nanos -> {});
+    }
+
+    private SegmentedLogStorage open(boolean sync, LongConsumer forceNanos) {
+        try {
+            SegmentedLogStorage.create(directory);
+            SegmentedLogStorage storage = SegmentedLogStorage.open(directory, sync, forceNanos, reason -> {});
+            assertThat(init(storage)).isTrue();
+            return storage;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void assertDamaged(String message) {
+        assertThatThrownBy(() -> SegmentedLogStorage.open(directory, false, nanos -> {}, reason -> {}))
+                .isInstanceOf(DamagedDataException.class).hasMessageContaining(message);
     }
 
     private boolean init(SegmentedLogStorage storage) {
@@ -75,10 +94,9 @@ final class SegmentedLogStorageTest {
         List<Optional<LogEntry>> read = new ArrayList<>();
         SegmentedLogStorage[] storage = new SegmentedLogStorage[1];
         // Called when the force has ended and the entries are not in the log yet.
-        storage[0] = new SegmentedLogStorage(directory, true, nanos -> read.add(CompletableFuture
+        storage[0] = open(true, nanos -> read.add(CompletableFuture
                 .supplyAsync(() -> Optional.ofNullable(storage[0].getEntry(1)))
                 .completeOnTimeout(Optional.empty(), 30, TimeUnit.SECONDS).join()));
-        assertThat(init(storage[0])).isTrue();
         Random random = new Random(1);
         storage[0].appendEntry(entry(1, 1, random));
         storage[0].appendEntry(entry(2, 1, random));
@@ -234,7 +252,7 @@ final class SegmentedLogStorageTest {
     void damageInTheLastFrameIsRefusedForItMayHaveBeenCountedOn() throws IOException {
         Path file = write(10);
         flip(file, LogSegment.HEADER_BYTES + 9 * FRAME + 60);
-        assertThat(init(new SegmentedLogStorage(directory, false, nanos -> {}))).isFalse();
+        assertDamaged("is corrupt at byte");
     }
 
     /** Whatever bit of the file is turned: the log is refused, or everything is still there. */
@@ -255,31 +273,67 @@ final class SegmentedLogStorageTest {
             byte[] damaged = whole.clone();
             damaged[at] ^= (byte) (1 << at % 8);
             Files.write(file, damaged);
-            SegmentedLogStorage storage = new SegmentedLogStorage(directory, false, nanos -> {});
-            if (!init(storage)) {
-                refused++;
-            } else {
+            try {
+                SegmentedLogStorage storage = SegmentedLogStorage.open(directory, false, nanos -> {}, reason -> {});
                 for (int i = 0; i < model.size(); i++) {
                     assertThat(requireNonNull(storage.getEntry(i + 1)).getData()).as("byte %s, entry %s", at, i + 1)
                             .isEqualTo(model.get(i));
                 }
+                storage.shutdown();
+            } catch (DamagedDataException e) {
+                refused++;
             }
-            storage.shutdown();
         }
         assertThat(refused).as("bytes of %s that matter", tried).isGreaterThan(tried * 9 / 10);
+    }
+
+    @Test
+    void everyTruncationThatRemovesAFrameIsRefused() throws IOException {
+        Path file = write(3);
+        byte[] whole = Files.readAllBytes(file);
+        for (int length = 0; length < LogSegment.HEADER_BYTES + 3 * FRAME; length++) {
+            Files.write(file, Arrays.copyOf(whole, length));
+            assertDamaged(file.toString());
+        }
+    }
+
+    @Test
+    void framesThatFillThePreallocatedSpaceExactlyAreComplete() throws IOException {
+        SegmentedLogStorage storage = open();
+        LogEntry entry = new LogEntry(EntryType.ENTRY_TYPE_DATA);
+        entry.setId(new LogId(1, 1));
+        entry.setData(ByteBuffer.allocate((256 << 10) - LogSegment.FRAME_HEADER_BYTES - 8 - 8 - 9));
+        storage.appendEntry(entry);
+        assertThat(directory.resolve("0000000000000001.log")).hasSize(storage.fileBytes());
+        storage.shutdown();
+
+        storage = open();
+        assertThat(storage.getLastLogIndex()).isEqualTo(1);
+        storage.shutdown();
+    }
+
+    @Test
+    void aMissingLastSegmentIsRefused() throws IOException {
+        write(3);
+        SegmentedLogStorage storage = open();
+        storage.beginFile();
+        storage.appendEntry(entry(4, 1, new Random(1)));
+        storage.shutdown();
+        Files.delete(directory.resolve("0000000000000002.log"));
+        assertDamaged("log file missing after");
     }
 
     @Test
     void damageBeforeAValidFrameIsRefused() throws IOException {
         Path file = write(10);
         flip(file, LogSegment.HEADER_BYTES + 4 * FRAME + 60);
-        assertThat(init(new SegmentedLogStorage(directory, false, nanos -> {}))).isFalse();
+        assertDamaged("is corrupt at byte");
     }
 
     @Test
     void damagedLengthBeforeAValidFrameIsRefused() throws IOException {
         Path file = write(10);
         flip(file, LogSegment.HEADER_BYTES + 4 * FRAME + 8);
-        assertThat(init(new SegmentedLogStorage(directory, false, nanos -> {}))).isFalse();
+        assertDamaged("is corrupt at byte");
     }
 }

@@ -45,10 +45,7 @@ public enum ServiceKind {
                     "--quota-reserve-percent=10",
                     // Otherwise each restart would renew the TTL of all Events.
                     "--feature-gates=LeaseCheckpoint=true",
-                    management(cluster, component)));
-            if (component.count() > 1) {
-                flags.add("--rejoin-when-empty=true");
-            }
+                    management(cluster, component), "--rejoin-when-empty=true", "--corrupt-check-time=1m"));
             if (Files.exists(cluster.directory().initialSnapshot())) {
                 flags.add("--initial-snapshot=" + cluster.directory().initialSnapshot());
             }

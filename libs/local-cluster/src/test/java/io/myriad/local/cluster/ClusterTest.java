@@ -92,7 +92,8 @@ final class ClusterTest {
                 "--peer-cert-file=" + pki + "/etcd/peer.crt", "--peer-key-file=" + pki + "/etcd/peer.key",
                 "--peer-trusted-ca-file=" + pki + "/etcd/ca.crt", "--peer-client-cert-auth=true",
                 "--value-cache-bytes=4194304", "--quota-reserve-percent=10", "--feature-gates=LeaseCheckpoint=true",
-                "--management-port=" + cluster.port(second, Port.MANAGEMENT), "--rejoin-when-empty=true");
+                "--management-port=" + cluster.port(second, Port.MANAGEMENT), "--rejoin-when-empty=true",
+                "--corrupt-check-time=1m");
     }
 
     @Test

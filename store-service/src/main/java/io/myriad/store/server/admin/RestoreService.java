@@ -1,5 +1,6 @@
 package io.myriad.store.server.admin;
 
+import io.myriad.store.api.restore.RecoverRequest;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
@@ -24,13 +25,9 @@ import io.myriad.store.server.rpc.Statuses;
 
 /** Implements {@code myriadpb.Restore}. While authentication is enabled, it requires the role {@code root}. */
 public final class RestoreService {
-    private static final Logger log = LoggerFactory.getLogger(RestoreService.class);
-    /** A client makes one call at a time, and may abort while a cancelled one is still running. */
-    private static final int MAX_CALLS = 4;
-
     private final StoreMember member;
     private final Steps steps;
-    private final Semaphore slots = new Semaphore(MAX_CALLS);
+    private final BlockingAdminCalls calls;
 
     /** The steps of a restore. They block, and the message of an exception is returned to the client. */
     public interface Steps {
@@ -41,6 +38,9 @@ public final class RestoreService {
         void commit(RestoreRequest request) throws IOException;
 
         void abort(RestoreRequest request) throws IOException;
+
+        /** Makes the next start continue as the only member of the cluster. */
+        void recover() throws IOException;
 
         /** Restarts the member; called after the response to a commit has been sent. */
         void restart();
@@ -53,6 +53,7 @@ public final class RestoreService {
     public RestoreService(StoreMember member, Steps steps) {
         this.member = member;
         this.steps = steps;
+        this.calls = new BlockingAdminCalls(member, "restore");
     }
 
     public ServerServiceDefinition definition() {
@@ -60,41 +61,21 @@ public final class RestoreService {
                 "Upload", blocking(UploadRequest.parser(), steps::upload, () -> {}),
                 "Prepare", blocking(PrepareRequest.parser(), steps::prepare, () -> {}),
                 "Commit", blocking(RestoreRequest.parser(), steps::commit, steps::restart),
-                "Abort", blocking(RestoreRequest.parser(), steps::abort, () -> {})));
+                "Abort", blocking(RestoreRequest.parser(), steps::abort, () -> {}),
+                "Recover", blocking(RecoverRequest.parser(), _ -> recover(), steps::restart)));
+    }
+
+    private void recover() throws IOException {
+        if (member.log().leadership().known()) {
+            throw new IOException("the member has a leader, so the cluster has a quorum");
+        }
+        steps.recover();
     }
 
     private <Q> Methods.Handler blocking(Parser<Q> parser, Step<Q> step, Runnable afterSuccess) {
-        return Methods.unary((bytes, responder) -> {
-            Q request = Methods.parse(parser, bytes);
-            StoreError denied = member.machine().auth().checkRoot(responder.caller());
-            if (denied != null) {
-                responder.fail(denied);
-            } else if (!slots.tryAcquire()) {
-                responder.fail(StoreError.TOO_MANY_REQUESTS);
-            } else {
-                Thread.ofPlatform().name("store-restore").daemon().start(() -> {
-                    if (run(step, request, responder)) {
-                        afterSuccess.run();
-                    }
-                });
-            }
-        });
-    }
-
-    private <Q> boolean run(Step<Q> step, Q request, Responder responder) {
-        try {
+        return calls.handler(parser, request -> {
             step.run(request);
-        } catch (IOException e) {
-            responder.fail(Status.FAILED_PRECONDITION.withDescription(FileErrors.describe(e)).asException());
-            return false;
-        } catch (RuntimeException e) {
-            log.error("Restore failed", e);
-            responder.fail(Statuses.internal());
-            return false;
-        } finally {
-            slots.release();
-        }
-        responder.answer(RestoreResponse.getDefaultInstance());
-        return true;
+            return RestoreResponse.getDefaultInstance();
+        }, afterSuccess);
     }
 }

@@ -1,5 +1,7 @@
 package io.myriad.store.server.cluster;
 
+import io.myriad.store.api.peer.ClusterView;
+import io.myriad.store.state.DataFormat;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -40,6 +42,7 @@ public final class Cluster {
 
     private final long clusterId;
     private final long self;
+    private final DataFormat format;
     private final JRaftLog raftLog;
     private final LogRetention progress;
     private final @Nullable PeerTransport peers;
@@ -61,10 +64,10 @@ public final class Cluster {
      */
     public Cluster(Bootstrap bootstrap, Membership last, JRaftLog raftLog, LogRetention progress,
             @Nullable PeerTransport peers,
-            Supplier<Membership> state, MembersFile file, Consumer<Membership> begin, Consumer<String> end)
-            throws IOException {
+            Supplier<Membership> state, MembersFile file, Consumer<Membership> begin, Consumer<String> end) {
         this.clusterId = bootstrap.clusterId();
         this.self = bootstrap.self().id();
+        this.format = bootstrap.format();
         this.last = last;
         this.learner = last.isLearner(self);
         this.raftLog = raftLog;
@@ -74,9 +77,6 @@ public final class Cluster {
         this.file = file;
         this.begin = begin;
         this.end = end;
-        if (!file.read().known()) {
-            file.write(last);
-        }
         locate(last);
     }
 
@@ -234,7 +234,7 @@ public final class Cluster {
 
     /** Handles {@link PeerTransport#MEMBERS}: returns the member list, with the cluster ID in the header. */
     public byte[] answerMembers() {
-        return MemberListResponse.newBuilder()
+        return ClusterView.newBuilder().setFormat(format.current())
                 .setHeader(ResponseHeader.newBuilder().setClusterId(clusterId).setMemberId(self))
                 .addAllMembers(current().list()).build().toByteArray();
     }

@@ -1,5 +1,6 @@
 package io.myriad.store.server.cluster;
 
+import io.myriad.store.disk.DamagedDataException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,13 +23,30 @@ public final class MembersFile {
         file = directory.resolve(NAME);
     }
 
-    /** Reads the last written membership; {@link Membership#UNKNOWN} if there is no file. */
+    /**
+     * Reads the last written membership.
+     *
+     * @throws DamagedDataException if the file is missing or invalid
+     */
     public Membership read() throws IOException {
-        return Files.exists(file) ? Membership.read(Files.readAllBytes(file)) : Membership.UNKNOWN;
+        if (Files.notExists(file)) {
+            throw new DamagedDataException("the list of members is missing: there is no " + file);
+        }
+        byte[] content = Files.readAllBytes(file);
+        try {
+            Membership members = Membership.read(content);
+            if (members.known() && members.list().stream()
+                    .allMatch(member -> MembershipRules.urls(member.getPeerURLsList()) != null)) {
+                return members;
+            }
+        } catch (IOException e) {
+            throw new DamagedDataException(file + " is corrupt: " + e);
+        }
+        throw new DamagedDataException(file + " is corrupt: it has no valid list of members");
     }
 
     /** Writes the membership and syncs it to disk. */
-    void write(Membership membership) throws IOException {
+    public void write(Membership membership) throws IOException {
         DurableFile.replace(file, membership.toBytes());
     }
 }

@@ -18,6 +18,8 @@ public final class PeerRequests {
     public static final byte CHANGE = 7;
     /** Asks for the checksum of the keys up to a revision. */
     public static final byte CHECKSUM = 8;
+    /** Asks for the format of the data directory, or raises it. A member of version 0.6.0 gives an empty response. */
+    public static final byte FORMAT = 11;
 
     private PeerRequests() {}
 }

@@ -1,5 +1,6 @@
 package io.myriad.store.server.endpoint;
 
+import io.myriad.store.server.admin.UpgradeService;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -125,7 +126,8 @@ public final class GrpcEndpoint implements AutoCloseable {
                 new MaintenanceService(member, this::currentLoop).definition(),
                 new AuthService(member, tokens, passwords, this::currentLoop).definition(),
                 new LockService(waiting).definition(), new ElectionService(waiting).definition(),
-                new RestoreService(member, restore).definition(), health.getHealthService().bindService()).stream()
+                new RestoreService(member, restore).definition(), UpgradeService.definition(member),
+                health.getHealthService().bindService()).stream()
                 .map(service -> ServerInterceptors.intercept(service, identities, learnerCalls)).toList();
         connections = new ClientConnections(limits, metrics.registry());
         String within = "store-gateway-" + UUID.randomUUID();

@@ -1,5 +1,10 @@
 package io.myriad.store.server.maintenance;
 
+import java.util.OptionalLong;
+import io.myriad.store.api.Member;
+import io.myriad.store.state.Membership;
+import io.myriad.store.state.Alarms;
+import java.util.Optional;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -37,7 +42,8 @@ import io.myriad.store.server.options.MemberOptions;
  * consequences are those of etcd's {@code etcdserver/corrupt.go}.
  *
  * <p>Members that are unreachable, behind or compacted at another revision are skipped: a check can find corruption,
- * but not prove that there is none.
+ * but not prove that there is none. Unlike in etcd, the periodic check blames the minority, which may be the leader,
+ * and takes at most a hundredth of the time.
  *
  * <p>Threads: {@link #doWork} is called by the ticker and {@link #answer} by an event loop; checks run on their own
  * thread, one at a time.
@@ -46,6 +52,10 @@ public final class CorruptionCheck {
 
     private static final int ANSWER_BYTES = 1 + 2 * Long.BYTES + Integer.BYTES;
     private static final RevisionStatus[] STATUSES = RevisionStatus.values();
+    /** Limit for another member's hash in a periodic check. It reads all data, which takes minutes on a slow disk. */
+    private static final long HASH_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(5);
+    /** The pause after a periodic check is at least this multiple of the time that the local hash took. */
+    private static final int PAUSE_FACTOR = 100;
     private static final Logger log = LoggerFactory.getLogger(CorruptionCheck.class);
 
     private final CorruptionChecks checks;
@@ -62,9 +72,10 @@ public final class CorruptionCheck {
     private long nextNanos;
     private long nextCompactionNanos;
     private volatile long comparedCompaction;
+    private volatile long pausedUntilNanos;
 
     /** A request to another member and its callback, which receives null if there was no response. */
-    public record Request(byte[] body, Consumer<byte @Nullable []> answer) {}
+    public record Request(byte[] body, long timeoutMillis, Consumer<byte @Nullable []> answer) {}
 
     /**
      * The checksum (HashKV) of a member up to a revision.
@@ -94,6 +105,7 @@ public final class CorruptionCheck {
         this.alarm = alarm;
         this.nanoTime = nanoTime;
         long now = nanoTime.getAsLong();
+        this.pausedUntilNanos = now;
         this.nextNanos = now + nanos(checks.interval());
         this.nextCompactionNanos = now + nanos(checks.compactionInterval());
     }
@@ -116,7 +128,7 @@ public final class CorruptionCheck {
                 throw new IOException(hex(self) + " failed to fetch hash");
             }
             boolean differs = false;
-            for (Map.Entry<Long, Checksum> other : ask(own.revision()).entrySet()) {
+            for (Map.Entry<Long, Checksum> other : ask(own.revision(), timeoutNanos).entrySet()) {
                 Checksum theirs = other.getValue();
                 if (theirs.status != RevisionStatus.AVAILABLE || theirs.compacted != own.compactedRevision()) {
                     log.warn(
@@ -142,9 +154,9 @@ public final class CorruptionCheck {
     /** Starts the checks that are due. Only the leader runs them. */
     public void doWork(boolean leading) {
         long now = nanoTime.getAsLong();
-        if (checks.interval() != null && now - nextNanos >= 0) {
+        if (checks.interval() != null && now - nextNanos >= 0 && now - pausedUntilNanos >= 0) {
             nextNanos = now + checks.interval().toNanos();
-            begin(leading, this::compareNewest);
+            begin(leading, () -> compareAt(0));
         }
         if (checks.compactionInterval() != null && now - nextCompactionNanos >= 0) {
             nextCompactionNanos = now + checks.compactionInterval().toNanos();
@@ -173,46 +185,82 @@ public final class CorruptionCheck {
         });
     }
 
-    private void compareNewest() throws InterruptedException {
-        RevisionHash before = RevisionHash.of(views, 0);
-        if (before.status() != RevisionStatus.AVAILABLE) {
+    /** Compares the hashes at a revision; 0 is the newest. */
+    private void compareAt(long revision) throws InterruptedException {
+        if (members.get().size() == 1) {
+            return;
+        }
+        long start = nanoTime.getAsLong();
+        RevisionHash own = RevisionHash.of(views, revision);
+        pausedUntilNanos = start + (nanoTime.getAsLong() - start) * PAUSE_FACTOR;
+        if (own.status() != RevisionStatus.AVAILABLE) {
             // Compactions kept invalidating the hash; try again at the next interval.
             return;
         }
-        Map<Long, Checksum> others = ask(before.revision());
+        Map<Long, Checksum> others = ask(own.revision(), HASH_TIMEOUT_NANOS);
         // After this, the local state includes everything that the others had when they responded.
         if (!awaitRead()) {
             return;
         }
-        RevisionHash after = RevisionHash.of(views, 0);
-        if (after.status() != RevisionStatus.AVAILABLE) {
+        StoreView after = views.get();
+        Map<Integer, List<Long>> byHash = group(own, others);
+        if (byHash.size() > 1) {
+            reportMismatch(byHash, own.revision());
             return;
         }
-        List<Long> corrupt = new ArrayList<>();
-        if (after.revision() == before.revision() && after.compactedRevision() == before.compactedRevision()
-                && after.hash() != before.hash()) {
-            log.error("Local checksum at revision {} changed from {} to {}", before.revision(), before.hash(),
-                    after.hash());
-            corrupt.add(self);
-        }
         others.forEach((id, theirs) -> {
-            if (theirs.status != RevisionStatus.AVAILABLE) {
-                return;
-            }
-            if (theirs.newest > after.revision() || theirs.compacted > after.compactedRevision()
-                    || theirs.compacted == before.compactedRevision() && theirs.hash != before.hash()) {
-                log.error(
-                        "Data inconsistency with member {} at revision {}: its revision {}, compact revision {}, checksum {}; "
-                                + "local {}, {}, {}",
-                        hex(id), before.revision(), theirs.newest, theirs.compacted, theirs.hash,
-                        after.revision(), before.compactedRevision(), before.hash());
-                corrupt.add(id);
+            if (theirs.newest > after.revision() || theirs.compacted > after.compactedRevision()) {
+                log.error("Data inconsistency with member {}: its revision {}, compact revision {}; local {}, {}",
+                        hex(id), theirs.newest, theirs.compacted, after.revision(), after.compactedRevision());
+                alarm.accept(id);
             }
         });
-        if (!corrupt.isEmpty()) {
-            // As in etcd, raise the alarm only for the first member: it affects the whole cluster.
-            alarm.accept(corrupt.getFirst());
+        // A member that has lost writes stays behind for good, so it is compared at its own revision.
+        OptionalLong behind = others.values().stream().filter(theirs -> theirs.status == RevisionStatus.FUTURE)
+                .mapToLong(Checksum::newest).filter(newest -> newest > own.compactedRevision()).min();
+        if (revision == 0 && behind.isPresent()) {
+            compareAt(behind.getAsLong());
         }
+    }
+
+    /** Groups this member and the comparable others by their hashes. */
+    private Map<Integer, List<Long>> group(RevisionHash own, Map<Long, Checksum> others) {
+        Map<Integer, List<Long>> byHash = new HashMap<>();
+        byHash.computeIfAbsent(own.hash(), absent -> new ArrayList<>()).add(self);
+        others.forEach((id, theirs) -> {
+            if (theirs.status == RevisionStatus.AVAILABLE && theirs.compacted == own.compactedRevision()) {
+                byHash.computeIfAbsent(theirs.hash, absent -> new ArrayList<>()).add(id);
+            }
+        });
+        return byHash;
+    }
+
+    /** Raises the alarm for the members that differ from a quorum, or for the whole cluster if no quorum agrees. */
+    private void reportMismatch(Map<Integer, List<Long>> byHash, long revision) {
+        byHash.forEach((hash, ids) -> log.error("Checksum mismatch: {} at revision {} on members {}", hash, revision,
+                ids.stream().map(CorruptionCheck::hex).toList()));
+        int quorum = members.get().size() / 2 + 1;
+        if (byHash.values().removeIf(ids -> ids.size() >= quorum)) {
+            byHash.values().forEach(ids -> ids.forEach(alarm::accept));
+        } else {
+            alarm.accept(0);
+        }
+    }
+
+    /** Describes the CORRUPT alarms for an operator; empty if there is none. */
+    public static Optional<String> describe(List<Alarms.Alarm> alarms, Membership members) {
+        List<String> names = alarms.stream().filter(each -> each.type() == Alarms.Type.CORRUPT).map(each -> {
+            Member member = members.get(each.memberId());
+            if (each.memberId() == 0) {
+                return "several members, which the leader's log names";
+            }
+            return member == null ? "former member " + hex(each.memberId()) : member.getName();
+        }).toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("writes are refused, because the data of " + String.join(", ", names)
+                        + " differs from that of the others; save a snapshot of each side, replace the wrong members,"
+                        + " and run 'etcdctl alarm disarm'");
     }
 
     /**
@@ -228,30 +276,12 @@ public final class CorruptionCheck {
         if (own.status() != RevisionStatus.AVAILABLE || own.compactedRevision() != compacted) {
             return;
         }
-        int all = members.get().size();
-        Map<Integer, List<Long>> byHash = new HashMap<>();
-        byHash.computeIfAbsent(own.hash(), absent -> new ArrayList<>()).add(self);
-        int compared = 1;
-        for (Map.Entry<Long, Checksum> other : ask(compacted).entrySet()) {
-            Checksum theirs = other.getValue();
-            if (theirs.status == RevisionStatus.AVAILABLE && theirs.compacted == compacted) {
-                byHash.computeIfAbsent(theirs.hash, absent -> new ArrayList<>()).add(other.getKey());
-                compared++;
-            }
-        }
-        if (byHash.size() == 1) {
-            if (compared == all) {
-                comparedCompaction = compacted;
-            }
-            return;
-        }
-        byHash.forEach((hash, ids) -> log.error("Checksum mismatch: {} at compact revision {} on members {}", hash,
-                compacted, ids.stream().map(CorruptionCheck::hex).toList()));
-        comparedCompaction = compacted;
-        if (byHash.values().removeIf(ids -> ids.size() >= all / 2 + 1)) {
-            byHash.values().forEach(ids -> ids.forEach(alarm::accept));
-        } else {
-            alarm.accept(0);
+        Map<Integer, List<Long>> byHash = group(own, ask(compacted, HASH_TIMEOUT_NANOS));
+        if (byHash.size() > 1) {
+            comparedCompaction = compacted;
+            reportMismatch(byHash, compacted);
+        } else if (byHash.values().iterator().next().size() == members.get().size()) {
+            comparedCompaction = compacted;
         }
     }
 
@@ -266,21 +296,21 @@ public final class CorruptionCheck {
     }
 
     /** Requests the checksums of the other members up to a revision. Members that do not respond are left out. */
-    private Map<Long, Checksum> ask(long revision) throws InterruptedException {
+    private Map<Long, Checksum> ask(long revision, long limitNanos) throws InterruptedException {
         byte[] body = ByteBuffer.allocate(Long.BYTES).putLong(revision).array();
         Map<Long, CompletableFuture<byte @Nullable []>> asked = new HashMap<>();
         for (long id : members.get()) {
             if (id != self) {
                 CompletableFuture<byte @Nullable []> answer = new CompletableFuture<>();
                 asked.put(id, answer);
-                peers.accept(id, new Request(body, answer::complete));
+                peers.accept(id, new Request(body, TimeUnit.NANOSECONDS.toMillis(limitNanos), answer::complete));
             }
         }
         Map<Long, Checksum> answered = new HashMap<>();
         for (Map.Entry<Long, CompletableFuture<byte @Nullable []>> each : asked.entrySet()) {
             byte[] bytes = null;
             try {
-                bytes = each.getValue().get(timeoutNanos, TimeUnit.NANOSECONDS);
+                bytes = each.getValue().get(limitNanos, TimeUnit.NANOSECONDS);
             } catch (ExecutionException | TimeoutException e) {
                 // The missing response is logged below.
             }

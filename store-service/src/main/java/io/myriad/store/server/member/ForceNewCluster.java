@@ -31,8 +31,7 @@ public final class ForceNewCluster {
         try (StateCheckpoint checkpoint = new StateCheckpoint(raftDirectory.resolve(StoreMember.PAGE_FILE), machine,
                 InitialState.NO_VALUES, null)) {
             MemberSnapshots snapshots = new MemberSnapshots(checkpoint, new DiskSpace(raftDirectory, () -> -1));
-            byte[] member = io.myriad.store.api.Member.newBuilder().setID(self.id()).addAllPeerURLs(self.peerUrls())
-                    .build().toByteArray();
+            byte[] member = self.unstarted().toByteArray();
             ForceNewClusterLog.append(self.id(), raftDirectory, snapshots::appliedIndex, Command.FORCE_NEW_CLUSTER,
                     member);
         }

@@ -1,5 +1,6 @@
 package io.myriad.store.server.member;
 
+import io.myriad.store.state.DataFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ public final class InitialState {
             throw new IOException("--initial-snapshot " + snapshot + ": no such file");
         }
         try {
-            make(snapshot, 0, raftDirectory, members, usableBytes);
+            make(snapshot, 0, raftDirectory, members, usableBytes, DataFormat.LATEST);
         } catch (IOException e) {
             throw new IOException("--initial-snapshot " + snapshot + ": " + e.getMessage(), e);
         }
@@ -51,14 +52,16 @@ public final class InitialState {
      * clients list again.
      *
      * @param revision the revision of the store and of its last compaction; 0 keeps those of the snapshot
+     * @param format the format of the data directory
      */
     public static void make(Path snapshot, long revision, Path raftDirectory, List<Member> members,
-            LongSupplier usableBytes) throws IOException {
+            LongSupplier usableBytes, int format) throws IOException {
         Files.createDirectories(raftDirectory);
         DiskSpace disk = new DiskSpace(raftDirectory, usableBytes);
         StoreMachine machine = new StoreMachine(new ResponseHeader(0, 0), new LeaseClock(), System::nanoTime);
         try (StateCheckpoint checkpoint = new StateCheckpoint(raftDirectory.resolve(StoreMember.PAGE_FILE), machine,
                 NO_VALUES, null)) {
+            checkpoint.compressIf(() -> format >= DataFormat.COMPRESSION);
             checkpoint.restoreEtcd(snapshot, revision, InitialLog.INDEX, disk::requireRoomFor);
             InitialLog.create(raftDirectory, members,
                     new MemberSnapshots(checkpoint, disk).capture(InitialLog.INDEX, InitialLog.TERM));

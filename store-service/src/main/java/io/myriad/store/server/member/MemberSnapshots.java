@@ -1,5 +1,6 @@
 package io.myriad.store.server.member;
 
+import io.myriad.store.disk.DamagedDataException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -107,8 +108,8 @@ final class MemberSnapshots {
     /** Returns the applied index that a snapshot requires of the state. */
     static long markOf(Path directory) throws IOException {
         Path mark = directory.resolve(MARK_FILE);
-        if (!Files.exists(mark)) {
-            throw new IOException("unsupported snapshot format: it was written by a version without a page file");
+        if (Files.notExists(mark) || Files.size(mark) != Long.BYTES) {
+            throw new DamagedDataException(mark + " is missing or truncated");
         }
         return ByteBuffer.wrap(Files.readAllBytes(mark)).getLong();
     }
@@ -125,7 +126,8 @@ final class MemberSnapshots {
         if (sent) {
             return received;
         }
-        throw new IOException(checkpoint.path() + " has applied index " + checkpoint.appliedIndex()
+        throw new DamagedDataException(checkpoint.path() + " lacks the last checkpoint, so it was deleted or its newest"
+                + " meta page is corrupt: it has applied index " + checkpoint.appliedIndex()
                 + ", but the log starts after index " + needed);
     }
 }

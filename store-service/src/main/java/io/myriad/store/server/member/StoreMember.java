@@ -1,5 +1,7 @@
 package io.myriad.store.server.member;
 
+import io.myriad.store.state.DataFormat;
+import io.myriad.store.server.cluster.FormatUpgrade;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -36,7 +38,6 @@ import io.myriad.store.operation.Reply;
 import io.myriad.store.operation.ResponseHeader;
 import io.myriad.store.operation.StoreError;
 import io.myriad.store.raft.JRaftLog;
-import io.myriad.store.raft.Member;
 import io.myriad.store.raft.PeerTransport;
 import io.myriad.store.raft.Proposal;
 import io.myriad.store.raft.ProposalBatcher;
@@ -109,6 +110,7 @@ public final class StoreMember implements AutoCloseable {
     private final ReplicationMonitor replication;
     private final Cluster cluster;
     private final ClusterChanges changes;
+    private final FormatUpgrade upgrade;
     private final SpaceQuota quota;
     private final MemberState state;
     private final LeaseCalls leaseCalls;
@@ -145,6 +147,7 @@ public final class StoreMember implements AutoCloseable {
         this.checkpoint = new StateCheckpoint(bootstrap.raftDirectory().resolve(PAGE_FILE), machine,
                 new ValueBudget(options.space().valueCacheBytes(), HeapShare.STORE_STATE.bytes()), values);
         checkpoint.onLoad(loadedBytes);
+        checkpoint.compressIf(() -> bootstrap.format().current() >= DataFormat.COMPRESSION);
         MemberSnapshots snapshots = new MemberSnapshots(checkpoint, disk);
         this.defragmentation = new Defragmentation(checkpoint, options.space().defragmentationBytesPerSecond());
         this.machine.keepHistoryAfter(() -> Math.min(watches.dispatchedRevision(), checkpoint.keptRevision()));
@@ -157,7 +160,7 @@ public final class StoreMember implements AutoCloseable {
                 options.space().valueCacheBytes(), retention);
         try {
             this.log = new JRaftLog(bootstrap.group(), bootstrap.self().id(),
-                    bootstrap.members().stream().map(Member::id).toList(), bootstrap.raftDirectory(),
+                    bootstrap.initialVoters(), bootstrap.raftDirectory(),
                     transport, options.raft(), policy, forceNanos, state);
         } catch (IOException | RuntimeException e) {
             checkpoint.close();
@@ -185,9 +188,13 @@ public final class StoreMember implements AutoCloseable {
                 new MembersFile(bootstrap.raftDirectory()), internal::beginCluster, this::end);
         this.replication = new ReplicationMonitor(log, retention, cluster::others, nanoTime);
         this.changes = new ClusterChanges(options, log, cluster, this::propose, System::currentTimeMillis, nanoTime);
+        this.upgrade = new FormatUpgrade(bootstrap.self().id(), bootstrap.format(), () -> cluster.current().list(),
+                (id, request, answer) -> log.ask(id, PeerRequests.FORMAT, request, answer),
+                () -> log.leadership().known() && !replication.isBehind() && failure() == null
+                        && machine.alarms().all().isEmpty());
         this.corruption = new CorruptionCheck(bootstrap.self().id(), options,
                 () -> cluster.current().list().stream().map(io.myriad.store.api.Member::getID).toList(),
-                (id, request) -> log.ask(id, PeerRequests.CHECKSUM, request.body(), request.answer()), machine::view,
+                (id, request) -> log.ask(id, PeerRequests.CHECKSUM, request.body(), request.timeoutMillis(), request.answer()), machine::view,
                 readers,
                 reads::await, internal::raiseCorruption, nanoTime);
         this.ticker = newTicker(leaseClock, leaseCheckpoints, leaderRequests);
@@ -273,6 +280,10 @@ public final class StoreMember implements AutoCloseable {
 
     public ClusterChanges changes() {
         return changes;
+    }
+
+    public FormatUpgrade upgrade() {
+        return upgrade;
     }
 
     public StoreMachine machine() {
@@ -491,6 +502,11 @@ public final class StoreMember implements AutoCloseable {
         return quota.shortage(databaseSize().usedBytes(), memoryBytes());
     }
 
+    /** Names the members whose data differs, while the CORRUPT alarm is active. */
+    public Optional<String> inconsistency() {
+        return CorruptionCheck.describe(machine.alarms().all(), cluster.current());
+    }
+
     /** Handles lease requests of clients. */
     public LeaseCalls leaseCalls() {
         return leaseCalls;
@@ -512,6 +528,7 @@ public final class StoreMember implements AutoCloseable {
                         stopping ? new byte[0] : ByteBuffer.allocate(Long.BYTES).putLong(log.appliedIndex()).array());
             case PeerRequests.CHANGE -> changes.respond(body, answer);
             case PeerRequests.CHECKSUM -> corruption.answer(body, answer);
+            case PeerRequests.FORMAT -> upgrade.answer(body, answer);
             default -> leaseCalls.respond(request, body, answer);
         }
     }

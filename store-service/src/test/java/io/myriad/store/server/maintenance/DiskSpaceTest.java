@@ -1,5 +1,7 @@
 package io.myriad.store.server.maintenance;
 
+import io.myriad.store.raft.RaftFiles;
+import io.myriad.store.state.DataFormat;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,14 +61,25 @@ class DiskSpaceTest {
         assertThat(disk.hasRoomFor(101)).isFalse();
     }
 
+    private static final DataFormat LATEST = new DataFormat() {
+        @Override
+        public int current() {
+            return DataFormat.LATEST;
+        }
+
+        @Override
+        public void raise(int format) {}
+    };
+
     private StoreMember member(Path directory) throws Exception {
         return member(directory, usable::get);
     }
 
     private StoreMember member(Path directory, LongSupplier free) throws Exception {
         List<Member> members = List.of(Member.initial("s", List.of("http://127.0.0.1:2380"), ""));
-        Bootstrap bootstrap = new Bootstrap(1, "disk-" + directory.getFileName(), members.getFirst(), members,
-                Membership.UNKNOWN, List.of(), directory, free);
+        Bootstrap bootstrap = new Bootstrap(1, "disk-" + directory.getFileName(), members.getFirst(), false,
+                Membership.UNKNOWN.begin(List.of(members.getFirst().unstarted())), List.of(), directory, free, LATEST);
+        RaftFiles.create(directory);
         MemberOptions options = TestOptions.member("--quota-backend-bytes=-1");
         return new StoreMember(bootstrap, options, null, null, nanos -> {}, bytes -> {});
     }
