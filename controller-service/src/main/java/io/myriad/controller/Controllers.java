@@ -6,7 +6,6 @@ import java.security.PrivateKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +13,7 @@ import io.myriad.api.version.Feature;
 import io.myriad.certificates.PemKeys;
 import io.myriad.control.client.Discovery;
 import io.myriad.control.client.Resources;
+import io.myriad.control.informer.Informer;
 import io.myriad.controller.admissionpolicy.PolicyStatusController;
 import io.myriad.controller.bootstrap.BootstrapSigner;
 import io.myriad.controller.bootstrap.TokenCleaner;
@@ -240,10 +240,11 @@ final class Controllers {
         List<Controller> controllers = new ArrayList<>();
         for (ControllerDescriptor descriptor : ALL) {
             if (descriptor.enabled(options.controllers())) {
-                List<CompletableFuture<Void>> synced = new ArrayList<>();
-                ClusterInformers.reportingRequests(informer -> synced.add(informer.synced()),
+                List<Informer<?>> requested = new ArrayList<>();
+                ClusterInformers.reportingRequests(requested,
                         () -> Optional.ofNullable(descriptor.constructor().create(inputs.named(descriptor.name()))))
-                        .ifPresent(controller -> controllers.add(new GatedController(controller, synced)));
+                        .ifPresent(controller -> controllers.add(new GatedController(controller,
+ requested.stream().map(Informer::synced).toList())));
             }
         }
         return controllers;

@@ -1,7 +1,6 @@
 package io.myriad.controller;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,7 +16,10 @@ final class InitialSync {
     private static final Duration STALL_LIMIT = Duration.ofSeconds(30);
     /** The limit if the server has rejected the lists of all remaining resources. */
     private static final Duration REJECTION_LIMIT = Duration.ofSeconds(5);
-    /** Without these, a replica could do almost nothing, and must not be taken for a standby. */
+    /**
+     * Without these, a replica could do almost nothing, and must not be taken for a standby. With an unreadable object,
+     * no other replica would do better.
+     */
     private static final Set<String> REQUIRED = Set.of("pods", "nodes");
 
     private Map<String, Integer> listed = Map.of();
@@ -27,7 +29,7 @@ final class InitialSync {
     boolean givesUp(List<InformerFactory.Unsynced> unsynced, long nowNanos) {
         Map<String, Integer> now = unsynced.stream()
                 .collect(Collectors.toMap(InformerFactory.Unsynced::resource, InformerFactory.Unsynced::objects));
-        if (!now.equals(listed) || !Collections.disjoint(now.keySet(), REQUIRED)) {
+        if (!now.equals(listed) || unsynced.stream().anyMatch(one -> REQUIRED.contains(one.resource()) && !one.unreadable())) {
             listed = now;
             progressNanos = nowNanos;
         }

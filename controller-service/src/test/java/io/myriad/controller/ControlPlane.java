@@ -1,5 +1,7 @@
 package io.myriad.controller;
 
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -22,6 +24,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.version.Features;
 import io.myriad.apiserver.ApiserverApplication;
+import io.myriad.apiserver.storage.EtcdConnection;
+import io.myriad.apiserver.storage.EtcdStore;
+import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.KeyPairs;
 import io.myriad.certificates.Pem;
@@ -131,6 +136,16 @@ public final class ControlPlane implements AutoCloseable {
     long lists(String resource) {
         return (long) apiserver.getBean(MeterRegistry.class).find("apiserver_request_total")
                 .tags("verb", "LIST", "resource", resource).counters().stream().mapToDouble(Counter::count).sum();
+    }
+
+    /** Writes a value past the API server, and returns the previous one; empty if there was none. */
+    byte[] overwrite(String key, byte[] value) throws IOException {
+        try (EtcdStore direct = new EtcdStore(new EtcdConnection(List.of(URI.create(relay.url())), null, null, null,
+                EtcdConnection.DEFAULT_REQUEST_TIMEOUT_MILLIS))) {
+            KeyValueStore.KeyValue old = direct.get(key);
+            direct.replace(key, old == null ? 0 : old.revision(), value, 0);
+            return old == null ? new byte[0] : old.value();
+        }
     }
 
     public void ahead(Duration time) {

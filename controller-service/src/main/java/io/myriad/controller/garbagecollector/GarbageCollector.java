@@ -48,6 +48,7 @@ import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.Controller;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.model.Interner;
+import io.myriad.process.LogMarkers;
 
 /**
  * Watches the metadata of all deletable resources, maintains the {@link Graph} of owners, and applies {@link
@@ -55,7 +56,7 @@ import io.myriad.controller.model.Interner;
  *
  * <p>An owner is considered absent only if its deletion was observed, or if the API server confirms that there is no
  * such object with this uid. Deletions carry uid and resourceVersion as preconditions; if one fails, the object is
- * evaluated again.
+ * evaluated again. An orphan or foreground deletion completes only if all possible dependents could be listed.
  */
 public final class GarbageCollector implements Controller {
     private static final Logger log = LoggerFactory.getLogger(GarbageCollector.class);
@@ -68,8 +69,10 @@ public final class GarbageCollector implements Controller {
      */
     private static final Backoff REDISCOVERY_BACKOFF = new Backoff(250, DISCOVERY_MILLIS);
     private static final long DISCOVERY_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** How long a new informer may delay the removal of finalizers; upstream waits as long for it. */
+    /** How long a new informer may delay the removal of finalizers, before its resource is listed directly. */
     private static final long SYNC_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** The interval at which a deletion that waits for a failing informer lists that resource directly. */
+    private static final long UNWATCHED_MILLIS = 5_000;
     private static final int ABSENT_OWNERS_MAX = 10_000;
     private static final int UNKNOWN_KINDS_MAX = 1_000;
     private static final String DISCOVERY_KEY = "";
@@ -80,7 +83,11 @@ public final class GarbageCollector implements Controller {
     private static final Set<String> DEFINITIONS = Set.of("customresourcedefinitions.apiextensions.k8s.io",
             "apiservices.apiregistration.k8s.io");
 
-    private record Monitor(Informer<GraphNode> informer, long createdNanos) {
+    private record Monitor(ApiResource resource, Informer<GraphNode> informer, long createdNanos) {
+        boolean definesKinds() {
+            return DEFINITIONS.contains(resource.name().groupResource());
+        }
+
         boolean isSynced() { return informer.synced().isDone(); }
     }
 
@@ -158,7 +165,10 @@ public final class GarbageCollector implements Controller {
                 monitor(resource);
             }
         }
-        boolean retired = unmonitor(wanted, found.missing());
+        // The resource of an unreadable definition is missing from discovery, but its objects exist.
+        boolean complete = monitors.values().stream()
+                .allMatch(monitor -> !monitor.definesKinds() || monitor.informer.readable().isDone());
+        boolean retired = complete && unmonitor(wanted, found.missing());
         context.informers().startNew();
         if (unknownKinds.removeIf(kind -> found.kind(kind) != null) || retired) {
             enqueue(graph.pendingWork());
@@ -180,7 +190,7 @@ public final class GarbageCollector implements Controller {
         Selection selection = context.informers().watchesWhole(resource.name()) ? Selection.ALL : Selection.METADATA;
         Informer<GraphNode> informer = context.informers()
                 .own(InformerSpec.of(resource.name(), object -> item(resource, object)).select(selection));
-        monitors.put(resource.name(), new Monitor(informer, context.nanoTime().getAsLong()));
+        monitors.put(resource.name(), new Monitor(resource, informer, context.nanoTime().getAsLong()));
         if (DEFINITIONS.contains(resource.name().groupResource())) {
             informer.addHandler(InformerHandler.ofKey(key -> definitionChanged()));
         }
@@ -245,6 +255,33 @@ public final class GarbageCollector implements Controller {
         long now = context.nanoTime().getAsLong();
         return monitors.values().stream()
                 .anyMatch(monitor -> !monitor.isSynced() && now - monitor.createdNanos < SYNC_LIMIT_NANOS);
+    }
+
+    /**
+     * Lists the dependents of an owner in the resources whose informers fail, since the graph may lack them.
+     *
+     * @return null if such a list fails too, so that the dependents are unknown
+     */
+    private @Nullable List<GraphNode> unwatchedDependents(GraphNode owner) {
+        Set<Informer<?>> rejected = context.informers().rejected();
+        List<GraphNode> dependents = new ArrayList<>();
+        for (Monitor monitor : monitors.values()) {
+            ApiResource resource = monitor.resource;
+            boolean watched = monitor.isSynced() && !rejected.contains(monitor.informer);
+            if (!watched && (resource.namespaced() || owner.namespace().isEmpty() || monitor.definesKinds())) {
+                ApiPath path = ApiPath.of(resource.name()).in(resource.namespaced() ? owner.namespace() : "");
+                try {
+                    ApiErrors.ignoreNotFound(() -> context.client().list(path, Selection.METADATA, 0, "").items()
+                            .stream().map(object -> item(resource, object))
+                            .filter(node -> node.reference(owner.uid()) != null).forEach(dependents::add));
+                } catch (StatusException e) {
+                    log.warn(LogMarkers.MAY_FLOOD, "The deletion of {} waits until {} can be listed: {}", owner,
+                            resource.name().groupResource(), e.getMessage());
+                    return null;
+                }
+            }
+        }
+        return dependents;
     }
 
     private GraphNode item(ApiResource resource, ApiObject object) {
@@ -313,9 +350,15 @@ public final class GarbageCollector implements Controller {
                 }
             }
         }
-        if (!blocked) {
-            removeFinalizer(item, GraphNode.FOREGROUND_FINALIZER);
+        if (blocked) {
+            return Requeue.NONE;
         }
+        List<GraphNode> unwatched = unwatchedDependents(item);
+        if (unwatched == null || unwatched.stream().map(dependent -> dependent.reference(item.uid()))
+                .anyMatch(reference -> reference != null && reference.blockOwnerDeletion())) {
+            return Requeue.after(UNWATCHED_MILLIS);
+        }
+        removeFinalizer(item, GraphNode.FOREGROUND_FINALIZER);
         return Requeue.NONE;
     }
 
@@ -414,7 +457,12 @@ public final class GarbageCollector implements Controller {
     /** Orphans all dependents of an owner, then removes its orphan finalizer. */
     private Requeue orphanDependents(GraphNode owner) {
         List<CompletableFuture<ObjectNode>> asked = new ArrayList<>();
-        for (GraphNode dependent : graph.dependentsOf(owner.uid())) {
+        List<GraphNode> dependents = unwatchedDependents(owner);
+        if (dependents == null) {
+            return Requeue.after(UNWATCHED_MILLIS);
+        }
+        dependents.addAll(graph.dependentsOf(owner.uid()));
+        for (GraphNode dependent : dependents) {
             if (isBuiltin(dependent)) {
                 asked.add(context.client().patchAsync(path(dependent), PatchType.STRATEGIC,
                         withoutOwners(dependent, List.of(owner.uid()))));

@@ -2,13 +2,18 @@ package io.myriad.controller.loop;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import io.myriad.api.wait.Backoff;
 import io.myriad.control.informer.Informer;
@@ -16,8 +21,10 @@ import io.myriad.control.informer.InformerHandler;
 import io.myriad.control.informer.ObjectKey;
 import io.myriad.control.queue.QueueMetrics;
 import io.myriad.control.queue.Reconciler;
+import io.myriad.control.queue.Requeue;
 import io.myriad.control.queue.WorkQueue;
 import io.myriad.control.queue.Workers;
+import io.myriad.controller.model.ClusterInformers;
 
 /**
  * A work queue and its workers, as most controllers use them. The queue is recreated when this replica becomes the
@@ -25,8 +32,12 @@ import io.myriad.control.queue.Workers;
  *
  * <p>It starts with the most recently enqueued keys, which the previous leader may not have processed. All other keys
  * follow at low priority, so a standby need not remember every change.
+ *
+ * <p>The workers pause while the server cannot read an object for one of the controller's informers. That cache misses
+ * all changes, so decisions based on it could delete or duplicate objects.
  */
 public final class ControlLoop<K> implements Controller {
+    private static final Logger log = LoggerFactory.getLogger(ControlLoop.class);
     /** Maximum number of recent keys that a standby remembers. */
     private static final int LATEST_MAX = 1_000;
     /** How long a standby remembers a key; longer than a failover takes. */
@@ -42,6 +53,8 @@ public final class ControlLoop<K> implements Controller {
     private final BiConsumer<K, Throwable> onDefect;
     private final ControllerContext context;
     private final QueueMetrics metrics;
+    private final List<Informer<?>> dependencies = ClusterInformers.requested();
+    private final AtomicBoolean paused = new AtomicBoolean();
     private final ArrayDeque<Latest<K>> latest = new ArrayDeque<>();
     private volatile @Nullable WorkQueue<K> queue;
     private @Nullable Workers<K> workers;
@@ -145,8 +158,31 @@ public final class ControlLoop<K> implements Controller {
             latest.stream().filter(last -> now - last.nanos <= LATEST_NANOS).forEach(last -> started.add(last.key));
             latest.clear();
         }
-        workers = Workers.start(started, workerCount, reconciler, onDefect);
+        workers = Workers.start(started, workerCount, this::reconcileWhenReadable, onDefect);
         context.afterStart().execute(() -> everything.get().forEach(started::addWithLowPriority));
+    }
+
+    private Requeue reconcileWhenReadable(K key) throws InterruptedException {
+        for (Informer<?> informer : dependencies) {
+            if (!informer.readable().isDone()) {
+                pauseFor(informer);
+                return Requeue.RETRY;
+            }
+        }
+        return reconciler.reconcile(key);
+    }
+
+    private void pauseFor(Informer<?> informer) throws InterruptedException {
+        if (paused.compareAndSet(false, true)) {
+            log.warn("{} pauses until all {} are readable", name, informer.resource().groupResource());
+        }
+        try {
+            informer.readable().get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        } finally {
+            paused.set(false);
+        }
     }
 
     @Override

@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.Set;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -86,7 +87,7 @@ public final class ClusterInformers {
                     ? List.of()
                     : List.of(claim.fields().className()));
 
-    private static final ScopedValue<Consumer<Informer<?>>> REQUESTS = ScopedValue.newInstance();
+    private static final ScopedValue<List<Informer<?>>> REQUESTS = ScopedValue.newInstance();
 
     private final InformerFactory factory;
     private final MetaReader metadata = new MetaReader();
@@ -243,15 +244,30 @@ public final class ClusterInformers {
     public <T> Informer<T> own(InformerSpec<T> spec) {
         Informer<T> informer = factory.informer(spec);
         if (REQUESTS.isBound()) {
-            REQUESTS.get().accept(informer);
+            REQUESTS.get().add(informer);
         }
         return informer;
     }
 
-    /** Runs the constructor of a controller, and reports each informer that it requests. */
-    public static <R> R reportingRequests(Consumer<Informer<?>> listener,
+    /** Runs the constructor of a controller, and adds each informer that it requests to a list. */
+    public static <R> R reportingRequests(List<Informer<?>> requested,
             ScopedValue.CallableOp<R, IOException> constructor) throws IOException {
-        return ScopedValue.where(REQUESTS, listener).call(constructor);
+        return ScopedValue.where(REQUESTS, requested).call(constructor);
+    }
+
+    /** Returns a live view of the informers that the controller under construction requests, and so depends on. */
+    public static List<Informer<?>> requested() {
+        return REQUESTS.orElse(List.of());
+    }
+
+    /** Requests an informer that only triggers work, so that the controller also runs without it. */
+    public static <T> Informer<T> asTrigger(Supplier<Informer<T>> request) {
+        return ScopedValue.where(REQUESTS, new ArrayList<>()).call(request::get);
+    }
+
+    /** See {@link InformerFactory#rejected}. */
+    public Set<Informer<?>> rejected() {
+        return factory.rejected();
     }
 
     /** Whether the server rejects the initial list of a resource. */

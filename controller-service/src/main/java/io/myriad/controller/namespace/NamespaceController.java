@@ -12,6 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.wait.Backoff;
@@ -45,12 +46,19 @@ public final class NamespaceController implements LoopController {
     private static final Logger log = LoggerFactory.getLogger(NamespaceController.class);
     private static final String FINALIZER = "kubernetes";
     private static final Backoff BACKOFF = new Backoff(250, 15_000);
+    private static final List<GroupVersionResource> DEFINITIONS = List.of(
+            new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions"),
+            new GroupVersionResource("apiregistration.k8s.io", "v1", "apiservices"));
+    /** No object has this label, but the list fails if the labels of an object are unknown. */
+    private static final Selection ONLY_UNREADABLE = Selection.labels("myriad.io/unreadable");
 
     /**
      * The deletion progress of a namespace: its start time, the number of attempts without progress, and the remaining
      * objects.
+     *
+     * @param rediscover whether the last discovery may lack resources, because their definitions were unreadable
      */
-    private record Progress(long startedNanos, int stalledAttempts, int left) {}
+    private record Progress(long startedNanos, int stalledAttempts, int left, boolean rediscover) {}
 
     private final ControllerContext context;
     private final Discovery discovery;
@@ -64,7 +72,7 @@ public final class NamespaceController implements LoopController {
         this.context = context;
         this.discovery = discovery;
         this.namespaces = context.informers().namespaces();
-        this.pods = context.informers().pods();
+        this.pods = ClusterInformers.asTrigger(context.informers()::pods);
         this.loop = ControlLoop.over(namespaces, context, workers, this::reconcile);
         namespaces.addHandler(ControlLoop.enqueueing(loop));
         pods.addHandler(new InformerHandler<>() {
@@ -95,8 +103,12 @@ public final class NamespaceController implements LoopController {
             progress.remove(key);
             return Requeue.NONE;
         }
-        Progress known = progress.computeIfAbsent(key, any -> new Progress(context.nanoTime().getAsLong(), 0, 0));
-        NamespaceDeletionStatus emptying = empty(key.name(), known.startedNanos);
+        List<String> unreadable = unreadableDefinitions();
+        long now = context.nanoTime().getAsLong();
+        Progress known = progress.computeIfAbsent(key, any -> new Progress(now, 0, 0, false));
+        long sinceNanos = known.rediscover ? now : known.startedNanos;
+        NamespaceDeletionStatus emptying = empty(key.name(), sinceNanos);
+        emptying.failures().addAll(unreadable);
         if (emptying.done()) {
             finish(key);
             progress.remove(key);
@@ -105,11 +117,24 @@ public final class NamespaceController implements LoopController {
         report(key, emptying);
         int left = emptying.objectsLeft();
         int vain = left < known.left ? 0 : known.stalledAttempts + 1;
-        progress.put(key, new Progress(known.startedNanos, vain, left));
+        progress.put(key, new Progress(sinceNanos, vain, left, !unreadable.isEmpty()));
         return Requeue.after(BACKOFF.delayMillis(vain));
     }
 
     // ---- content deletion
+
+    /** Returns the errors of unreadable CRDs and APIServices, whose resources are missing from discovery. */
+    private List<String> unreadableDefinitions() {
+        List<String> errors = new ArrayList<>();
+        for (GroupVersionResource definitions : DEFINITIONS) {
+            try {
+                ApiErrors.ignoreNotFound(() -> context.client().list(ApiPath.of(definitions), ONLY_UNREADABLE, 0, ""));
+            } catch (StatusException e) {
+                errors.add(String.valueOf(e.getMessage()));
+            }
+        }
+        return errors;
+    }
 
     private NamespaceDeletionStatus empty(String namespace, long sinceNanos) {
         Discovery.Snapshot found = discovery.since(sinceNanos);

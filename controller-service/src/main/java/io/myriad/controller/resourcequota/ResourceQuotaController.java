@@ -31,6 +31,7 @@ import io.myriad.control.queue.Requeue;
 import io.myriad.controller.loop.ControlLoop;
 import io.myriad.controller.loop.ControllerContext;
 import io.myriad.controller.loop.LoopController;
+import io.myriad.controller.model.ClusterInformers;
 import io.myriad.controller.model.Pod;
 import io.myriad.controller.model.Service;
 import io.myriad.process.LogMarkers;
@@ -117,7 +118,7 @@ public final class ResourceQuotaController implements LoopController {
                 recount(key.namespace());
             }
         });
-        context.informers().services().addHandler(new InformerHandler<Service>() {
+        ClusterInformers.asTrigger(context.informers()::services).addHandler(new InformerHandler<Service>() {
             @Override
             public void added(ObjectKey key, Service now, boolean initial) {
                 recountLater(key.namespace());

@@ -61,6 +61,7 @@ public final class Informer<T> {
     private final SelectorLookups<T> lookups;
     private final List<InformerHandler<T>> handlers = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> synced = new CompletableFuture<>();
+    private volatile CompletableFuture<Void> readable = CompletableFuture.completedFuture(null);
     private final ReentrantLock writer = new ReentrantLock();
     private final LongAdder events = new LongAdder();
     private final LongAdder faults = new LongAdder();
@@ -93,6 +94,11 @@ public final class Informer<T> {
     /** Returns a future that completes when the initial list is in the cache and has been delivered to the handlers. */
     public CompletableFuture<Void> synced() {
         return synced;
+    }
+
+    /** Returns a future that is incomplete while the cache stands still, because the server cannot read an object. */
+    public CompletableFuture<Void> readable() {
+        return readable;
     }
 
     /** Returns the cached value, or null. */
@@ -363,6 +369,13 @@ public final class Informer<T> {
         }
 
         @Override
+        public void unreadable() {
+            if (readable.isDone()) {
+                readable = new CompletableFuture<>();
+            }
+        }
+
+        @Override
         public void listBegan() {
             writer.lock();
             try {
@@ -395,6 +408,7 @@ public final class Informer<T> {
             } finally {
                 writer.unlock();
             }
+            readable.complete(null);
             synced.complete(null);
         }
 

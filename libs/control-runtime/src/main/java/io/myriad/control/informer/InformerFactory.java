@@ -6,12 +6,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -45,7 +47,11 @@ public final class InformerFactory implements AutoCloseable {
      * @param objects the number of objects listed so far
      * @param rejection the server's last error; null if there is none
      */
-    public record Unsynced(String resource, int objects, @Nullable String rejection) {}
+    public record Unsynced(String resource, int objects, @Nullable String rejection, boolean unreadable) {
+        public Unsynced(String resource, int objects, @Nullable String rejection) {
+            this(resource, objects, rejection, false);
+        }
+    }
 
     private final ApiClient client;
     private final VersionQuery versions;
@@ -138,6 +144,13 @@ public final class InformerFactory implements AutoCloseable {
                 .anyMatch(member -> member.informer == informer && member.reflector.freshness.isCurrent());
     }
 
+    /** Returns the informers that are not current, and of which the server has rejected a request. */
+    public synchronized Set<Informer<?>> rejected() {
+        return members.values().stream()
+                .filter(member -> member.reflector.rejection() != null && !member.reflector.freshness.isCurrent())
+                .<Informer<?>>map(Member::informer).collect(Collectors.toSet());
+    }
+
     /** Returns the sum of {@link Informer#examined} over all informers. */
     public synchronized long examined() {
         return members.values().stream().mapToLong(member -> member.informer.examined()).sum();
@@ -165,7 +178,8 @@ public final class InformerFactory implements AutoCloseable {
         members.forEach((spec, member) -> {
             if (!member.informer.synced().isDone()) {
                 String resource = spec.resource().groupResource();
-                found.merge(resource, new Unsynced(resource, member.informer.size(), member.reflector.rejection()),
+                found.merge(resource, new Unsynced(resource, member.informer.size(), member.reflector.rejection(),
+                        !member.informer.readable().isDone()),
                         (one, other) -> one.objects >= other.objects ? one : other);
             }
         });

@@ -14,11 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.api.StatusException;
+import io.myriad.api.StatusReason;
 import io.myriad.api.value.ResourceVersions;
 import io.myriad.api.wait.Backoff;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.Futures;
 import io.myriad.control.client.ListPage;
 import io.myriad.control.client.Selection;
 import io.myriad.control.client.TransportException;
@@ -74,6 +76,9 @@ final class Reflector implements AutoCloseable {
 
         /** Called for a bookmark: there are no further events up to this version. */
         void progressed(String resourceVersion);
+
+        /** Called when the server cannot read a stored object. Nothing follows until a list succeeds. */
+        default void unreadable() {}
     }
 
     private interface Message {
@@ -140,6 +145,10 @@ final class Reflector implements AutoCloseable {
     private void noteRejection(@Nullable Throwable why) {
         if (why instanceof StatusException refused && code(why) != 410 && code(why) != 429) {
             rejection = refused.status().message();
+            if (refused.status().reason() == StatusReason.STORE_READ_ERROR) {
+                resourceVersion = "";
+                sinks.forEach(Sink::unreadable);
+            }
         }
     }
 
@@ -248,6 +257,7 @@ final class Reflector implements AutoCloseable {
             }
             if (error != null) {
                 log.debug("Failed to get the resource version of {}", path, error);
+                noteRejection(Futures.cause(error));
                 pause();
             } else if (ResourceVersions.isOlder(version, resourceVersion)) {
                 log.warn(LogMarkers.MAY_FLOOD, "Resource version of {} went back from {} to {}, relisting", path,
