@@ -14,9 +14,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The myriad command of this checkout, with a home directory and a kubeconfig of its own. */
-final class MyriadCommand {
+public final class MyriadCommand {
     /** What a call printed, and how it ended. */
-    record Result(int exitCode, String output) {}
+    public record Result(int exitCode, String output) {}
 
     /** For whatever runs the command: with other values it would record its caches again. */
     static final Map<String, String> TRAINING = Map.of("MYRIAD_TRAINING_PODS", "10", "MYRIAD_ASSEMBLED", assembled());
@@ -27,9 +27,16 @@ final class MyriadCommand {
 
     private final Path root = checkout();
     private final Path home;
+    private final Map<String, String> variables;
 
-    MyriadCommand(Path home) {
+    public MyriadCommand(Path home) {
+        this(home, Map.of());
+    }
+
+    /** Adds variables to the environment of each call. */
+    public MyriadCommand(Path home, Map<String, String> variables) {
         this.home = home;
+        this.variables = variables;
     }
 
     /** Returns the jars that this run of Maven has assembled; empty if it stops before the phase {@code package}. */
@@ -40,9 +47,9 @@ final class MyriadCommand {
                 : "";
     }
 
-    /** The root of this checkout. */
-    static Path checkout() {
-        Path directory = Path.of("").toAbsolutePath();
+    /** The root of this checkout, or of the one that {@code -Dmyriad.checkout} names. */
+    public static Path checkout() {
+        Path directory = Path.of(System.getProperty("myriad.checkout", "")).toAbsolutePath();
         while (!Files.isExecutable(directory.resolve("myriad"))) {
             directory = directory.getParent();
             if (directory == null) {
@@ -62,7 +69,7 @@ final class MyriadCommand {
     }
 
     /** Runs the command; fails when it does not end well. */
-    String run(String... arguments) throws IOException, InterruptedException {
+    public String run(String... arguments) throws IOException, InterruptedException {
         Result result = call(arguments);
         if (result.exitCode != 0) {
             throw new AssertionError("myriad " + String.join(" ", arguments) + " ended with " + result.exitCode + ":\n"
@@ -71,7 +78,7 @@ final class MyriadCommand {
         return result.output;
     }
 
-    Result call(String... arguments) throws IOException, InterruptedException {
+    public Result call(String... arguments) throws IOException, InterruptedException {
         synchronized (MyriadCommand.class) {
             if (!built) {
                 Result build = call(BUILD_LIMIT, "build");
@@ -93,6 +100,7 @@ final class MyriadCommand {
         builder.environment().put("MYRIAD_HOME", home.resolve("myriad").toString());
         builder.environment().put("KUBECONFIG", kubeconfig().toString());
         builder.environment().putAll(TRAINING);
+        builder.environment().putAll(variables);
         Process process = builder.start();
         if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
             // Until it has exited, it holds the cluster's lock, and the cluster cannot be deleted.
@@ -103,7 +111,7 @@ final class MyriadCommand {
         return new Result(process.exitValue(), Files.readString(output, StandardCharsets.UTF_8));
     }
 
-    JsonNode status(String cluster) throws IOException, InterruptedException {
+    public JsonNode status(String cluster) throws IOException, InterruptedException {
         return JsonMapper.shared().readTree(run("status", "--name", cluster, "--output", "json"));
     }
 }

@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * A program with the arguments and variables that all its calls have in common. Calls end within a time limit or fail.
  */
-final class Program {
+public final class Program {
     /** How a call ended and what it printed. */
-    record Output(int exitCode, String out, String err) {
+    public record Output(int exitCode, String out, String err) {
         List<String> lines() {
             return out.lines().toList();
         }
@@ -28,7 +28,7 @@ final class Program {
     private final Path directory;
     private Duration limit = LIMIT;
 
-    Program(Path file, Path directory, Map<String, String> variables, String... arguments) {
+    public Program(Path file, Path directory, Map<String, String> variables, String... arguments) {
         command = new ArrayList<>(List.of(file.toString()));
         command.addAll(List.of(arguments));
         this.variables = Map.copyOf(variables);
@@ -50,7 +50,7 @@ final class Program {
     }
 
     /** Runs it; fails when it does not end well. Returns what it printed to its output. */
-    String run(String... arguments) {
+    public String run(String... arguments) {
         return runWith("", arguments);
     }
 
@@ -65,7 +65,7 @@ final class Program {
     }
 
     /** Runs it, and returns how it ended. */
-    Output call(String... arguments) {
+    public Output call(String... arguments) {
         return callWith("", arguments);
     }
 

@@ -1,0 +1,31 @@
+package io.myriad.system.faults;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.ZipFile;
+
+import tools.jackson.databind.json.JsonMapper;
+
+/** A snapshot of the cluster, with its revision. */
+record Backup(FaultyCluster cluster, Path file, long revision) {
+    static Backup save(FaultyCluster cluster) throws IOException, InterruptedException {
+        Path file = cluster.home().resolve("snapshot.zip");
+        Files.deleteIfExists(file);
+        cluster.myriad().run("snapshot", "save", file.toString());
+        try (ZipFile zip = new ZipFile(file.toFile())) {
+            return new Backup(cluster, file, JsonMapper.shared()
+                    .readTree(zip.getInputStream(zip.getEntry("snapshot.json"))).path("revision").longValue());
+        }
+    }
+
+    /** Restores it, with a limit for each of the command's waits. Returns the command's output if it fails. */
+    String tryRestore(String wait) throws IOException, InterruptedException {
+        var result = cluster.myriad().call("snapshot", "restore", file.toString(), "--wait", wait);
+        return result.exitCode() == 0 ? "" : "exit code " + result.exitCode() + ": " + result.output();
+    }
+
+    void restore() throws IOException, InterruptedException {
+        cluster.myriad().run("snapshot", "restore", file.toString(), "--wait", "4m");
+    }
+}
