@@ -57,12 +57,7 @@ final class AcknowledgedWrites implements AutoCloseable {
     private final AtomicInteger nextClient = new AtomicInteger();
     private volatile boolean stopped;
 
-    /** Whether somebody counts in this config map: each of its versions has the next number. */
-    static boolean isCounter(ConfigMap map) {
-        return map.getMetadata().getName().matches("writer-\\d+");
-    }
-
-    static long numberOf(ConfigMap map) {
+    private static long numberOf(ConfigMap map) {
         return Long.parseLong(map.getData().get(NUMBER));
     }
 

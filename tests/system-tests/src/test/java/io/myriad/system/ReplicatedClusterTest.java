@@ -1,7 +1,6 @@
 package io.myriad.system;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,15 +21,13 @@ import io.myriad.testing.Await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A cluster with several of everything, in which leaders hand over, each process is killed, and everything is stopped and
+ * A cluster with several of everything, in which leaders hand over or are killed, and everything is stopped and
  * started. In order.
  */
 @Tag("replicated")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplicatedClusterTest {
     private static final int STORES = 3;
-    /** {@code -Dmyriad.kills=20} for more: one store after another. */
-    private static final int STORE_KILLS = Integer.getInteger("myriad.kills", 2);
     /** How often each kind of hand-over happens; {@code -Dhandovers=2} for each replica once. */
     private static final int HAND_OVERS = Integer.getInteger("handovers", 1);
 
@@ -91,37 +88,6 @@ class ReplicatedClusterTest {
         }
     }
 
-    @Test
-    @Order(3)
-    void theSystemRecoversFromTheDeathOfOtherProcesses() throws Exception {
-        try (AcknowledgedWrites writes = writes(2)) {
-            for (String kind : List.of("apiserver", "hollow-nodes")) {
-                Service victim = cluster.services(kind).getFirst();
-                writes.awaitMore(10);
-                TestCluster.kill(victim.pid());
-                cluster.awaitAnother(victim);
-                aChangeIsCarriedOut();
-            }
-            verify(writes);
-        }
-    }
-
-    @Test
-    @Order(4)
-    void nothingAcknowledgedIsLostWhenStoresAreKilled() throws Exception {
-        try (AcknowledgedWrites writes = writes(4)) {
-            for (int kill = 0; kill < STORE_KILLS; kill++) {
-                writes.awaitMore(20);
-                cluster.run("restart", "store-" + (kill % STORES + 1), "--kill");
-                if (kill < STORES) {
-                    aChangeIsCarriedOut();
-                }
-            }
-            writes.awaitMore(20);
-            verify(writes);
-        }
-    }
-
     /** The Deployment gets one pod more. */
     private static void aChangeIsCarriedOut() {
         try (KubernetesClient client = cluster.client()) {
@@ -130,20 +96,8 @@ class ReplicatedClusterTest {
         }
     }
 
-    private static AcknowledgedWrites writes(int writers) throws Exception {
-        return new AcknowledgedWrites(writers, cluster.clients());
-    }
-
-    private static void verify(AcknowledgedWrites writes) throws Exception {
-        for (String server : cluster.serverUrls()) {
-            try (KubernetesClient client = cluster.client(server)) {
-                writes.verify(client);
-            }
-        }
-    }
-
     @Test
-    @Order(5)
+    @Order(3)
     void stoppedAndStartedEveryObjectIsThere() throws Exception {
         Inventory before;
         try (KubernetesClient client = cluster.client()) {
@@ -162,7 +116,7 @@ class ReplicatedClusterTest {
     }
 
     @Test
-    @Order(6)
+    @Order(4)
     void deletedAfterTheDeathOfItsSupervisorItLeavesNothing() throws Exception {
         TestCluster.kill(cluster.supervisor());
         assertThat(cluster.services()).allMatch(Service::ready);

@@ -105,13 +105,6 @@ final class TestCluster implements AutoCloseable {
                 .allMatch(service -> service.ready() && !isSameProcess(service, killed)));
     }
 
-    /** Waits until all services are ready, this one in the same process as before. */
-    void awaitReady(Service stopped) throws IOException, InterruptedException {
-        Await.until("all services are ready", PATIENCE, () -> services().stream().allMatch(Service::ready));
-        assertThat(services()).as("services after %s stood still", stopped.name())
-                .anyMatch(service -> isSameProcess(service, stopped));
-    }
-
     private static boolean isSameProcess(Service service, Service before) {
         return service.name().equals(before.name()) && service.pid() == before.pid();
     }
