@@ -38,15 +38,14 @@ final class FaultyCluster {
         myriad.run("create", "cluster", "--separate", "--stores=3", "--apiservers=2", "--controllers=2", "--nodes=4",
                 "--wait=10m");
         status = myriad.status("myriad");
-        admin = client("ca.crt", "admin");
-        storeClient = client("etcd/ca.crt", "apiserver-etcd-client");
+        Path pki = directory().resolve("pki");
+        admin = client(Config.fromKubeconfig(pki.resolve("admin.conf").toFile()));
+        storeClient = client(new ConfigBuilder(Config.empty()).withCaCertFile(pki.resolve("etcd/ca.crt").toString())
+                .withClientCertFile(pki.resolve("apiserver-etcd-client.crt").toString())
+                .withClientKeyFile(pki.resolve("apiserver-etcd-client.key").toString()).withClientKeyAlgo("EC").build());
     }
 
-    private HttpClient client(String authority, String identity) throws IOException, GeneralSecurityException {
-        Path pki = directory().resolve("pki");
-        Config config = new ConfigBuilder(Config.empty()).withCaCertFile(pki.resolve(authority).toString())
-                .withClientCertFile(pki.resolve(identity + ".crt").toString())
-                .withClientKeyFile(pki.resolve(identity + ".key").toString()).withClientKeyAlgo("EC").build();
+    private static HttpClient client(Config config) throws IOException, GeneralSecurityException {
         return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY)
                 .sslContext(SSLUtils.sslContext(config)).build();
     }

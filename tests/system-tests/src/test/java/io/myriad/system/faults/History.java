@@ -23,6 +23,11 @@ final class History implements AutoCloseable {
         return clock.now();
     }
 
+    /** Lets time pass on its clock, so that clients yield on a busy machine. */
+    void pace(int millis) throws InterruptedException {
+        LoadClock.pass((long) (millis * clock.slowdown()));
+    }
+
     /** Adds an event that is made from the current time. */
     synchronized <T extends Event> T add(LongFunction<T> factory) {
         T event = factory.apply(clock.now());

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class LoadClock {
     /** The clock must not stop, or a process that spins would never be found. */
-    private static final int SLOWDOWN_MAX = 10;
+    private static final int SLOWDOWN_MAX = 4;
     private static final long SAMPLE_NANOS = Duration.ofMillis(100).toNanos();
 
     private long wallNanos = System.nanoTime();
@@ -35,6 +35,11 @@ final class LoadClock {
         return nanos;
     }
 
+    /** Returns how many times slower than the wall clock it last ran. */
+    synchronized double slowdown() {
+        return slowdown;
+    }
+
     private static int runnableThreads() {
         try {
             return Integer.parseInt(Files.readString(Path.of("/proc/loadavg")).split("[ /]", -1)[3]);
@@ -43,7 +48,7 @@ final class LoadClock {
         }
     }
 
-    /** Lets wall-clock time pass, where that is the fault or the pace of a client. */
+    /** Lets wall-clock time pass, as the duration of a fault or between two polls. */
     static void pass(long millis) throws InterruptedException {
         TimeUnit.MILLISECONDS.sleep(millis);
     }

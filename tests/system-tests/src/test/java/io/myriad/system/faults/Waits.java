@@ -47,7 +47,7 @@ final class Waits {
                     throw new AssertionError("not in time: " + description + ": " + e, e);
                 }
             }
-            LoadClock.pass(POLL_MILLIS);
+            history.pace(POLL_MILLIS);
         }
     }
 

@@ -103,7 +103,7 @@ final class Workload implements AutoCloseable {
                     } catch (IOException | JacksonException e) {
                         history.note("failed: " + name + " through " + client.server() + ": " + e);
                     }
-                    LoadClock.pass(pauseMillis);
+                    history.pace(pauseMillis);
                 }
             } catch (InterruptedException _) {
                 // The seed has ended.
