@@ -27,6 +27,16 @@ final class CommittedLog {
         return entries;
     }
 
+    /** Returns the voters as of an entry; null before the first. */
+    List<Long> votersAt(long index) {
+        for (Committed each : entries.subList(0, (int) index).reversed()) {
+            if (each.entry.voters() != null) {
+                return each.entry.voters();
+            }
+        }
+        return null;
+    }
+
     int size() {
         return entries.size();
     }

@@ -7,14 +7,35 @@ import java.util.List;
 /** What a member's log keeps on disk: term, vote, entries, the newest snapshot. Forced at once: what a crash leaves of the log itself is tested with the log. */
 final class LogDisk {
 
-    /** An entry; without bytes it is what a leader begins its term with. */
-    record Entry(long term, byte[] bytes) {}
+    /** An entry with either bytes or voters. The voters are a member ID for each machine, or 0 if it has no vote. */
+    record Entry(long term, byte[] bytes, List<Long> voters) {}
+
+    final long clusterId;
+    final long memberId;
+    /** The voters before the first entry; null for a member that has joined. */
+    private final List<Long> initialVoters;
 
     private final List<Entry> entries = new ArrayList<>();
     private long term;
     private long snapshotIndex;
     private long snapshotTerm;
     private Path snapshot;
+
+    LogDisk(long clusterId, long memberId, List<Long> initialVoters) {
+        this.clusterId = clusterId;
+        this.memberId = memberId;
+        this.initialVoters = initialVoters;
+    }
+
+    /** Returns the latest voters, committed or not; null if they are unknown. */
+    List<Long> voters(CommittedLog committed) {
+        for (Entry entry : entries.reversed()) {
+            if (entry.voters != null) {
+                return entry.voters;
+            }
+        }
+        return snapshotIndex > 0 ? committed.votersAt(snapshotIndex) : initialVoters;
+    }
 
     long term() {
         return term;

@@ -5,9 +5,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
-/** Members, what connects them, and what happens to them: crashes, pauses, partitions. */
+/** Members, what connects them, and what happens to them: crashes, pauses, partitions, lost files. */
 final class SimulatedCluster {
 
     private final Simulation simulation;
@@ -19,6 +20,10 @@ final class SimulatedCluster {
     private final int restMillis;
     private int directories;
     private boolean calm;
+    private long clusterId;
+    private boolean lostFilesAtTheBeginning;
+    /** The members that have lost their files together, leaving no quorum; empty if that has not happened. */
+    private List<SimulatedMember> lostQuorum = List.of();
 
     /** @param directory where snapshots of the log are, which are written as a whole or not at all */
     SimulatedCluster(Simulation simulation, Path directory) {
@@ -84,11 +89,12 @@ final class SimulatedCluster {
     private void trouble() {
         simulation.later(simulation.millis(50, restMillis), () -> {
             if (!calm) {
-                switch (simulation.random.nextInt(6)) {
+                switch (simulation.random.nextInt(8)) {
                     case 0, 1 -> crash();
                     case 2 -> pause();
                     case 3 -> isolate(true);
                     case 4 -> isolate(false);
+                    case 5, 6 -> loseFiles();
                     default -> divide();
                 }
                 trouble();
@@ -103,8 +109,54 @@ final class SimulatedCluster {
 
     private void crash() {
         SimulatedMember member = leaderOrAny();
-        if (member.process().isUp()) {
+        if (member.isStarted()) {
             member.crash();
+        }
+    }
+
+    /** Leaves a quorum with data, except in a few runs. At least one member always keeps its data. */
+    private void loseFiles() {
+        SimulatedMember member = leaderOrAny();
+        if (committed.size() == 0) {
+            if (!lostFilesAtTheBeginning && member.disk() == null) {
+                lostFilesAtTheBeginning = true;
+                member.loseFiles(true);
+            }
+            return;
+        }
+        List<SimulatedMember> lost = members.stream().filter(each -> each.disk() == null
+                || each.disk().memberId != committedVoters().get(each.number())).toList();
+        if (lost.isEmpty() && simulation.chance(0.08)) {
+            List<SimulatedMember> shuffled = new ArrayList<>(members);
+            Collections.shuffle(shuffled, simulation.random);
+            lostQuorum = shuffled.subList(0, size() / 2 + 1);
+            lostQuorum.forEach(each -> each.loseFiles(simulation.chance(0.7)));
+        } else if (lostQuorum.isEmpty() && (lost.contains(member) || lost.size() < size() / 2)) {
+            member.loseFiles(simulation.random.nextBoolean());
+        }
+    }
+
+    List<Long> committedVoters() {
+        return committed.votersAt(committed.size());
+    }
+
+    /** Records a member's cluster. One member always keeps its data, so a second cluster must never begin. */
+    void requireOnlyCluster(long id) {
+        if (clusterId != 0 && clusterId != id) {
+            throw new AssertionError("cluster " + id + " begins beside cluster " + clusterId);
+        }
+        clusterId = id;
+    }
+
+    boolean hasLostQuorum() {
+        return !lostQuorum.isEmpty();
+    }
+
+    /** Checks that the members without data still wait, and that the others have no leader. */
+    void requireRefusal() {
+        if (lostQuorum.stream().anyMatch(member -> member.disk() != null)
+                || members.stream().anyMatch(member -> member.process().isUp() && member.log().leadership().known())) {
+            throw new AssertionError("the cluster continues without a quorum that has its data: " + describe());
         }
     }
 
@@ -156,7 +208,7 @@ final class SimulatedCluster {
         calm = true;
         network.repair();
         for (SimulatedMember member : members) {
-            if (!member.process().isUp()) {
+            if (!member.isStarted()) {
                 member.start();
             }
         }

@@ -3,6 +3,7 @@ package io.myriad.store.simulation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import io.myriad.store.raft.ReplicatedState;
  * one step: the candidate asks all members that it reaches.
  *
  * <p>What it does to those above it: entries that are refused; entries of unknown fate that are committed by a later leader, or never; leaders that do not know yet that they are not any more;
- * members that lag and get another's state.
+ * members that lag and get another's state. The voters change one at a time, and take effect when they are appended.
  */
 final class SimulatedLog implements ReplicatedLog {
 
@@ -89,7 +90,7 @@ final class SimulatedLog implements ReplicatedLog {
         simulation.later(member.process(), TICK_NANOS, this::tick);
         if (leads) {
             long silent = simulation.now() - ELECTION_NANOS * 2;
-            if (others(i -> contact[i] >= silent) + 1 < quorum()) {
+            if (others(i -> voters().get(i) != 0 && contact[i] >= silent) + 1 < quorum()) {
                 follow(disk.term(), -1);
             } else if (simulation.now() >= heartbeatDue) {
                 replicateToAll();
@@ -100,7 +101,36 @@ final class SimulatedLog implements ReplicatedLog {
     }
 
     private int quorum() {
-        return cluster.size() / 2 + 1;
+        return (int) voters().stream().filter(id -> id != 0).count() / 2 + 1;
+    }
+
+    /** Returns the member ID that votes on each machine, or 0; null if this member does not know them yet. */
+    List<Long> voters() {
+        return disk.voters(cluster.committed());
+    }
+
+    /** Whether a machine runs the member that this one expects there. Any other would reject its messages. */
+    private boolean runsVoter(int machine) {
+        SimulatedMember other = cluster.member(machine);
+        return other.process().isUp() && other.log().disk.clusterId == disk.clusterId
+                && other.log().disk.memberId == voters().get(machine);
+    }
+
+    /** Replaces the voter of a machine, where 0 is none. Returns false unless this member leads and no change is pending. */
+    boolean changeVoter(int machine, long from, long to) {
+        if (!leads || commit < termStart || voters().get(machine) != from
+                || !voters().equals(cluster.committed().votersAt(commit))) {
+            return false;
+        }
+        List<Long> changed = new ArrayList<>(voters());
+        changed.set(machine, to);
+        simulation.trace(member, "changes the voters to", changed);
+        disk.append(new LogDisk.Entry(disk.term(), null, List.copyOf(changed)));
+        next[machine] = disk.lastIndex();
+        match[machine] = 0;
+        contact[machine] = simulation.now();
+        replicateToAll();
+        return true;
     }
 
     private int others(java.util.function.IntPredicate predicate) {
@@ -114,11 +144,14 @@ final class SimulatedLog implements ReplicatedLog {
     private void campaign() {
         expectLeader();
         setKnownLeader(-1);
+        if (voters() == null || voters().get(self) != disk.memberId) {
+            return;
+        }
         long[] term = {disk.term() + 1};
         boolean[] votes = new boolean[cluster.size()];
         int count = others(i -> {
             SimulatedMember other = cluster.member(i);
-            if (!network.reaches(self, i) || !network.reaches(i, self) || !other.process().isUp()
+            if (!network.reaches(self, i) || !network.reaches(i, self) || !runsVoter(i)
                     || simulation.isPaused(other.process())) {
                 return false;
             }
@@ -145,7 +178,7 @@ final class SimulatedLog implements ReplicatedLog {
         leads = true;
         announced = false;
         knownLeader = self;
-        disk.append(new LogDisk.Entry(disk.term(), null));
+        disk.append(new LogDisk.Entry(disk.term(), null, voters()));
         termStart = disk.lastIndex();
         Arrays.fill(next, disk.lastIndex());
         Arrays.fill(match, 0);
@@ -199,6 +232,9 @@ final class SimulatedLog implements ReplicatedLog {
     }
 
     private void replicate(int to) {
+        if (!runsVoter(to)) {
+            return;
+        }
         long term = disk.term();
         if (next[to] <= disk.snapshotIndex()) {
             offerSnapshot(to);
@@ -244,14 +280,14 @@ final class SimulatedLog implements ReplicatedLog {
 
     private void answer(int to, long index, boolean matches, long round) {
         long term = disk.term();
-        network.sendOften(self, to, log -> log.onAnswer(self, term, index, matches, round));
+        network.sendOften(self, to, log -> log.onAnswer(self, disk.memberId, term, index, matches, round));
     }
 
-    private void onAnswer(int from, long term, long index, boolean matches, long round) {
+    private void onAnswer(int from, long memberId, long term, long index, boolean matches, long round) {
         if (term > disk.term()) {
             follow(term, -1);
         }
-        if (!leads || term < disk.term()) {
+        if (!leads || term < disk.term() || voters().get(from) != memberId) {
             return;
         }
         contact[from] = simulation.now();
@@ -373,7 +409,7 @@ final class SimulatedLog implements ReplicatedLog {
             callback.accept(Outcome.REJECTED);
             return;
         }
-        disk.append(new LogDisk.Entry(disk.term(), entry));
+        disk.append(new LogDisk.Entry(disk.term(), entry, null));
         waiting.put(disk.lastIndex(), new Waiting(disk.term(), callback));
         if (simulation.chance(0.8)) {
             replicateToAll();

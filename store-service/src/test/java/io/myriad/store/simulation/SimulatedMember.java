@@ -5,7 +5,7 @@ import java.io.IOException;
 import io.myriad.store.page.SimulatedPages;
 import io.myriad.store.server.member.DrivenMember;
 
-/** A machine with a member on it: its disk outlives it. */
+/** A machine with a member on it: its disk outlives it, unless its files are lost. */
 final class SimulatedMember {
 
     private static final long TICK_NANOS = 250 * Simulation.MILLISECOND;
@@ -15,8 +15,10 @@ final class SimulatedMember {
     private final Simulation simulation;
     private final int number;
     private final Simulation.Process process;
-    private final LogDisk disk = new LogDisk();
-    private final SimulatedPages pages = new SimulatedPages();
+    private final SimulatedBootstrap bootstrap;
+    /** Null while the machine has no complete data. */
+    private LogDisk disk;
+    private SimulatedPages pages = new SimulatedPages();
     private final long clockOffset;
     private SimulatedLog log;
     private DrivenMember driven;
@@ -29,6 +31,7 @@ final class SimulatedMember {
         this.number = number;
         this.process = new Simulation.Process("member " + (number + 1));
         this.clockOffset = simulation.random.nextLong();
+        this.bootstrap = new SimulatedBootstrap(this, this::begin);
     }
 
     SimulatedCluster cluster() {
@@ -55,7 +58,39 @@ final class SimulatedMember {
         return driven;
     }
 
+    SimulatedBootstrap bootstrap() {
+        return bootstrap;
+    }
+
+    /** The log's files; null if they are missing or damaged. */
+    LogDisk disk() {
+        return disk;
+    }
+
+    /** Whether the member runs, or waits for the others. */
+    boolean isStarted() {
+        return process.isUp() || bootstrap.process().isUp();
+    }
+
+    private void begin(LogDisk created) {
+        disk = created;
+        pages = new SimulatedPages();
+        start();
+    }
+
+    /** Crashes, and loses the whole data directory or a part of it. */
+    void loseFiles(boolean all) {
+        crash();
+        simulation.trace(process, all ? "loses its data directory" : "loses some files");
+        bootstrap.lose(all || disk == null && bootstrap.isEmpty());
+        disk = null;
+    }
+
     void start() {
+        if (disk == null) {
+            bootstrap.start();
+            return;
+        }
         process.start();
         simulation.trace(process, "starts");
         log = new SimulatedLog(this, disk);
@@ -75,9 +110,10 @@ final class SimulatedMember {
     void crash() {
         simulation.trace(process, "crashes");
         process.crash();
+        bootstrap.process().crash();
         pages.crash(simulation.random);
         simulation.later(simulation.millis(50, 3000), () -> {
-            if (!process.isUp()) {
+            if (!isStarted()) {
                 start();
             }
         });

@@ -10,6 +10,7 @@ final class SimulatedRun {
 
     private static final long TROUBLE_NANOS = 8 * Simulation.SECOND;
     private static final long CALM_NANOS = Simulation.SECOND;
+    private static final long REFUSAL_NANOS = 10 * Simulation.SECOND;
     private static final long SETTLING_NANOS = 60 * Simulation.SECOND;
 
     private final Simulation simulation;
@@ -38,6 +39,11 @@ final class SimulatedRun {
         simulation.runUntil(simulation.now() + CALM_NANOS);
         clients.forEach(SimulatedClient::stop);
         watchers.forEach(SimulatedWatcher::stop);
+        if (cluster.hasLostQuorum()) {
+            simulation.runUntil(simulation.now() + REFUSAL_NANOS);
+            cluster.requireRefusal();
+            return;
+        }
         long deadline = simulation.now() + SETTLING_NANOS;
         while (!isSettled()) {
             if (simulation.now() > deadline) {
