@@ -20,7 +20,7 @@ import io.myriad.starter.actuator.Readiness;
 @Configuration(proxyBeanMethods = false)
 @Import({ServiceConfiguration.class, ApiserverOptionsConfiguration.class, StorageConfiguration.class,
         SecurityConfiguration.class, RegistryConfiguration.class, ServingConfiguration.class, PostStartHooks.class,
-        ServerAdvertisement.class, StoreCompaction.class, DependencyMonitor.class})
+        ServerAdvertisement.class, StoreCompaction.class, StoreUpgrades.class, DependencyMonitor.class})
 public final class ApiserverConfiguration {
     @Bean
     InstantSource clock() {
@@ -40,8 +40,8 @@ public final class ApiserverConfiguration {
     @Bean(destroyMethod = "")
     ApiserverService apiserverService(Storages storages, AdmissionChain admission, ApiServer server,
             PostStartHooks hooks, ServerAdvertisement advertisement, StoreCompaction compaction,
-            ServerHealth health) {
-        return new ApiserverService(storages, compaction, admission, server, hooks, advertisement, health);
+            StoreUpgrades upgrades, ServerHealth health) {
+        return new ApiserverService(storages, compaction, upgrades, admission, server, hooks, advertisement, health);
     }
 
     /** As in kube-apiserver, the server is not ready while the store is unavailable. */

@@ -21,16 +21,19 @@ final class ApiserverService implements Service {
 
     private final Storages storages;
     private final StoreCompaction compaction;
+    private final StoreUpgrades upgrades;
     private final AdmissionChain admission;
     private final ApiServer server;
     private final PostStartHooks hooks;
     private final ServerAdvertisement advertisement;
     private final ServerHealth health;
 
-    ApiserverService(Storages storages, StoreCompaction compaction, AdmissionChain admission, ApiServer server,
+    ApiserverService(Storages storages, StoreCompaction compaction, StoreUpgrades upgrades, AdmissionChain admission,
+            ApiServer server,
             PostStartHooks hooks, ServerAdvertisement advertisement, ServerHealth health) {
         this.storages = storages;
         this.compaction = compaction;
+        this.upgrades = upgrades;
         this.admission = admission;
         this.server = server;
         this.hooks = hooks;
@@ -44,6 +47,7 @@ final class ApiserverService implements Service {
         storages.start();
         admission.start();
         compaction.start();
+        upgrades.start();
         BooleanSupplier hasPeers = advertisement.join();
         // With peers, warm all caches first, since clients can use the other servers. A single server starts serving
         // sooner.

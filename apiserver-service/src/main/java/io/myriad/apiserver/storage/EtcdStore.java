@@ -33,6 +33,7 @@ import io.myriad.store.api.RangeResponse;
 import io.myriad.store.api.RequestOp;
 import io.myriad.store.api.StatusRequest;
 import io.myriad.store.api.WatchGrpc;
+import io.myriad.store.api.upgrade.UpgradeGrpc;
 
 /**
  * A client of the etcd v3 API, for store-service or etcd.
@@ -242,6 +243,11 @@ public final class EtcdStore implements KeyValueStore {
         } catch (StatusRuntimeException e) {
             return Double.NaN;
         }
+    }
+
+    /** Returns a client of the store's service for upgrades, which etcd lacks. It is good for one call. */
+    public UpgradeGrpc.UpgradeBlockingStub upgrade() {
+        return UpgradeGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
     }
 
     /** Returns a compactor that coordinates with the other API servers through this store. */
