@@ -37,6 +37,8 @@ import io.myriad.cli.inspect.TopClientsCommand;
 import io.myriad.cli.nodes.NodeCommands;
 import io.myriad.cli.nodes.ScaleNodesCommand;
 import io.myriad.cli.snapshot.SnapshotCommands;
+import io.myriad.cli.store.FinalizeUpgradeCommand;
+import io.myriad.cli.store.RecoverCommand;
 import io.myriad.cli.token.TokenCommands;
 import io.myriad.cli.whatif.CheckManifestsCommand;
 import io.myriad.cli.whatif.WhatIfCommand;
@@ -85,6 +87,9 @@ final class Commands {
             Map.entry("snapshot restore", List.of("myriad snapshot restore backup.zip",
                     "myriad snapshot restore backup.zip --release myriad")),
             Map.entry("snapshot status", List.of("myriad snapshot status backup.zip --output json")),
+            Map.entry("recover", List.of("myriad recover", "myriad recover --release myriad --member myriad-store-2")),
+            Map.entry("finalize-upgrade",
+                    List.of("myriad finalize-upgrade --dry-run", "myriad finalize-upgrade --compose")),
             Map.entry("debug collect", List.of("myriad debug collect", "myriad debug collect debug.zip --compose")),
             Map.entry("get kubeconfig", List.of("myriad get kubeconfig > myriad.kubeconfig")),
             Map.entry("delete cluster", List.of("myriad delete cluster --name ha")),
@@ -149,6 +154,8 @@ final class Commands {
         root.addSubcommand("explain", ExplainPendingCommand.spec());
         root.addSubcommand("resume", ResumeCommand.spec());
         root.addSubcommand("snapshot", SnapshotCommands.spec());
+        root.addSubcommand("recover", RecoverCommand.spec());
+        root.addSubcommand("finalize-upgrade", FinalizeUpgradeCommand.spec());
         root.addSubcommand("debug", DebugCollectCommand.spec());
         root.addSubcommand("token", TokenCommands.spec());
         root.addSubcommand("export",

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.myriad.api.version.KubernetesVersion;
+import io.myriad.local.client.Polling;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.Pki;
@@ -59,11 +60,27 @@ public interface Installation extends AutoCloseable {
     /** Returns the body of a successful response of an instance's Actuator. */
     byte[] actuator(Instance instance, String endpoint, String mediaType) throws IOException, InterruptedException;
 
+    /**
+     * Returns when all instances are ready.
+     *
+     * @param done the work that is complete even if they do not become ready, such as "the snapshot is restored"
+     */
+    default void awaitReady(String done, Progress progress, Duration limit) throws IOException, InterruptedException {
+        progress.step("Waiting for all services to be ready", step -> {
+            for (Instance instance : instances()) {
+                step.detail("(" + instance.name() + ")");
+                Polling.until(done + ", but " + instance.name() + " is not ready", limit,
+                        () -> actuator(instance, "health/readiness", "application/json").length > 0);
+            }
+            return "";
+        });
+    }
+
     /** Returns the logs and the state of the processes or containers, by file name. */
     Map<String, Source> diagnostics();
 
-    /** Announces that the store members are about to restart themselves. */
-    default void expectStoreRestarts() throws IOException {}
+    /** Announces that some store members are about to restart themselves. */
+    default void expectStoreRestarts(List<Instance> members, String reason) throws IOException {}
 
     /** Whether the store's data outlives {@link #replaceKeys}. */
     default boolean hasPersistentData() {

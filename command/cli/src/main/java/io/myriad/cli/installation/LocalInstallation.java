@@ -20,7 +20,6 @@ import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.FlagFiles;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.Port;
-import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.settings.ConfigFile;
 import io.myriad.local.settings.ExtraFlags;
 import io.myriad.local.settings.PoolSettings;
@@ -143,10 +142,10 @@ public final class LocalInstallation implements Installation {
 
     /** The all-in-one process restarts the store without exiting. */
     @Override
-    public void expectStoreRestarts() throws IOException {
+    public void expectStoreRestarts(List<Instance> members, String reason) throws IOException {
         if (!cluster.size().inOneProcess()) {
-            for (Instance member : instances(ServiceKind.STORE)) {
-                cluster.directory().supervisor().expectExit(member.name(), "restore requested");
+            for (Instance member : members) {
+                cluster.directory().supervisor().expectExit(member.name(), reason);
             }
         }
     }

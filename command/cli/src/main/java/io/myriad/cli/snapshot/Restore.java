@@ -108,7 +108,7 @@ public record Restore(Installation installation, SnapshotFile snapshot, Progress
             for (StoreClient client : clients) {
                 prepare(client, revision + REVISION_GAP, clients.size());
             }
-            installation.expectStoreRestarts();
+            installation.expectStoreRestarts(members, "restore requested");
             clients.forEach(this::commit);
         } catch (IOException | RuntimeException | InterruptedException e) {
             abort(clients);
@@ -193,13 +193,6 @@ public record Restore(Installation installation, SnapshotFile snapshot, Progress
     }
 
     private void awaitReady() throws IOException, InterruptedException {
-        progress.step("Waiting for all services to be ready", step -> {
-            for (Instance instance : installation.instances()) {
-                step.detail("(" + instance.name() + ")");
-                Polling.until("the snapshot is restored, but " + instance.name() + " is not ready", limit,
-                        () -> installation.actuator(instance, "health/readiness", "application/json").length > 0);
-            }
-            return "";
-        });
+        installation.awaitReady("the snapshot is restored", progress, limit);
     }
 }

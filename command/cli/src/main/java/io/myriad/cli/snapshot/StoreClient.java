@@ -32,13 +32,17 @@ import io.myriad.store.api.SnapshotResponse;
 import io.myriad.store.api.StatusRequest;
 import io.myriad.store.api.StatusResponse;
 import io.myriad.store.api.restore.PrepareRequest;
+import io.myriad.store.api.restore.RecoverRequest;
 import io.myriad.store.api.restore.RestoreGrpc;
 import io.myriad.store.api.restore.RestoreRequest;
 import io.myriad.store.api.restore.UploadRequest;
+import io.myriad.store.api.upgrade.UpgradeGrpc;
+import io.myriad.store.api.upgrade.UpgradeRequest;
+import io.myriad.store.api.upgrade.UpgradeStatus;
 import io.myriad.terminal.UserError;
 
 /** A connection to one store member, as the API server's user. Failures are reported as {@link IOException}. */
-final class StoreClient implements AutoCloseable {
+public final class StoreClient implements AutoCloseable {
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(20);
     /** The limit for calls whose duration depends on the size of the data. */
     private static final Duration TRANSFER_LIMIT = Duration.ofHours(1);
@@ -62,7 +66,7 @@ final class StoreClient implements AutoCloseable {
      *
      * @throws UserError if it has none
      */
-    static List<Installation.Instance> members(Installation installation) {
+    public static List<Installation.Instance> members(Installation installation) {
         List<Installation.Instance> members = installation.instances(ServiceKind.STORE);
         if (members.isEmpty()) {
             throw new UserError(installation.description() + " has no store of its own; use etcd's tools for an"
@@ -71,7 +75,7 @@ final class StoreClient implements AutoCloseable {
         return members;
     }
 
-    static StoreClient connect(Installation installation, Installation.Instance member, Pki pki)
+    public static StoreClient connect(Installation installation, Installation.Instance member, Pki pki)
             throws IOException, InterruptedException {
         InetSocketAddress address = installation.storeAddress(member);
         return new StoreClient(member.name(), NettyChannelBuilder.forAddress(address.getAddress().getHostAddress(),
@@ -94,7 +98,7 @@ final class StoreClient implements AutoCloseable {
         return name;
     }
 
-    StatusResponse status() throws IOException {
+    public StatusResponse status() throws IOException {
         return call(() -> MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(REQUEST_LIMIT)
                 .status(StatusRequest.getDefaultInstance()));
     }
@@ -142,6 +146,21 @@ final class StoreClient implements AutoCloseable {
         call(() -> restore(REQUEST_LIMIT).abort(RestoreRequest.newBuilder().setClusterId(clusterId).build()));
     }
 
+    /** Restarts the member as the only one of its cluster. */
+    public void recover() throws IOException {
+        call(() -> restore(REQUEST_LIMIT).recover(RecoverRequest.getDefaultInstance()));
+    }
+
+    public UpgradeStatus upgradeStatus() throws IOException {
+        return call(() -> UpgradeGrpc.newBlockingStub(channel).withDeadlineAfter(REQUEST_LIMIT)
+                .status(UpgradeRequest.getDefaultInstance()));
+    }
+
+    public UpgradeStatus finalizeUpgrade() throws IOException {
+        return call(() -> UpgradeGrpc.newBlockingStub(channel).withDeadlineAfter(REQUEST_LIMIT)
+                .finalize(UpgradeRequest.getDefaultInstance()));
+    }
+
     private RestoreGrpc.RestoreBlockingStub restore(Duration limit) {
         return RestoreGrpc.newBlockingStub(channel).withDeadlineAfter(limit);
     }
@@ -152,7 +171,7 @@ final class StoreClient implements AutoCloseable {
         } catch (StatusRuntimeException e) {
             Status status = e.getStatus();
             throw new IOException(switch (status.getCode()) {
-                case UNIMPLEMENTED -> "its version cannot restore snapshots";
+                case UNIMPLEMENTED -> "its version does not support this command";
                 case DEADLINE_EXCEEDED -> "it does not respond";
                 case RESOURCE_EXHAUSTED -> String.valueOf(status.getDescription()).contains("space")
                         ? "its disk is too full for a copy of the data"

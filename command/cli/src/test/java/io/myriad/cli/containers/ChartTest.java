@@ -95,6 +95,16 @@ final class ChartTest {
     }
 
     @Test
+    void aValueCacheSizeReplacesOnlyThatFlagOfTheStore() {
+        List<String> expected = new ArrayList<>(flags(render(), "StatefulSet"));
+        assertThat(expected).contains("--rejoin-when-empty", "--corrupt-check-time=1m");
+        expected.replaceAll(flag -> flag.startsWith("--value-cache-bytes=") ? "--value-cache-bytes=1" : flag);
+
+        assertThat(flags(render("store.extraFlags[0]=--value-cache-bytes=1"), "StatefulSet"))
+                .containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    @Test
     void leavesOutWhatIsNotAskedFor() {
         assertThat(names(
                 render("store.replicas=1", "apiserver.replicas=1", "controller.replicas=0", "scheduler.replicas=0",

@@ -1,0 +1,133 @@
+package io.myriad.cli.store;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+import io.myriad.cli.archive.ScratchDirectory;
+import io.myriad.cli.command.Arguments;
+import io.myriad.cli.installation.Installation;
+import io.myriad.cli.installation.Installation.Instance;
+import io.myriad.cli.installation.InstallationOptions;
+import io.myriad.cli.snapshot.StoreClient;
+import io.myriad.files.FileErrors;
+import io.myriad.local.client.Polling;
+import io.myriad.local.cluster.Clusters;
+import io.myriad.local.cluster.Pki;
+import io.myriad.local.lifecycle.Session;
+import io.myriad.local.settings.Setting;
+import io.myriad.store.api.StatusResponse;
+import io.myriad.terminal.Progress;
+
+import static io.myriad.cli.command.CommandSpecs.command;
+import static io.myriad.cli.command.CommandSpecs.text;
+
+/** {@code recover}: continues from one store member when the others have lost their data. */
+public final class RecoverCommand {
+    private static final String MEMBER = "--member";
+    private static final String DEFAULT_WAIT = "10m";
+    /** A member without a leader accepts clients after ten seconds. */
+    private static final Duration SURVEY_LIMIT = Duration.ofSeconds(30);
+
+    private final Installation installation;
+    private final Pki pki;
+    private final List<Instance> members;
+
+    private RecoverCommand(Installation installation, Pki pki) {
+        this.installation = installation;
+        this.pki = pki;
+        this.members = StoreClient.members(installation);
+    }
+
+    public static CommandSpec spec() {
+        return InstallationOptions
+                .addTo(command(RecoverCommand::run, "Continue from one store member after most have lost their data."
+                        + " Writes that only the others had are lost."))
+                .addOption(text(MEMBER, "NAME",
+                        "the member to continue from, even if others may still have data (the only one with data)"))
+                .addOption(text(Setting.WAIT.flag(), Setting.WAIT.placeholder(),
+                        "how long to wait for each service afterwards (" + DEFAULT_WAIT + ")"));
+    }
+
+    private static void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
+        Duration limit = Arguments.waitLimit(arguments, DEFAULT_WAIT);
+        try (Clusters.Lock _ = InstallationOptions.isLocal(arguments)
+                ? session.clusters().lock(Arguments.clusterNameQuietly(arguments, session))
+                : null;
+                Installation installation = InstallationOptions.open(arguments, session);
+                ScratchDirectory scratch = ScratchDirectory.create()) {
+            new RecoverCommand(installation, installation.pki(scratch.directory("pki")))
+                    .recover(Optional.ofNullable(arguments.matchedOptionValue(MEMBER, null)), session.progress(),
+                            limit);
+        }
+    }
+
+    private void recover(Optional<String> chosen, Progress progress, Duration limit)
+            throws IOException, InterruptedException {
+        Survey survey = progress.step("Asking the store's members", _ -> awaitSurvey(chosen));
+        String name = survey.survivor(chosen);
+        Instance survivor = members.stream().filter(member -> member.name().equals(name)).findFirst().orElseThrow();
+        progress.step("Restarting " + name + " as the only member", _ -> {
+            installation.expectStoreRestarts(List.of(survivor), "recovery requested");
+            try (StoreClient client = StoreClient.connect(installation, survivor, pki)) {
+                client.recover();
+            } catch (IOException e) {
+                // The member restarts right after its response, which may be lost: the following wait decides.
+                progress.line(name + " did not confirm the recovery (" + FileErrors.describe(e) + ").");
+            }
+            Polling.until(name + " does not lead the store", limit, () -> status(survivor).getLeader() != 0);
+            return "";
+        });
+        survey.withData().stream().filter(other -> !other.equals(name)).forEach(other -> progress
+                .line(other + " has been removed from the cluster. It rejoins when you move its data directory away."));
+        installation.awaitReady("the store is recovered", progress, limit);
+        progress.line("Recovered " + installation.description() + " from " + name + ". All watches start again.");
+    }
+
+    private Survey awaitSurvey(Optional<String> chosen) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + SURVEY_LIMIT.toNanos();
+        Survey[] latest = new Survey[1];
+        Polling.until("the members do not respond", SURVEY_LIMIT.multipliedBy(2), () -> {
+            latest[0] = survey();
+            return latest[0].isConclusive(chosen) || System.nanoTime() - deadlineNanos > 0;
+        });
+        return latest[0];
+    }
+
+    private Survey survey() throws InterruptedException {
+        Map<String, Survey.State> states = new LinkedHashMap<>();
+        for (Instance member : members) {
+            try {
+                StatusResponse status = status(member);
+                states.put(member.name(),
+                        new Survey.HasData(status.getLeader() != 0, status.getHeader().getRevision()));
+            } catch (IOException e) {
+                states.put(member.name(),
+                        lacksData(member) ? new Survey.LacksData() : new Survey.Unknown(FileErrors.describe(e)));
+            }
+        }
+        return new Survey(states);
+    }
+
+    private StatusResponse status(Instance member) throws IOException, InterruptedException {
+        try (StoreClient client = StoreClient.connect(installation, member, pki)) {
+            return client.status();
+        }
+    }
+
+    /** A member that is not ready responds with an error, which has the details of its health. */
+    private boolean lacksData(Instance member) throws InterruptedException {
+        try {
+            var _ = installation.actuator(member, "health/readiness", "application/json");
+            return false;
+        } catch (IOException e) {
+            return String.valueOf(e.getMessage()).contains("\"missingData\":");
+        }
+    }
+}
