@@ -231,6 +231,20 @@ tests:
               summary: The data disk of store a is full; writes are or will soon be rejected
               runbook: docs/runbook.md#storediskfull
 
+  - name: members whose data differs
+    interval: 1m
+    input_series:
+      - {series: 'myriad_store_corruption_alarm{job="store",release="r",instance="a"}', values: 0x4 1x4}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: StoreDataDiffers}
+      - eval_time: 6m
+        alertname: StoreDataDiffers
+        exp_alerts:
+          - exp_labels: {severity: critical, job: store, release: r, instance: a}
+            exp_annotations:
+              summary: Store a rejects writes, because the members' data differs
+              runbook: docs/runbook.md#storedatadiffers
+
   - name: data that grows to the quota, beside a store without one
     interval: 1m
     input_series:

@@ -29,6 +29,12 @@ groups:
         annotations:
           summary: Store {{ $labels.instance }} is down; in a cluster of three, one more failure loses the quorum
           runbook: docs/runbook.md#storememberdown
+      - alert: StoreDataDiffers
+        expr: myriad_store_corruption_alarm{job="store"} == 1
+        labels: {severity: critical}
+        annotations:
+          summary: Store {{ $labels.instance }} rejects writes, because the members' data differs
+          runbook: docs/runbook.md#storedatadiffers
       - alert: StoreSlowDisk
         expr: |
           histogram_quantile(0.99, sum by (job, release, instance, le)

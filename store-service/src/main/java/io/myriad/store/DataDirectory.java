@@ -1,34 +1,31 @@
 package io.myriad.store;
 
-import io.myriad.store.state.Membership;
-import io.myriad.store.state.DataFormat;
-import io.myriad.store.server.cluster.MembersFile;
-import io.myriad.store.raft.RaftFiles;
-import io.myriad.store.disk.DamagedDataException;
-import java.util.Objects;
-import java.util.List;
-import java.security.SecureRandom;
-import java.nio.ByteBuffer;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
 import java.util.Comparator;
-import java.util.Properties;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.store.disk.DamagedDataException;
 import io.myriad.store.disk.DurableFile;
 import io.myriad.store.disk.OwnerOnly;
 import io.myriad.store.raft.JRaftLog;
+import io.myriad.store.raft.RaftFiles;
+import io.myriad.store.server.cluster.MembersFile;
+import io.myriad.store.state.DataFormat;
 
 /** A member's data directory, locked by one process at a time. */
 final class DataDirectory implements DataFormat, AutoCloseable {
@@ -174,7 +171,8 @@ final class DataDirectory implements DataFormat, AutoCloseable {
     Identity load(@Nullable Path logDirectory) throws IOException {
         Path file = directory.resolve(IDENTITY_FILE);
         if (Files.notExists(file)) {
-            throw new DamagedDataException("data directory " + directory + " has a member's files but no " + IDENTITY_FILE);
+            throw new DamagedDataException(
+                    "data directory " + directory + " has a member's files but no " + IDENTITY_FILE);
         }
         Identity found = Identity.read(file);
         if (found.format() < OLDEST || found.format() > LATEST) {
@@ -213,9 +211,7 @@ final class DataDirectory implements DataFormat, AutoCloseable {
         return directory.resolve(RECOVER);
     }
 
-    boolean isRecoveryRequested() {
-        return Files.exists(recoveryRequest());
-    }
+    boolean isRecoveryRequested() { return Files.exists(recoveryRequest()); }
 
     void requestRecovery() throws IOException {
         DurableFile.replace(recoveryRequest(), new byte[0]);

@@ -1,7 +1,5 @@
 package io.myriad.store;
 
-import io.myriad.store.state.Membership;
-import io.myriad.store.raft.Member;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -95,7 +93,8 @@ final class StagedRestore implements RestoreService.Steps {
     public synchronized void commit(RestoreRequest request) throws IOException {
         require(request.getClusterId(), Phase.PREPARED);
         directory.commitStaged(
-                new NewMember(new Identity(clusterId, cluster.self().id(), false, directory.current()), cluster.members()));
+                new NewMember(new Identity(clusterId, cluster.self().id(), false, directory.current()),
+                        cluster.members()));
         phase = Phase.COMMITTED;
         log.info("Restored a snapshot, restarting as a member of cluster {}", Long.toHexString(clusterId));
     }

@@ -1,6 +1,7 @@
 package io.myriad.store;
 
 import java.util.stream.Stream;
+
 import io.micrometer.core.instrument.MeterRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +68,8 @@ public final class StoreConfiguration {
         StoreMember member = service.member();
         String waiting = service.waiting();
         if (waiting != null) {
-            return Health.outOfService().withDetail("lacks data", waiting).build();
+            // `myriad recover` looks for this key.
+            return Health.outOfService().withDetail("missingData", waiting).build();
         }
         if (member == null) {
             return Health.outOfService().withDetail("leader", "none")
@@ -84,8 +86,9 @@ public final class StoreConfiguration {
         }
         String failure = member.failure();
         return (failure == null ? Health.up() : Health.down().withDetail("failure", failure))
-                .withDetails(Readiness.warnings(Stream.of(member.quotaShortage().stream(), member.inconsistency().stream(),
-                        service.damagedFiles().stream()).flatMap(lines -> lines).toList()))
+                .withDetails(
+                        Readiness.warnings(Stream.of(member.quotaShortage().stream(), member.inconsistency().stream(),
+                                service.damagedFiles().stream()).flatMap(lines -> lines).toList()))
                 .withDetail("leader", Long.toHexString(member.log().leadership().leaderId())).build();
     }
 }

@@ -1,7 +1,5 @@
 package io.myriad.store;
 
-import io.myriad.store.server.member.Recovery;
-import io.myriad.store.disk.DamagedDataException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -27,6 +25,7 @@ import org.slf4j.LoggerFactory;
 import io.myriad.certificates.Reloaded;
 import io.myriad.metrics.MetricsText;
 import io.myriad.starter.Service;
+import io.myriad.store.disk.DamagedDataException;
 import io.myriad.store.disk.OwnerOnly;
 import io.myriad.store.raft.Member;
 import io.myriad.store.raft.PeerTransport;
@@ -35,6 +34,7 @@ import io.myriad.store.server.cluster.MembersFile;
 import io.myriad.store.server.endpoint.GrpcEndpoint;
 import io.myriad.store.server.endpoint.GrpcEndpoint.Serving;
 import io.myriad.store.server.member.ForceNewCluster;
+import io.myriad.store.server.member.Recovery;
 import io.myriad.store.server.member.StoreMember;
 import io.myriad.store.server.member.StoreMetrics;
 import io.myriad.store.state.Membership;
@@ -86,7 +86,8 @@ public final class StoreService implements Service {
     List<String> damagedFiles() {
         try {
             return DamagedFiles.in(options.dataDirectory()).stream()
-                    .map(each -> "the files of a damaged member are kept in " + each + "; delete them to free the space")
+                    .map(each -> "the files of a damaged member are kept in " + each
+                            + "; delete them to free the space")
                     .toList();
         } catch (IOException e) {
             return List.of("cannot list the data directory: " + e);

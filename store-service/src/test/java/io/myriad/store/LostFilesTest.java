@@ -60,7 +60,8 @@ final class LostFilesTest {
         for (int start = 0; start < 2; start++) {
             try (TestStore store = TestStore.start(data)) {
                 assertThat(store.kv().range(get("in checkpoint")).getCount()).isEqualTo(1);
-                assertThat(store.kv().range(get("in log")).getCount()).isEqualTo(damage.name().startsWith("LOG") ? 0 : 1);
+                assertThat(store.kv().range(get("in log")).getCount())
+                        .isEqualTo(damage.name().startsWith("LOG") ? 0 : 1);
                 assertThat(store.kv().range(get("later")).getCount()).isEqualTo(start);
                 assertThat(store.kv().put(put("later", "1")).getHeader().getRevision()).isBetween(1_000_000_000L,
                         1_000_000_010L);

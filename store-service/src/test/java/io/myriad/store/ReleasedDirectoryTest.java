@@ -1,12 +1,8 @@
 package io.myriad.store;
 
-import io.myriad.store.api.upgrade.UpgradeStatus;
-import io.myriad.store.api.upgrade.UpgradeRequest;
-import io.myriad.store.api.upgrade.UpgradeGrpc;
-import io.myriad.store.api.DefragmentRequest;
-import java.nio.charset.StandardCharsets;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,9 +13,13 @@ import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.myriad.store.api.DefragmentRequest;
 import io.myriad.store.api.HashKVRequest;
 import io.myriad.store.api.LeaseLeasesRequest;
 import io.myriad.store.api.LeaseTimeToLiveRequest;
+import io.myriad.store.api.upgrade.UpgradeGrpc;
+import io.myriad.store.api.upgrade.UpgradeRequest;
+import io.myriad.store.api.upgrade.UpgradeStatus;
 import io.myriad.store.disk.DurableFile;
 
 import static io.myriad.store.Requests.bytes;

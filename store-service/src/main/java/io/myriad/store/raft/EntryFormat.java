@@ -1,8 +1,9 @@
 package io.myriad.store.raft;
 
-import io.myriad.store.operation.Command;
 import java.nio.ByteBuffer;
 import java.util.List;
+
+import io.myriad.store.operation.Command;
 
 /**
  * The format of a log entry with operations: a format byte, the ID of the proposing member, its batch number (to find

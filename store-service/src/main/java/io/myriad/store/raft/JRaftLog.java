@@ -1,6 +1,5 @@
 package io.myriad.store.raft;
 
-import io.myriad.store.disk.DamagedDataException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -40,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.myriad.store.disk.OwnerOnly;
+import io.myriad.store.disk.DamagedDataException;
 import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.mvcc.CompactedException;
 import io.myriad.store.operation.StoreError;

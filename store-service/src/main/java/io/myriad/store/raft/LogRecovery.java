@@ -52,7 +52,8 @@ public final class LogRecovery {
         try {
             long term = Math.max(Math.max(storedTerm(directory), snapshot.last().getTerm()),
                     RaftFiles.termAt(entries, entries.getLastLogIndex())) + 1;
-            if (entries.getFirstLogIndex() <= applied + 1 || entries.getFirstLogIndex() <= snapshot.last().getIndex() + 1) {
+            if (entries.getFirstLogIndex() <= applied + 1
+                    || entries.getFirstLogIndex() <= snapshot.last().getIndex() + 1) {
                 replay(entries, snapshot, applied, state);
             } else if (applied == 0) {
                 throw new IOException("the beginning of the log is missing, and there is no checkpoint");
@@ -103,7 +104,8 @@ public final class LogRecovery {
         if (!snapshot.isFollowedBy(entries)) {
             return;
         }
-        for (long index = Math.max(applied + 1, entries.getFirstLogIndex()); index <= entries.getLastLogIndex(); index++) {
+        for (long index = Math.max(applied + 1, entries.getFirstLogIndex()); index <= entries
+                .getLastLogIndex(); index++) {
             LogEntry entry = entries.getEntry(index);
             if (entry == null) {
                 throw new IOException("failed to read log entry " + index);

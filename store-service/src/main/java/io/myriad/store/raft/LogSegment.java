@@ -1,7 +1,5 @@
 package io.myriad.store.raft;
 
-import io.myriad.store.disk.DurableFile;
-import io.myriad.store.disk.DamagedDataException;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
@@ -12,6 +10,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.zip.CRC32C;
 
+import io.myriad.store.disk.DamagedDataException;
+import io.myriad.store.disk.DurableFile;
 import io.myriad.store.disk.OwnerOnly;
 
 /**
@@ -124,7 +124,8 @@ final class LogSegment implements AutoCloseable {
         }
         for (int next = at + 8; next + FRAME_HEADER_BYTES <= content.limit(); next += 8) {
             if (content.getInt(next) == FRAME_MAGIC && isFrame(content, next)) {
-                throw new DamagedDataException(path + " is corrupt at byte " + at + ": valid data follows at byte " + next);
+                throw new DamagedDataException(
+                        path + " is corrupt at byte " + at + ": valid data follows at byte " + next);
             }
         }
         boolean full = mayBeFull && at == content.limit();
@@ -250,9 +251,7 @@ final class LogSegment implements AutoCloseable {
         }
     }
 
-    boolean isSealed() {
-        return sealed;
-    }
+    boolean isSealed() { return sealed; }
 
     void force() throws IOException {
         channel.force(false);

@@ -1,18 +1,19 @@
 package io.myriad.store.raft;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import com.google.protobuf.InvalidProtocolBufferException;
-import io.myriad.store.api.peer.ClusterView;
-import java.net.URI;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.myriad.store.api.peer.ClusterView;
 
 /** Sends single requests to a member's peer URL from a process that has not joined the cluster. */
 public final class MemberQuery {

@@ -1,18 +1,18 @@
 package io.myriad.store.raft;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import io.myriad.store.disk.DamagedDataException;
-import java.io.FileNotFoundException;
-import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 import com.alipay.sofa.jraft.entity.LocalStorageOutter.StablePBMeta;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.storage.io.ProtoBufFile;
+import com.google.protobuf.InvalidProtocolBufferException;
+
+import io.myriad.store.disk.DamagedDataException;
 
 /** Reads and writes JRaft's file with term and vote while the log is closed. */
 final class RaftTerm {

@@ -1,12 +1,9 @@
 package io.myriad.store.raft;
 
-import io.myriad.store.disk.DamagedDataException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.store.disk.DamagedDataException;
 import io.myriad.store.disk.OwnerOnly;
 import io.myriad.store.failpoint.Failpoint;
 

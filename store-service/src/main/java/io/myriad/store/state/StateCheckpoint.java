@@ -1,6 +1,5 @@
 package io.myriad.store.state;
 
-import java.util.function.BooleanSupplier;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +9,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 import org.jspecify.annotations.Nullable;
@@ -218,7 +218,8 @@ public final class StateCheckpoint implements AutoCloseable {
         public void write() throws IOException {
             synchronized (changes) {
                 Failpoint.BEFORE_START_DB_TXN.hit();
-                try (PageTransaction transaction = begin(); VersionWriter writer = new VersionWriter(transaction, compress.getAsBoolean())) {
+                try (PageTransaction transaction = begin();
+                        VersionWriter writer = new VersionWriter(transaction, compress.getAsBoolean())) {
                     Failpoint.AFTER_START_DB_TXN.hit();
                     if (generation != captured) {
                         throw new IOException(path + " was replaced after this checkpoint was captured");
@@ -499,7 +500,8 @@ public final class StateCheckpoint implements AutoCloseable {
     }
 
     private void overwrite(Source source) throws IOException {
-        try (PageTransaction transaction = begin(); VersionWriter writer = new VersionWriter(transaction, compress.getAsBoolean())) {
+        try (PageTransaction transaction = begin();
+                VersionWriter writer = new VersionWriter(transaction, compress.getAsBoolean())) {
             transaction.unthrottle(); // No throttling: no client is served until the restore has finished.
             transaction.deleteRange(new byte[0], null);
             long appliedIndex = source.read((key, value) -> {

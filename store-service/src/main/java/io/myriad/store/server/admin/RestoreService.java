@@ -1,27 +1,19 @@
 package io.myriad.store.server.admin;
 
-import io.myriad.store.api.restore.RecoverRequest;
 import java.io.IOException;
 import java.util.Map;
-import java.util.concurrent.Semaphore;
 
 import com.google.protobuf.Parser;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.Status;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-import io.myriad.files.FileErrors;
 import io.myriad.store.api.restore.PrepareRequest;
+import io.myriad.store.api.restore.RecoverRequest;
 import io.myriad.store.api.restore.RestoreGrpc;
 import io.myriad.store.api.restore.RestoreRequest;
 import io.myriad.store.api.restore.RestoreResponse;
 import io.myriad.store.api.restore.UploadRequest;
-import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.member.StoreMember;
 import io.myriad.store.server.rpc.Methods;
-import io.myriad.store.server.rpc.Responder;
-import io.myriad.store.server.rpc.Statuses;
 
 /** Implements {@code myriadpb.Restore}. While authentication is enabled, it requires the role {@code root}. */
 public final class RestoreService {

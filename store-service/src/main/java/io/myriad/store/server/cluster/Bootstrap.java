@@ -1,12 +1,12 @@
 package io.myriad.store.server.cluster;
 
-import io.myriad.store.state.DataFormat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
 
 import io.myriad.store.raft.Member;
 import io.myriad.store.server.maintenance.DiskSpace;
+import io.myriad.store.state.DataFormat;
 import io.myriad.store.state.Membership;
 
 /**

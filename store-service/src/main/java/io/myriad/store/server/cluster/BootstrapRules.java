@@ -73,7 +73,8 @@ public final class BootstrapRules {
         for (ClusterView view : running) {
             List<Member> members = view.getMembersList().stream().map(Member::of).toList();
             if (Member.clusterId(members) == view.getHeader().getClusterId() && members.stream().anyMatch(
-                    each -> each.id() == self.id() && Set.copyOf(each.peerUrls()).equals(Set.copyOf(self.peerUrls())))) {
+                    each -> each.id() == self.id()
+                            && Set.copyOf(each.peerUrls()).equals(Set.copyOf(self.peerUrls())))) {
                 return new Begin(members);
             }
         }

@@ -1,7 +1,5 @@
 package io.myriad.store.server.cluster;
 
-import io.myriad.store.api.peer.ClusterView;
-import io.myriad.store.state.DataFormat;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -16,12 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.store.api.Member;
-import io.myriad.store.api.MemberListResponse;
 import io.myriad.store.api.ResponseHeader;
+import io.myriad.store.api.peer.ClusterView;
 import io.myriad.store.raft.JRaftLog;
 import io.myriad.store.raft.PeerTransport;
 import io.myriad.store.raft.snapshot.LogRetention;
 import io.myriad.store.server.consensus.PeerRequests;
+import io.myriad.store.state.DataFormat;
 import io.myriad.store.state.Membership;
 
 /**

@@ -1,10 +1,10 @@
 package io.myriad.store.server.cluster;
 
-import io.myriad.store.disk.DamagedDataException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+import io.myriad.store.disk.DamagedDataException;
 import io.myriad.store.disk.DurableFile;
 import io.myriad.store.state.Membership;
 

@@ -1,6 +1,5 @@
 package io.myriad.store.server.endpoint;
 
-import io.myriad.store.server.admin.UpgradeService;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -35,6 +34,7 @@ import io.myriad.store.server.admin.AuthService;
 import io.myriad.store.server.admin.ClusterService;
 import io.myriad.store.server.admin.MaintenanceService;
 import io.myriad.store.server.admin.RestoreService;
+import io.myriad.store.server.admin.UpgradeService;
 import io.myriad.store.server.auth.JwtTokens;
 import io.myriad.store.server.auth.PasswordHashing;
 import io.myriad.store.server.auth.SimpleTokens;

@@ -1,10 +1,5 @@
 package io.myriad.store.server.maintenance;
 
-import java.util.OptionalLong;
-import io.myriad.store.api.Member;
-import io.myriad.store.state.Membership;
-import io.myriad.store.state.Alarms;
-import java.util.Optional;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -12,6 +7,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -29,12 +26,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.store.api.Member;
 import io.myriad.store.mvcc.RevisionHash;
 import io.myriad.store.mvcc.RevisionStatus;
 import io.myriad.store.mvcc.StoreView;
 import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.options.CorruptionChecks;
 import io.myriad.store.server.options.MemberOptions;
+import io.myriad.store.state.Alarms;
+import io.myriad.store.state.Membership;
 
 /**
  * Compares the checksum of this member's keys with those of other members at the same revision. Replication guarantees

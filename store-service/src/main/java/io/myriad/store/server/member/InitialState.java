@@ -1,6 +1,5 @@
 package io.myriad.store.server.member;
 
-import io.myriad.store.state.DataFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import io.myriad.store.operation.ResponseHeader;
 import io.myriad.store.raft.InitialLog;
 import io.myriad.store.raft.Member;
 import io.myriad.store.server.maintenance.DiskSpace;
+import io.myriad.store.state.DataFormat;
 import io.myriad.store.state.StateCheckpoint;
 import io.myriad.store.state.StoreMachine;
 

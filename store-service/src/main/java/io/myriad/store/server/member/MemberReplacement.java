@@ -57,7 +57,8 @@ public final class MemberReplacement {
                 log.warn("Removed member {}, which has lost its data", Long.toHexString(member.getID()));
             }
         }
-        return change(cluster, urls, tls, Command.MEMBER_ADD, MemberAddRequest.newBuilder().addAllPeerURLs(urls).build());
+        return change(cluster, urls, tls, Command.MEMBER_ADD,
+                MemberAddRequest.newBuilder().addAllPeerURLs(urls).build());
     }
 
     /** Sends a membership change to each other member in turn, until the leader has applied it. */

@@ -1,6 +1,5 @@
 package io.myriad.store.server.member;
 
-import io.myriad.store.disk.DamagedDataException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -14,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.store.disk.DamagedDataException;
 import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.raft.ReplicatedState;
 import io.myriad.store.raft.snapshot.FullState;

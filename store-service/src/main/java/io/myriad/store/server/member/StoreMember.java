@@ -1,7 +1,5 @@
 package io.myriad.store.server.member;
 
-import io.myriad.store.state.DataFormat;
-import io.myriad.store.server.cluster.FormatUpgrade;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -46,6 +44,7 @@ import io.myriad.store.raft.snapshot.SnapshotPolicy;
 import io.myriad.store.server.cluster.Bootstrap;
 import io.myriad.store.server.cluster.Cluster;
 import io.myriad.store.server.cluster.ClusterChanges;
+import io.myriad.store.server.cluster.FormatUpgrade;
 import io.myriad.store.server.cluster.MembersFile;
 import io.myriad.store.server.consensus.IdleLogTruncator;
 import io.myriad.store.server.consensus.LeaderRequests;
@@ -69,6 +68,7 @@ import io.myriad.store.server.maintenance.SpaceReclaimer;
 import io.myriad.store.server.maintenance.Updates;
 import io.myriad.store.server.options.MemberOptions;
 import io.myriad.store.server.options.Versions;
+import io.myriad.store.state.DataFormat;
 import io.myriad.store.state.DatabaseSize;
 import io.myriad.store.state.EtcdExport;
 import io.myriad.store.state.StateCheckpoint;
@@ -194,7 +194,9 @@ public final class StoreMember implements AutoCloseable {
                         && machine.alarms().all().isEmpty());
         this.corruption = new CorruptionCheck(bootstrap.self().id(), options,
                 () -> cluster.current().list().stream().map(io.myriad.store.api.Member::getID).toList(),
-                (id, request) -> log.ask(id, PeerRequests.CHECKSUM, request.body(), request.timeoutMillis(), request.answer()), machine::view,
+                (id, request) -> log.ask(id, PeerRequests.CHECKSUM, request.body(), request.timeoutMillis(),
+                        request.answer()),
+                machine::view,
                 readers,
                 reads::await, internal::raiseCorruption, nanoTime);
         this.ticker = newTicker(leaseClock, leaseCheckpoints, leaderRequests);

@@ -22,6 +22,7 @@ import io.myriad.store.mvcc.ValueCacheStats;
 import io.myriad.store.raft.PeerTransport;
 import io.myriad.store.raft.snapshot.SnapshotProgress;
 import io.myriad.store.server.options.Versions;
+import io.myriad.store.state.Alarms;
 import io.myriad.store.state.OperationCounts;
 
 /**
@@ -96,6 +97,7 @@ public final class StoreMetrics {
         gauge("etcd_cluster_version", () -> 1, "cluster_version", Versions.CLUSTER);
         gauge("etcd_server_id", () -> 1, "server_id", Long.toHexString(member.bootstrap().self().id()));
         gauge("etcd_server_has_leader", () -> member.log().leadership().known() ? 1 : 0);
+        gauge("myriad_store_corruption_alarm", () -> member.machine().alarms().isRaised(Alarms.Type.CORRUPT) ? 1 : 0);
         gauge("etcd_server_is_leader", () -> member.log().leadership().local() ? 1 : 0);
         gauge("etcd_server_is_learner", () -> member.cluster().isLearner() ? 1 : 0);
         counter("etcd_server_leader_changes_seen_total", member, m -> m.log().leaderChanges());

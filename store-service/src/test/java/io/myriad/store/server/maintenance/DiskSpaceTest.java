@@ -1,7 +1,5 @@
 package io.myriad.store.server.maintenance;
 
-import io.myriad.store.raft.RaftFiles;
-import io.myriad.store.state.DataFormat;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,9 +31,11 @@ import io.myriad.store.operation.OperationDecoder;
 import io.myriad.store.operation.Reply;
 import io.myriad.store.operation.StoreError;
 import io.myriad.store.raft.Member;
+import io.myriad.store.raft.RaftFiles;
 import io.myriad.store.server.cluster.Bootstrap;
 import io.myriad.store.server.member.StoreMember;
 import io.myriad.store.server.options.MemberOptions;
+import io.myriad.store.state.DataFormat;
 import io.myriad.store.state.Membership;
 import io.myriad.testing.Await;
 
