@@ -8,6 +8,7 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -123,6 +124,6 @@ final class FaultyCluster {
     boolean listens(Instance instance) throws IOException {
         String sockets = Files.readString(Path.of("/proc/net/tcp")) + Files.readString(Path.of("/proc/net/tcp6"));
         return portsOf(instance).properties().stream().filter(port -> !port.getKey().equals("management"))
-                .anyMatch(port -> sockets.contains(":%04X 00000000".formatted(port.getValue().intValue())));
+                .anyMatch(port -> Pattern.compile(":%04X 0+:0000 0A".formatted(port.getValue().intValue())).matcher(sockets).find());
     }
 }

@@ -14,8 +14,6 @@ import io.myriad.system.faults.Fault.Direction;
 
 /** Derives the faults of a run from its seed. */
 final class Schedule {
-    private static final int EPISODES = 2;
-
     private record Choice<T>(int weight, Supplier<T> value) {}
 
     private final SplittableRandom random;
@@ -24,8 +22,12 @@ final class Schedule {
         random = new SplittableRandom(seed);
     }
 
+    /** The first episode leaves a quorum and an API server, since only writes can show that a watch is behind. */
     static List<Episode> of(long seed) {
-        return Stream.generate(new Schedule(seed)::episode).limit(EPISODES).toList();
+        Schedule schedule = new Schedule(seed);
+        Episode tolerable = Stream.generate(schedule::episode).filter(episode -> !episode.writableServers().isEmpty())
+                .findFirst().orElseThrow();
+        return List.of(tolerable, schedule.episode());
     }
 
     private Episode episode() {
