@@ -2,11 +2,16 @@ package io.myriad.store;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 import com.google.common.util.concurrent.ListenableFuture;
+import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -16,9 +21,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.RangeResponse;
+import io.myriad.store.api.WatchCreateRequest;
+import io.myriad.store.api.WatchGrpc;
+import io.myriad.store.api.WatchRequest;
+import io.myriad.store.api.WatchResponse;
+import io.myriad.store.server.rpc.LeaderRequirement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 /** A network that carries nothing any more and says so to nobody, between one member and the two others. */
 @Tag("faults")
@@ -64,6 +75,7 @@ final class PartitionTest {
                 AcknowledgedWrites writes = new AcknowledgedWrites(WRITERS,
                         () -> others.get((int) (System.nanoTime() & 1)))) {
             writes.awaitMore(50);
+            CompletableFuture<Status> required = watchRequiringLeader(alone);
             cluster.network().isolate(one);
             // It takes itself for the leader still, so the range shows whether it asks the others before it answers.
             List<ListenableFuture<?>> refused = List.of(kv(alone).put(Requests.put("lost", "value")),
@@ -75,6 +87,9 @@ final class PartitionTest {
                 assertThatThrownBy(each::get).isInstanceOf(ExecutionException.class)
                         .hasCauseInstanceOf(StatusRuntimeException.class);
             }
+            assertThat(List.of(required.get(60, TimeUnit.SECONDS), watchRequiringLeader(alone).get()))
+                    .extracting(Status::getCode, Status::getDescription)
+                    .containsOnly(tuple(Status.Code.UNAVAILABLE, "etcdserver: no leader"));
             cluster.network().heal();
             writes.awaitMore(50);
             writes.close();
@@ -89,6 +104,32 @@ final class PartitionTest {
             }
         }
         assertThat(cluster.stores).allMatch(StoreProcess::isAlive);
+    }
+
+    /** Opens a watch with the header {@code hasleader}, waits for the first response, and returns its final status. */
+    private static CompletableFuture<Status> watchRequiringLeader(Channel channel) throws Exception {
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        CompletableFuture<Status> ended = new CompletableFuture<>();
+        Metadata headers = new Metadata();
+        headers.put(LeaderRequirement.HEADER, "true");
+        ClientCall<WatchRequest, WatchResponse> call = channel.newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
+        call.start(new ClientCall.Listener<>() {
+            @Override
+            public void onMessage(WatchResponse created) {
+                answered.complete(null);
+            }
+
+            @Override
+            public void onClose(Status status, Metadata trailers) {
+                ended.complete(status);
+                answered.complete(null);
+            }
+        }, headers);
+        call.request(1);
+        call.sendMessage(WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(Requests.bytes("unwritten"))).build());
+        answered.get(60, TimeUnit.SECONDS);
+        return ended;
     }
 
     /** What is under way to a leader that is cut off has an uncertain end, as with etcd; the two others find another one. */

@@ -52,6 +52,7 @@ import io.myriad.store.server.options.ClientLimits;
 import io.myriad.store.server.options.RequestLimits;
 import io.myriad.store.server.options.TokenSettings;
 import io.myriad.store.server.rpc.Identities;
+import io.myriad.store.server.rpc.LeaderRequirement;
 import io.myriad.store.server.rpc.LearnerCalls;
 import io.myriad.store.server.watch.WatchService;
 
@@ -116,6 +117,9 @@ public final class GrpcEndpoint implements AutoCloseable {
         Identities identities = new Identities(member.machine()::auth, tokens,
                 member.options().clientCertificates());
         LearnerCalls learnerCalls = new LearnerCalls(member.cluster()::isLearner);
+        LeaderRequirement leader = new LeaderRequirement(() -> member.log().leadership().known());
+        long electionMillis = member.options().raft().timing().electionMillis();
+        var _ = loops.scheduleWithFixedDelay(leader::check, electionMillis, electionMillis, TimeUnit.MILLISECONDS);
         BlockingCalls waiting = new BlockingCalls(member, tokens);
         KvService kv = new KvService(member, this::currentLoop);
         List<ServerServiceDefinition> services = List.of(kv.definition(),
@@ -128,7 +132,7 @@ public final class GrpcEndpoint implements AutoCloseable {
                 new LockService(waiting).definition(), new ElectionService(waiting).definition(),
                 new RestoreService(member, restore).definition(), UpgradeService.definition(member),
                 health.getHealthService().bindService()).stream()
-                .map(service -> ServerInterceptors.intercept(service, identities, learnerCalls)).toList();
+                .map(service -> ServerInterceptors.intercept(service, identities, leader, learnerCalls)).toList();
         connections = new ClientConnections(limits, metrics.registry());
         String within = "store-gateway-" + UUID.randomUUID();
         gateway = InProcessChannelBuilder.forName(within).directExecutor()

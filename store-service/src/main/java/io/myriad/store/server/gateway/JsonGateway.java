@@ -34,6 +34,8 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.store.server.rpc.LeaderRequirement;
+
 /**
  * The API as JSON over HTTP/1.1, like etcd's gRPC gateway: {@code POST /v3/kv/range} with a message in protobuf's JSON
  * encoding. 64-bit numbers are strings, bytes are base64, defaults are omitted. A stream returns a line {@code
@@ -100,6 +102,9 @@ public final class JsonGateway {
         String authorization = request.headers().get(HttpHeaderNames.AUTHORIZATION);
         if (authorization != null) {
             headers.put(AUTHORIZATION, authorization);
+        }
+        if ("true".equals(request.headers().get("Grpc-Metadata-" + LeaderRequirement.HEADER.name()))) {
+            headers.put(LeaderRequirement.HEADER, "true");
         }
         ClientCall<byte[], byte[]> call = channel.newCall(route.method(), CallOptions.DEFAULT);
         call.start(new ResponseListener(context, route, call, keepAlive, done), headers);
