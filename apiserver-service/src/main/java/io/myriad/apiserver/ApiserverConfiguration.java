@@ -50,13 +50,14 @@ public final class ApiserverConfiguration {
             DependencyMonitor dependencies) {
         return new Readiness(() -> {
             boolean started = health.isReady();
-            boolean ready = started && probe.answers();
+            boolean stale = storages.isMainStale();
+            boolean ready = started && !stale && probe.answers();
             long loaded = started ? 0 : storages.loadedObjects();
             String problem = loaded == 0
                     ? "connection not established yet"
                     : "initializing watch caches, " + loaded + " objects read";
             return (ready ? Health.up() : Health.outOfService()).withDetail("started", started)
-                    .withDetail("store", ready ? "reachable" : problem)
+                    .withDetail("store", ready ? "reachable" : stale ? "no changes arrive, watch caches are stale" : problem)
                     .withDetails(Readiness.warnings(dependencies.warnings())).build();
         });
     }

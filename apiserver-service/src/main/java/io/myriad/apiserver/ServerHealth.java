@@ -26,9 +26,10 @@ final class ServerHealth {
 
     /**
      * @param storeAnswers whether the store is readable
+     * @param stale whether the watch caches have stopped following the store
      * @param keysAnswer whether all KMS plugins are healthy, or null if none can be configured
      */
-    HealthChecks checks(BooleanSupplier storeAnswers, @Nullable BooleanSupplier keysAnswer) {
+    HealthChecks checks(BooleanSupplier storeAnswers, BooleanSupplier stale, @Nullable BooleanSupplier keysAnswer) {
         List<String> names = new ArrayList<>(List.of("ping", "log", "etcd", "etcd-readiness"));
         if (keysAnswer != null) {
             names.add(KEYS);
@@ -38,7 +39,7 @@ final class ServerHealth {
         names.add("shutdown");
         HealthChecks checks = new HealthChecks(names).set("ping", Scope.EVERYWHERE, () -> true)
                 .set("log", Scope.EVERYWHERE, () -> true).set("etcd", Scope.EVERYWHERE, storeAnswers)
-                .set("etcd-readiness", Scope.ONLY_READY, storeAnswers)
+                .set("etcd-readiness", Scope.ONLY_READY, () -> !stale.getAsBoolean() && storeAnswers.getAsBoolean())
                 .set("informer-sync", Scope.ONLY_READY, bootstrapped::isDone)
                 .set("shutdown", Scope.ONLY_READY, () -> !stopping.get());
         if (keysAnswer != null) {

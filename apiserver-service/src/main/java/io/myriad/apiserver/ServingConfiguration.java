@@ -17,6 +17,7 @@ import io.myriad.api.version.Features;
 import io.myriad.apiserver.aggregation.Aggregator;
 import io.myriad.apiserver.aggregation.ExtensionServers;
 import io.myriad.apiserver.aggregation.Extensions;
+import io.myriad.apiserver.cache.Storages;
 import io.myriad.apiserver.custom.CustomResources;
 import io.myriad.apiserver.flowcontrol.FlowConfiguration;
 import io.myriad.apiserver.flowcontrol.FlowControl;
@@ -67,8 +68,13 @@ final class ServingConfiguration {
     }
 
     @Bean
-    HealthChecks healthChecks(StoreProbe store, Stores stores) {
-        return health.checks(store::answers, stores.keyPlugins());
+    HealthChecks healthChecks(StoreProbe store, Stores stores, Storages storages) {
+        return health.checks(store::answers, storages::isMainStale, stores.keyPlugins());
+    }
+
+    @Bean
+    StaleWatches staleWatches(Storages storages, ApiServer server) {
+        return new StaleWatches(storages, server).start();
     }
 
     @Bean

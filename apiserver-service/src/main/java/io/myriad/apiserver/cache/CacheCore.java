@@ -182,7 +182,10 @@ final class CacheCore {
         }
     }
 
-    /** Invalidates the cache after events were missed. Reads are not served until it has been reinitialized. */
+    /**
+     * Invalidates the cache after events were missed. Reads are not served until it has been reinitialized. Its watches
+     * expire at once, since they would be silent until then.
+     */
     void invalidate() {
         phase = Phase.EMPTY;
         clearBuffer();
@@ -191,7 +194,9 @@ final class CacheCore {
         topics.discard();
         CacheState last = state;
         tree = last.tree();
-        state = new CacheState(last.tree(), last.revision(), last.sequence(), last.epoch(), false);
+        state = new CacheState(last.tree(), last.revision(), last.sequence(),
+                last.ready() ? last.epoch() + 1 : last.epoch(), false);
+        topics.wakeAll();
     }
 
     /** Terminates all watches and stops serving reads. */

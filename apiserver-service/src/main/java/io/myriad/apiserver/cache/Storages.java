@@ -255,6 +255,14 @@ public final class Storages implements AutoCloseable {
         });
     }
 
+    /** Whether the caches of the main store are {@linkplain ObjectStorage#isStale stale}. */
+    public boolean isMainStale() { return mainWatcher.isStale(); }
+
+    /** Whether the caches of any store are {@linkplain ObjectStorage#isStale stale}. */
+    public boolean isAnyStale() {
+        return isMainStale() || overrides.values().stream().anyMatch(StoreWatcher::isStale);
+    }
+
     /** Returns the number of objects that the watch caches have read from the stores to initialize themselves. */
     public long loadedObjects() {
         return progress(byPrefix.values());

@@ -66,7 +66,7 @@ final class StoreWatcher implements AutoCloseable {
     private volatile long compactedRevision;
     private volatile boolean closed;
     private volatile CompletableFuture<Void> live = new CompletableFuture<>();
-    private KeyValueStore.@Nullable Watch watch;
+    private volatile KeyValueStore.@Nullable Watch watch;
     /** The last put event received. */
     private @Nullable Change lastPut;
 
@@ -175,6 +175,7 @@ final class StoreWatcher implements AutoCloseable {
             }
         });
         watch = opened[0];
+        opened[0].monitor();
         live.complete(null);
     }
 
@@ -298,6 +299,12 @@ final class StoreWatcher implements AutoCloseable {
             target.eventsLost();
         });
         start();
+    }
+
+    /** Whether the caches may have been missing changes for several seconds. Thread-safe. */
+    boolean isStale() {
+        KeyValueStore.Watch open = watch;
+        return open != null && open.isStale();
     }
 
     /** Returns the revision up to which all events have been received and published. */

@@ -529,6 +529,9 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
     }
 
     @Override
+    public boolean isStale() { return storeWatcher.isStale(); }
+
+    @Override
     public long currentResourceVersion() {
         return metrics.request("getCurrentRevision", storeWatcher::currentRevision);
     }

@@ -204,7 +204,7 @@ public final class ApiServer implements AutoCloseable {
     private final Runnable markNotReady;
     private final MeterRegistry meters;
     private final UsageVersions usageVersions;
-    private @Nullable HttpListener listener;
+    private volatile @Nullable HttpListener listener;
 
     /**
      * Assembles the server without starting to listen.
@@ -335,6 +335,19 @@ public final class ApiServer implements AutoCloseable {
         Set<Object> leaving = started.sendGoAway(number);
         watches.finish(watch -> watch.allowsBookmarks() && leaving.contains(watch.stream().connection()));
         return leaving;
+    }
+
+    /** Sends GOAWAY on up to this many connections. Their watches continue. */
+    public void askToReconnect(int number) {
+        HttpListener started = listener;
+        if (started != null) {
+            started.sendGoAway(number);
+        }
+    }
+
+    /** Ends the watches whose storage is stale, so that their clients resume them elsewhere. */
+    public void finishStaleWatches() {
+        watches.finishStale();
     }
 
     private void register(HttpListener started) {

@@ -229,7 +229,7 @@ public final class EtcdStore implements KeyValueStore {
 
     @Override
     public Watch watch(String start, String end, long fromRevision, Executor executor, Listener listener) {
-        EtcdWatch watch = new EtcdWatch(watches, start, end, fromRevision, executor, listener, timer,
+        EtcdWatch watch = new EtcdWatch(watches, revisionQuery, start, end, fromRevision, executor, listener, timer,
                 System::nanoTime);
         watch.open();
         return watch;

@@ -3,9 +3,11 @@ package io.myriad.apiserver.storage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 import com.google.protobuf.ByteString;
@@ -18,7 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.api.wait.Backoff;
+import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.storage.KeyValueStore.Change;
+import io.myriad.apiserver.storage.monitor.WatchMonitor;
 import io.myriad.store.api.WatchCreateRequest;
 import io.myriad.store.api.WatchGrpc;
 import io.myriad.store.api.WatchProgressRequest;
@@ -28,7 +32,7 @@ import io.myriad.store.api.mvcc.Event;
 
 /**
  * A watch on the store that survives its streams: when a stream breaks, the next one resumes at the following
- * revision.
+ * revision, on another member if there is one.
  *
  * <p>States of a stream: opened (the create request was sent), live, closed. Only messages of the current stream are
  * processed. They arrive on the listener's executor; streams are opened and progress is requested on any thread,
@@ -38,7 +42,7 @@ final class EtcdWatch implements KeyValueStore.Watch {
     private static final Logger log = LoggerFactory.getLogger(EtcdWatch.class);
     private static final Metadata.Key<String> REQUIRE_LEADER = Metadata.Key.of("hasleader",
             Metadata.ASCII_STRING_MARSHALLER);
-    private static final Backoff REOPEN_BACKOFF = new Backoff(20, 2_000);
+    private static final Backoff REOPEN_BACKOFF = new Backoff(20, 1_000);
     /**
      * A stream that does not answer a progress request within this time is considered dead and is reopened. The timeout
      * doubles for each consecutive dead stream, so that a slow machine can still establish one.
@@ -47,6 +51,7 @@ final class EtcdWatch implements KeyValueStore.Watch {
     private static final long NEVER = Long.MIN_VALUE;
 
     private final WatchGrpc.WatchStub stub;
+    private final RevisionQuery revisions;
     private final String start;
     private final String end;
     private final KeyValueStore.Listener listener;
@@ -55,22 +60,30 @@ final class EtcdWatch implements KeyValueStore.Watch {
 
     /** The first revision not delivered yet. Written by the listener's executor. */
     private volatile long nextRevision;
+    /** The revision up to which the listener has finished. It lags {@link #nextRevision} while the listener runs. */
+    private volatile long handledRevision;
     private @Nullable Stream current;
+    /** The call of the latest stream, which may have ended. */
+    private @Nullable SentCall call;
+    private volatile @Nullable WatchMonitor monitor;
+    private @Nullable Future<?> ticks;
     /** Whether any stream of this watch has been established yet. */
     private boolean begun;
     private boolean closed;
     private long reopenMillis = REOPEN_BACKOFF.initialMillis();
     private long stallMillis = STALL_BACKOFF.initialMillis();
 
-    EtcdWatch(WatchGrpc.WatchStub stub, String start, String end, long fromRevision, Executor executor,
-            KeyValueStore.Listener listener, ScheduledExecutorService timer, LongSupplier nanoTime) {
+    EtcdWatch(WatchGrpc.WatchStub stub, RevisionQuery revisions, String start, String end, long fromRevision,
+            Executor executor, KeyValueStore.Listener listener, ScheduledExecutorService timer, LongSupplier nanoTime) {
         Metadata headers = new Metadata();
         headers.put(REQUIRE_LEADER, "true");
         this.stub = stub.withExecutor(executor)
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+        this.revisions = revisions;
         this.start = start;
         this.end = end;
         this.nextRevision = fromRevision;
+        this.handledRevision = fromRevision - 1;
         this.listener = listener;
         this.timer = timer;
         this.nanoTime = nanoTime;
@@ -83,7 +96,8 @@ final class EtcdWatch implements KeyValueStore.Watch {
         }
         Stream stream = new Stream();
         current = stream;
-        stub.watch(stream);
+        call = SentCall.replacing(call);
+        stub.withOption(SentCall.OPTION, call).watch(stream);
         stream.send(WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(start)).setRangeEnd(ByteString.copyFromUtf8(end))
                 .setStartRevision(nextRevision).setProgressNotify(true).setFragment(true)).build());
@@ -112,8 +126,7 @@ final class EtcdWatch implements KeyValueStore.Watch {
         }
         long now = nanoTime.getAsLong();
         if (stream.askedNanos != NEVER && now - stream.askedNanos > TimeUnit.MILLISECONDS.toNanos(stallMillis)) {
-            stream.cancel("no progress");
-            reopen(stream, "no response for " + stallMillis + " ms");
+            replace("no response for " + stallMillis + " ms");
             stallMillis = STALL_BACKOFF.nextMillis(stallMillis);
             return;
         }
@@ -123,9 +136,38 @@ final class EtcdWatch implements KeyValueStore.Watch {
         stream.send(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
     }
 
+    private synchronized void replace(String reason) {
+        Stream stream = current;
+        if (stream != null) {
+            reopen(stream, reason);
+            stream.cancel(reason);
+        }
+    }
+
+    @Override
+    public synchronized void monitor() {
+        WatchMonitor started = new WatchMonitor(new Monitored());
+        monitor = started;
+        try {
+            ticks = timer.scheduleWithFixedDelay(() -> Isolated.run(log, "check the watch on the store", started::tick),
+                    WatchMonitor.TICK_MILLIS, WatchMonitor.TICK_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            close();
+        }
+    }
+
+    @Override
+    public boolean isStale() {
+        WatchMonitor running = monitor;
+        return running != null && running.isStale();
+    }
+
     @Override
     public synchronized void close() {
         closed = true;
+        if (ticks != null) {
+            ticks.cancel(false);
+        }
         if (current != null) {
             current.cancel("closed");
             current = null;
@@ -153,6 +195,37 @@ final class EtcdWatch implements KeyValueStore.Watch {
         return new Change(event.getKv().getKey().toStringUtf8(),
                 event.getType() == Event.EventType.DELETE ? null : event.getKv().getValue().toByteArray(),
                 event.getKv().getModRevision());
+    }
+
+    private final class Monitored implements WatchMonitor.Subject {
+        @Override
+        public long revision() {
+            return handledRevision;
+        }
+
+        @Override
+        public void queryRevision(LongConsumer answer) {
+            revisions.sample(WatchMonitor.QUERY_MILLIS, answer);
+        }
+
+        @Override
+        public void requestProgress() {
+            EtcdWatch.this.requestProgress();
+        }
+
+        @Override
+        public boolean isMemberLost() {
+            SentCall sent;
+            synchronized (EtcdWatch.this) {
+                sent = current == null ? null : call;
+            }
+            return sent != null && sent.isLost();
+        }
+
+        @Override
+        public void move(String reason) {
+            replace(reason);
+        }
     }
 
     private final class Stream implements ClientResponseObserver<WatchRequest, WatchResponse> {
@@ -196,6 +269,7 @@ final class EtcdWatch implements KeyValueStore.Watch {
                 nextRevision = response.getHeader().getRevision() + 1;
                 listener.progress(response.getHeader().getRevision());
             }
+            handledRevision = nextRevision - 1;
         }
 
         private void canceled(WatchResponse response) {

@@ -84,6 +84,12 @@ public interface KeyValueStore extends AutoCloseable {
         /** Requests a {@link Listener#progress} notification, which may get lost. Does not block. */
         void requestProgress();
 
+        /** Starts comparing the watch with the store's revision, and moving it to another member when it is stuck. */
+        void monitor();
+
+        /** Whether a monitored watch may have been missing changes for several seconds. */
+        boolean isStale();
+
         /** Closes the watch; a call of the listener may still be in progress. */
         @Override
         void close();

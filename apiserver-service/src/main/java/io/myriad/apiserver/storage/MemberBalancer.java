@@ -131,8 +131,7 @@ final class MemberBalancer extends ForwardingLoadBalancer {
         }
 
         private static PickResult pick(SubchannelPicker turns, PickSubchannelArgs args) {
-            SentCall write = args.getCallOptions().getOption(SentCall.OPTION);
-            long leaderId = write == null ? StoreLeader.UNKNOWN : write.leaderId();
+            SentCall call = args.getCallOptions().getOption(SentCall.OPTION);
             PickResult pick = turns.pickSubchannel(args);
             PickResult best = pick;
             for (int i = 0; i < PICKS; i++) {
@@ -145,7 +144,7 @@ final class MemberBalancer extends ForwardingLoadBalancer {
                     member.probe();
                 }
                 if (silentNanos <= SILENCE_NANOS) {
-                    if (member.mayBe(leaderId)) {
+                    if (call == null || member.mayBe(call.leaderId()) && !call.avoids(member)) {
                         return pick;
                     }
                     best = pick;
@@ -165,12 +164,23 @@ final class MemberBalancer extends ForwardingLoadBalancer {
             return pick.getSubchannel() == null ? null : pick.getSubchannel().getAttributes().get(MEMBER);
         }
 
-        /** Tracks unary calls only, because a healthy stream can be idle. */
+        /**
+         * Only unary calls show a member's health: a healthy stream can be idle, and a member that is cut off from the
+         * quorum can answer a watch.
+         */
         private static PickResult counted(PickResult pick, PickSubchannelArgs args) {
             Member member = member(pick);
-            return member == null || args.getMethodDescriptor().getType() != MethodType.UNARY
-                    ? pick
-                    : pick.copyWithStreamTracerFactory(member);
+            if (member == null) {
+                return pick;
+            }
+            if (args.getMethodDescriptor().getType() == MethodType.UNARY) {
+                return pick.copyWithStreamTracerFactory(member);
+            }
+            SentCall stream = args.getCallOptions().getOption(SentCall.OPTION);
+            if (stream != null) {
+                stream.sentTo(member, member.nanoTime.getAsLong());
+            }
+            return pick;
         }
     }
 

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
@@ -87,6 +88,25 @@ final class RevisionQuery {
                 answered();
                 answer.completeExceptionally(failure);
             }
+
+            @Override
+            public void onCompleted() {}
+        });
+    }
+
+    /**
+     * Sends a request that is not shared, so that it does not wait behind one to a silent member. Calls back only on
+     * success.
+     */
+    void sample(long deadlineMillis, LongConsumer revision) {
+        stub.withDeadlineAfter(deadlineMillis, TimeUnit.MILLISECONDS).range(REQUEST, new StreamObserver<>() {
+            @Override
+            public void onNext(RangeResponse response) {
+                revision.accept(response.getHeader().getRevision());
+            }
+
+            @Override
+            public void onError(Throwable failure) {}
 
             @Override
             public void onCompleted() {}

@@ -5,7 +5,7 @@ import java.util.List;
 import io.grpc.CallOptions;
 import org.jspecify.annotations.Nullable;
 
-/** Per-call state shared between a write and {@link MemberBalancer}, passed as the call option {@link #OPTION}. */
+/** Per-call state shared between a write or watch and {@link MemberBalancer}, as the call option {@link #OPTION}. */
 final class SentCall {
     static final CallOptions.Key<SentCall> OPTION = CallOptions.Key.create("store-sent-call");
 
@@ -21,6 +21,7 @@ final class SentCall {
     private final long deadlineNanos;
     private final long leaderId;
     private final List<SentCall> carried;
+    private final @Nullable Recipient avoided;
     private volatile @Nullable Recipient recipient;
     private volatile long sentNanos;
 
@@ -29,10 +30,11 @@ final class SentCall {
      * @param leaderId the ID of the preferred member, or {@link StoreLeader#UNKNOWN}
      */
     SentCall(long deadlineNanos, long leaderId) {
-        this(deadlineNanos, leaderId, List.of());
+        this(deadlineNanos, leaderId, List.of(), null);
     }
 
-    private SentCall(long deadlineNanos, long leaderId, List<SentCall> carried) {
+    private SentCall(long deadlineNanos, long leaderId, List<SentCall> carried, @Nullable Recipient avoided) {
+        this.avoided = avoided;
         this.carried = carried;
         this.deadlineNanos = deadlineNanos;
         this.leaderId = leaderId;
@@ -40,7 +42,16 @@ final class SentCall {
 
     /** Returns the state of a call that carries several writes, each of which learns where it was sent. */
     static SentCall carrying(List<SentCall> writes) {
-        return new SentCall(writes.getLast().deadlineNanos, writes.getLast().leaderId, writes);
+        return new SentCall(writes.getLast().deadlineNanos, writes.getLast().leaderId, writes, null);
+    }
+
+    /** Returns the state of a stream without a deadline, which avoids the member of the stream that it replaces. */
+    static SentCall replacing(@Nullable SentCall stream) {
+        return new SentCall(0, StoreLeader.UNKNOWN, List.of(), stream == null ? null : stream.recipient);
+    }
+
+    boolean avoids(Recipient member) {
+        return member.equals(avoided);
     }
 
     long leaderId() {

@@ -134,6 +134,20 @@ class ResynchronizationTest {
     }
 
     @Test
+    void lostEventsEndWatchesEvenIfTheCacheCannotBeFilledAgain() throws Exception {
+        CachedObject x = create("x");
+        try (WatchCursor cursor = watch(cache.list(CacheFixture.query(ALL)).resourceVersion())) {
+            assertThat(cursor.poll()).isNull();
+            fixture.store.hold(true);
+            cache.remove(x);
+            fixture.store.compact(create("y").resourceVersion());
+            fixture.store.fail(StorageStatus.unavailable("down"));
+            fixture.store.hold(false);
+            assertThat(next(cursor).status().reason()).isEqualTo(StatusReason.EXPIRED);
+        }
+    }
+
+    @Test
     void aCompactedGapEndsWatchesAndFillsTheCacheAgain() throws Exception {
         CachedObject x = create("x");
         try (WatchCursor idle = watch(x.resourceVersion());

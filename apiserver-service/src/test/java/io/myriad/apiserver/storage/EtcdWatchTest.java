@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.ResponseHeader;
 import io.myriad.store.api.WatchGrpc;
 import io.myriad.store.api.WatchRequest;
@@ -57,8 +58,8 @@ class EtcdWatchTest {
             }
         }).build().start();
         channel = InProcessChannelBuilder.forName(name).directExecutor().build();
-        watch = new EtcdWatch(WatchGrpc.newStub(channel), "/a", "/b", 8, Runnable::run, new Progress(), timer,
-                nanos::get);
+        watch = new EtcdWatch(WatchGrpc.newStub(channel), new RevisionQuery(KVGrpc.newStub(channel), 1_000), "/a",
+                "/b", 8, Runnable::run, new Progress(), timer, nanos::get);
         watch.open();
     }
 

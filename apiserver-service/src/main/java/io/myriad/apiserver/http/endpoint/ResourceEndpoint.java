@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
+import io.myriad.api.StaleCache;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
@@ -120,9 +121,19 @@ public final class ResourceEndpoint {
     private void list(HttpCall call, RequestInfo info, ServedResource resource) {
         OutputFormat format = format(call, resource);
         ListParameters parameters = ListParameters.parse(call.query(), resource, info.namespace(), "", false);
+        // Version 0 permits any state, however old.
+        if (!parameters.list().resourceVersion().equals("0")) {
+            requireCurrent(resource);
+        }
         Result.Listing listing = registry.list(resource, parameters.list());
         call.account().add(ClientAccount.Cost.SCANNED, listing.list().scanned());
         results.write(call, listing, format);
+    }
+
+    private static void requireCurrent(ServedResource resource) {
+        if (resource.storage().isStale()) {
+            throw new StatusException(StaleCache.status(resource.groupResource()));
+        }
     }
 
     private void watch(HttpCall call, RequestInfo info, ServedResource resource) {
@@ -138,6 +149,7 @@ public final class ResourceEndpoint {
         long millis = parameters.timeoutSeconds() > 0
                 ? parameters.timeoutSeconds() * 1000
                 : minWatchMillis + random.nextLong(minWatchMillis);
+        requireCurrent(resource);
         WatchSlot slot = new WatchSlot(loops);
         WatchCursor cursor = interceptor.watching(call, info,
                 resource.storage().watch(parameters.watch(), slot::ready), slot::ready);
@@ -153,7 +165,7 @@ public final class ResourceEndpoint {
             }
             WatchMetrics.Meters counted = metrics.of(resource.name(), info.watchScope());
             WatchFrames frames = new WatchFrames(resource, format, results, call, !webSocket, counted);
-            WatchResponse response = watches.add(counted.running(), call.account(),
+            WatchResponse response = watches.add(counted.running(), call.account(), resource.storage(),
                     done -> new WatchResponse(cursor, frames::append, stream, call.memory(), loops,
                             parameters.bookmarks(), resource.form().convertingBlocks(), random, call.takeSeats(),
                             done));

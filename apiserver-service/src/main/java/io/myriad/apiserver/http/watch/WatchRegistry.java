@@ -1,31 +1,39 @@
 package io.myriad.apiserver.http.watch;
 
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 import io.myriad.apiserver.http.call.ClientAccount;
+import io.myriad.apiserver.storage.ObjectStorage;
 
-/** The watches being served, so that they can be counted and closed on shutdown. */
+/** The watches being served, so that they can be counted, and ended on shutdown or when their storage is stale. */
 public final class WatchRegistry {
-    private final Set<WatchResponse> watches = ConcurrentHashMap.newKeySet();
+    /** client-go relists after a watch that ends without an event in less than this time. */
+    private static final long SHORT_WATCH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private record Source(ObjectStorage storage, long startNanos) {}
+
+    private final Map<WatchResponse, Source> watches = new ConcurrentHashMap<>();
     private volatile boolean draining;
 
     /** Creates a watch that is registered, and counted in {@code running} and for its client, until it ends. */
-    public WatchResponse add(AtomicInteger running, ClientAccount account, Function<Runnable, WatchResponse> make) {
+    public WatchResponse add(AtomicInteger running, ClientAccount account, ObjectStorage storage,
+            Function<Runnable, WatchResponse> make) {
         AtomicReference<WatchResponse> self = new AtomicReference<>();
         WatchResponse response = make.apply(() -> {
             WatchResponse ended = self.get();
-            if (ended != null && watches.remove(ended)) {
+            if (ended != null && watches.remove(ended) != null) {
                 running.decrementAndGet();
                 account.add(ClientAccount.Cost.WATCHES, -1);
             }
         });
         self.set(response);
-        watches.add(response);
+        watches.put(response, new Source(storage, System.nanoTime()));
         running.incrementAndGet();
         account.add(ClientAccount.Cost.WATCHES, 1);
         return response;
@@ -46,10 +54,20 @@ public final class WatchRegistry {
      * Ends the selected watches, each with a final bookmark if it allows bookmarks, so that it can resume elsewhere.
      */
     public void finish(Predicate<WatchResponse> chosen) {
-        for (WatchResponse watch : watches) {
-            if (chosen.test(watch)) {
-                watch.stream().loop().execute(watch::finish);
+        watches.keySet().stream().filter(chosen).forEach(WatchRegistry::finish);
+    }
+
+    /** Ends the watches whose storage is stale. A watch that has just begun is left for a later call. */
+    public void finishStale() {
+        long now = System.nanoTime();
+        watches.forEach((watch, source) -> {
+            if (source.storage.isStale() && now - source.startNanos > SHORT_WATCH_NANOS) {
+                finish(watch);
             }
-        }
+        });
+    }
+
+    private static void finish(WatchResponse watch) {
+        watch.stream().loop().execute(watch::finish);
     }
 }

@@ -267,6 +267,12 @@ public final class InMemoryKeyValueStore implements KeyValueStore {
             executor.execute(() -> deliver(true));
         }
 
+        @Override
+        public void monitor() {}
+
+        @Override
+        public boolean isStale() { return false; }
+
         private void deliver(boolean progress) {
             while (watches.contains(this)) {
                 List<Change> batch;
