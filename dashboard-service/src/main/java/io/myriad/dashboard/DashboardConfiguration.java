@@ -67,7 +67,7 @@ final class DashboardConfiguration {
             ClientOptions options = new ClientConnection(file, properties.servers()).config()
                     .options(properties.servers(), USER_AGENT);
             // Each server is tried once, since pages and polls repeat their requests anyway.
-            return options.withRetriesMax(options.servers().size() - 1);
+            return options.withRetriesMax(options.servers().size() - 1).withRoute(options.route().monitored());
         }
         List<Path> files = Files.exists(file)
                 ? List.of(file)

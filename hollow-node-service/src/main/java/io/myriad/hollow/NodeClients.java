@@ -3,6 +3,7 @@ package io.myriad.hollow;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,6 +45,8 @@ final class NodeClients implements AutoCloseable {
     private static final int OPENING_WATCHES_MAX = 90;
     /** Maximum number of connections that are being established in Kubemark mode. */
     private static final int HANDSHAKES_MAX = 256;
+    /** Nodes with their own connections share no retries, so they back off as far as kubelets do. */
+    private static final Duration OWN_BACKOFF_MAX = Duration.ofSeconds(30);
 
     /** A node's own client, and its own concurrency limits in place of the shared ones. */
     private record Own(String name, NodeClient client, Map<CallGate, CallGate> gates) {}
@@ -85,7 +88,7 @@ final class NodeClients implements AutoCloseable {
         // Disable metrics for the watch client: series for thousands of watches would swamp all others.
         silent.config().meterFilter(MeterFilter.deny());
         this.watchClient = ApiClient.create(options.withConnections(1).withStreamsPerConnection(WATCHES_PER_CONNECTION)
-                .withRequestsMax(OPENING_WATCHES_MAX),
+                .withRequestsMax(OPENING_WATCHES_MAX).withRoute(options.route().monitored()),
                 silent);
         this.shared = new NodeClient(client, new InformerFactory(watchClient, silent));
     }
@@ -115,7 +118,7 @@ final class NodeClients implements AutoCloseable {
             indexes.put(name, node);
         } else if (separate) {
             ApiClient connection = ApiClient.create(options.withConnections(1), silent);
-            made = new NodeClient(connection, new InformerFactory(connection, silent));
+            made = new NodeClient(connection, new InformerFactory(connection, silent, OWN_BACKOFF_MAX));
         } else {
             return;
         }

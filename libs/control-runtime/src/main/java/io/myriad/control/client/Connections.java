@@ -28,11 +28,13 @@ final class Connections implements AutoCloseable {
     /** A connection and its number of active streams. */
     static final class Connection {
         final ServerConnection http;
-        private final URI server;
+        final URI server;
         final @Nullable CredentialChain identity;
         private int streams;
         private boolean retired;
         private long idleSinceNanos;
+        /** Set by each sign of a working server, and cleared by the connection's monitor. */
+        volatile boolean active;
 
         private Connection(ServerConnection http, URI server, @Nullable CredentialChain identity) {
             this.http = http;
@@ -98,12 +100,23 @@ final class Connections implements AutoCloseable {
         Connection best = null;
         for (Connection one : open) {
             if (isUsable(one, server)
-                    && one.streams < Math.min(options.streamsPerConnection(), one.http.capacity())
+                    && one.streams < streamsMax(one)
                     && (best == null || one.streams < best.streams)) {
                 best = one;
             }
         }
         return best;
+    }
+
+    /** A monitored connection keeps one stream for its probe. */
+    private int streamsMax(Connection connection) {
+        int reserved = options.route().isMonitored() ? 1 : 0;
+        return Math.clamp((long) connection.http.capacity() - reserved, 1, options.streamsPerConnection());
+    }
+
+    /** Returns the connections to other processes that have requests or watches in progress. */
+    synchronized List<Connection> busy() {
+        return open.stream().filter(one -> one.streams > 0 && one.http.isRemote()).toList();
     }
 
     private int count(URI server) {

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.StaleCache;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.wait.Backoff;
@@ -137,7 +138,7 @@ final class Exchange implements ConcurrencyLimit.Request {
         } else if (response != null && !response.location().isEmpty() && request.idempotent()) {
             follow(attempt.server().uri(), response.location());
         } else if (response != null) {
-            refused(response);
+            refused(attempt, response);
         }
     }
 
@@ -164,9 +165,12 @@ final class Exchange implements ConcurrencyLimit.Request {
         result.completeExceptionally(new TransportException(server.getAuthority() + ": " + problem, true, null));
     }
 
-    private void refused(RawResponse response) {
+    private void refused(Transport.Attempt attempt, RawResponse response) {
         StatusException why = StatusReader.read(response.status(), response.body());
-        long retryAfterSeconds = response.retryAfterSeconds();
+        // The delay that a stale server asks for does not apply to another one.
+        long retryAfterSeconds = StaleCache.isCauseOf(why.status()) && transport.hasLeft(attempt) && retries == 0
+                ? 0
+                : response.retryAfterSeconds();
         long delay = -1;
         // A write that has timed out may have been applied, whatever the server or a proxy advises.
         if (response.overloaded() && (request.idempotent() || response.status() != StatusReason.TIMEOUT.code())) {

@@ -2,6 +2,7 @@ package io.myriad.control.client;
 
 import java.net.URI;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -9,12 +10,12 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * Selects the API server for requests. The current one is used until a connection fails, it rejects several consecutive
- * requests because of load, or it sends GOAWAY, which is how servers rebalance clients. The next one is chosen at
- * random, avoiding failed servers if possible. Thread-safe.
+ * Selects the API server for requests. The current one is used until a connection fails, it answers several consecutive
+ * requests with 429 or 5xx, or it sends GOAWAY, which is how servers rebalance clients. The next one is chosen at random,
+ * avoiding failed servers if possible. Thread-safe.
  */
 final class ServerPool {
-    /** The number of consecutive 429 responses after which another server is tried. */
+    /** The number of consecutive 429 and 5xx responses after which another server is tried. */
     private static final int REFUSALS_MAX = 3;
     private static final long AVOID_NANOS = TimeUnit.SECONDS.toNanos(10);
     /**
@@ -61,7 +62,7 @@ final class ServerPool {
         return current;
     }
 
-    /** Records a response other than 429. */
+    /** Records a response other than 429 and 5xx. */
     void succeeded(Server server) {
         if (failed[server.number] || refusals > 0) { // racy reads: at worst the next response corrects the state
             lock.lock();
@@ -74,7 +75,7 @@ final class ServerPool {
         }
     }
 
-    /** Records that a connection to the server failed, broke or timed out. */
+    /** Records that a connection to the server failed, broke or timed out, or that its caches are stale. */
     void failed(Server server) {
         lock.lock();
         try {
@@ -86,17 +87,32 @@ final class ServerPool {
         leave(server);
     }
 
-    /** Records a 429 response. */
+    /** Records a 429 or 5xx response. It may concern only one resource, so it never leads to a failed server. */
     void refused(Server server) {
         boolean tooMany;
         lock.lock();
         try {
-            tooMany = server == current && ++refusals >= REFUSALS_MAX;
+            tooMany = server == current && ++refusals >= REFUSALS_MAX
+                    && servers.stream().anyMatch(other -> other != server && !avoided(other));
         } finally {
             lock.unlock();
         }
         if (tooMany) {
             leave(server);
+        }
+    }
+
+    /** Switches to one of the servers that are known to be live, unless the current one is among them. */
+    void prefer(Set<URI> live) {
+        lock.lock();
+        try {
+            if (!live.contains(current.uri)) {
+                List<Server> choices = servers.stream().filter(server -> live.contains(server.uri)).toList();
+                current = choices.get(random.nextInt(choices.size()));
+                refusals = 0;
+            }
+        } finally {
+            lock.unlock();
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -23,20 +24,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.api.StaleCache;
 import io.myriad.api.batch.Batch;
 import io.myriad.certificates.CredentialChain;
 import io.myriad.control.http.BatchingConnection;
 import io.myriad.control.http.ClientThreads;
+import io.myriad.control.http.ConnectionMonitor;
 import io.myriad.control.http.HttpCall;
 import io.myriad.control.http.HttpRequest;
 import io.myriad.control.http.Network;
 import io.myriad.control.http.RefusedRequestException;
 import io.myriad.control.http.Route;
 import io.myriad.control.http.ServerConnection;
+import io.myriad.process.LogMarkers;
 
 /**
  * The transport layer of the API client: selects server and connection, converts connection errors to
- * {@link TransportException}, and closes idle watches. {@link Exchange} handles retries. Everything
+ * {@link TransportException}, and leaves silent servers. {@link Exchange} handles retries. Everything
  * runs on the {@link ClientThreads}.
  */
 final class Transport implements AutoCloseable {
@@ -45,6 +49,8 @@ final class Transport implements AutoCloseable {
     /** A watch that receives nothing for this long is broken: servers send a bookmark every minute. */
     private static final long WATCH_IDLE_TIMEOUT_MILLIS = 180_000;
     private static final byte[] NO_BODY = {};
+    /** Fails without the store, but unlike {@code /readyz} not during a graceful shutdown. Every user may read it. */
+    private static final ApiRequest PROBE = ApiRequest.of("GET", "/livez");
 
     private final ClientOptions options;
     private final LongSupplier nanoTime;
@@ -54,6 +60,7 @@ final class Transport implements AutoCloseable {
     private final Connections connections;
     /** Cancelled when the client is closed. */
     private final Future<?> sweeps;
+    private final ConnectionMonitor monitor;
     private final Set<RunningWatch> watches = ConcurrentHashMap.newKeySet();
     /**
      * Limits the watches that are being established. When a server dies, all its watches reconnect to another one at
@@ -76,6 +83,10 @@ final class Transport implements AutoCloseable {
         this.openingWatches = new ConcurrencyLimit(options.requestsMax(), executor, nanoTime);
         this.metrics = new ClientMetrics(registry);
         this.sweeps = ClientTimer.every(SWEEP_MILLIS, this::sweep);
+        this.monitor = new ConnectionMonitor(options.servers(), this::probeAnew);
+        if (options.route().isMonitored()) {
+            scheduleMonitor();
+        }
         Tags tags = Tags.of("client", options.userAgent());
         registry.gauge("rest_client_open_connections", tags, connections, Connections::count);
         registry.gauge("rest_client_concurrency_limit", tags, limit, ConcurrencyLimit::limit);
@@ -208,9 +219,12 @@ final class Transport implements AutoCloseable {
                     nanos / 1_000_000);
         }
         if (response != null) {
-            if (response.status() == 429) {
+            if (response.status() == 429 && StaleCache.isCauseOf(StatusReader.read(429, response.body()).status())) {
+                servers.failed(attempt.server);
+            } else if (response.status() == 429 || response.status() >= 500) {
                 servers.refused(attempt.server);
             } else {
+                attempt.connection.active = true;
                 servers.succeeded(attempt.server);
             }
             return null;
@@ -220,6 +234,11 @@ final class Transport implements AutoCloseable {
             servers.failed(attempt.server);
         }
         return failure;
+    }
+
+    /** Whether the next attempt goes to another server. */
+    boolean hasLeft(Attempt attempt) {
+        return !servers.current().equals(attempt.server);
     }
 
     /** Aborts an attempt that timed out. Its connection may be dead, so new requests use another, except a kubelet's. */
@@ -246,6 +265,66 @@ final class Transport implements AutoCloseable {
             watch.endIfSilent();
         }
         connections.sweep();
+    }
+
+    private void scheduleMonitor() {
+        var _ = after(TimeUnit.MILLISECONDS.toNanos(ConnectionMonitor.TICK_MILLIS), () -> {
+            if (sweeps.isCancelled()) {
+                monitor.close();
+                return;
+            }
+            try {
+                monitor.tick(connections.busy().stream().map(one -> new MonitoredConnection(this, one))
+                        .collect(Collectors.toSet()));
+            } finally {
+                scheduleMonitor();
+            }
+        });
+    }
+
+    /** Returns whether the server is live. A rejection of the client's credentials shows that too. */
+    private CompletableFuture<Boolean> probe(ServerConnection connection, URI server) {
+        BufferingReceiver receiver = new BufferingReceiver();
+        connection.send(httpRequest(PROBE, target(PROBE, server), false, options.credentials().bearerToken().get()),
+                receiver);
+        return receiver.answer.handle((response, error) -> response != null && response.status() < 500);
+    }
+
+    private CompletableFuture<Boolean> probeAnew(URI server) {
+        ServerConnection connection = open(server, options.credentials().identity().get());
+        CompletableFuture<Boolean> live = probe(connection, server);
+        var _ = live.whenComplete((result, error) -> connection.close());
+        return live;
+    }
+
+    private record MonitoredConnection(Transport transport,
+            Connections.Connection connection) implements ConnectionMonitor.Monitored {
+        @Override
+        public boolean takeActivity() {
+            boolean active = connection.active;
+            if (active) {
+                connection.active = false;
+            }
+            return active;
+        }
+
+        @Override
+        public Future<?> probe() {
+            return transport.probe(connection.http, connection.server).thenAccept(live -> {
+                if (live) {
+                    connection.active = true;
+                }
+            });
+        }
+
+        @Override
+        public void abandon(Set<URI> live) {
+            log.warn(LogMarkers.MAY_FLOOD, "Closing a connection to {}, which is silent and fails {} while {} pass",
+                    connection.server.getAuthority(), PROBE.path(), live);
+            transport.servers.prefer(live);
+            transport.connections.replace(connection);
+            connection.http.close();
+        }
     }
 
     private static TransportException translate(URI server, @Nullable Throwable error) {
@@ -368,6 +447,10 @@ final class Transport implements AutoCloseable {
                 if (open == null) {
                     super.piece(data);
                 } else {
+                    Attempt running = attempt;
+                    if (running != null) {
+                        running.connection.active = true;
+                    }
                     orGiveUp(() -> open.accept(data));
                 }
             }

@@ -286,10 +286,10 @@ public final class ReplicatedComponent implements AutoCloseable {
         return Optional.ofNullable(failure).or(() -> synced ? electionProblem() : Optional.of(syncProblem()));
     }
 
-    /** Returns a line for each resource whose initial list the server rejects, and for each queue that is behind. */
+    /** Returns a line for each resource whose list or watch the server rejects, and for each queue that is behind. */
     public List<String> warnings() {
-        return Stream.concat(informers.unsynced().stream().filter(unsynced -> unsynced.rejection() != null)
-                .map(unsynced -> "cannot list " + unsynced.resource() + ": " + unsynced.rejection()),
+        return Stream.concat(informers.rejections().entrySet().stream()
+                .map(rejected -> "cannot list " + rejected.getKey() + ": " + rejected.getValue()),
                 QueueDelays.warnings(registry).stream()).toList();
     }
 
@@ -378,6 +378,9 @@ public final class ReplicatedComponent implements AutoCloseable {
         public Map<String, Long> written() {
             return fence.written();
         }
+
+        @Override
+        public boolean isBlind() { return informers.isBlind(); }
 
         @Override
         public void leaderChanged(String leader) {

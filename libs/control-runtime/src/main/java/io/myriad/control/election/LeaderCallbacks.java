@@ -27,6 +27,11 @@ public interface LeaderCallbacks {
         return Map.of();
     }
 
+    /** Whether this replica's caches receive no changes. It then releases the lease, and does not acquire it. */
+    default boolean isBlind() {
+        return false;
+    }
+
     /** Called when a new leader is observed, which may be this replica. */
     default void leaderChanged(String identity) {}
 }

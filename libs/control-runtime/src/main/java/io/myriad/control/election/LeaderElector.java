@@ -31,6 +31,8 @@ import io.myriad.control.client.TransportException;
  *      +---workers gone--- FENCED <----------------+
  * </pre>
  *
+ * <p>A {@linkplain LeaderCallbacks#isBlind blind} leader hands over too, and then returns to STANDBY.
+ *
  * <p><b>Time.</b> Only this process's monotonic clock is used; the timestamps in the Lease are informational. A
  * candidate measures the lease duration from when it <em>observed</em> the last renewal, and the leader measures the
  * renew deadline from when it <em>sent</em> it. As the renew deadline is shorter, there are never two leaders, provided
@@ -72,6 +74,7 @@ public final class LeaderElector {
      * attempts.
      */
     private static final int LEADERLESS_PERIODS_MAX = 3;
+    private static final String BLIND = "no API server accepts its watches";
 
     private final ElectionOptions options;
     private final LeaseStore store;
@@ -203,6 +206,10 @@ public final class LeaderElector {
         tried = free ? observed : null;
         nextTryNanos = nowNanos + nanos(options.retryPeriodMillis())
                 + (long) (random.nextDouble() * JITTER * nanos(options.retryPeriodMillis()));
+        if (leadership.isBlind()) {
+            lastFailure = BLIND;
+            return untilNextLook(nowNanos);
+        }
         try {
             acquire(nowNanos, hint != null && free);
         } catch (StatusException | TransportException e) {
@@ -254,8 +261,8 @@ public final class LeaderElector {
     }
 
     private long leading(long nowNanos) {
-        if (resigning) {
-            log.info("{} is handing over leadership", options.identity());
+        if (resigning || leadership.isBlind()) {
+            log.info("{} is handing over leadership{}", options.identity(), resigning ? "" : ": " + BLIND);
             state = State.HANDING_OVER;
             workersGone = leadership.stopLeading();
             return handingOver(nowNanos);
@@ -268,13 +275,13 @@ public final class LeaderElector {
             return renewWhenDue(nowNanos);
         }
         // Stop before releasing: once the server has the release, another replica may write.
-        state = State.STOPPED;
+        state = resigning ? State.STOPPED : State.STANDBY;
         if (workersGone.isCompletedExceptionally()) {
             log.warn("A write may still be in flight, leaving the lease to expire");
         } else {
             release();
         }
-        return Long.MAX_VALUE;
+        return state == State.STOPPED ? Long.MAX_VALUE : 0;
     }
 
     private long fenced(long nowNanos) {

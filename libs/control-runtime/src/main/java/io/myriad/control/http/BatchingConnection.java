@@ -143,6 +143,9 @@ public final class BatchingConnection implements ServerConnection {
     }
 
     @Override
+    public boolean isRemote() { return connection.isRemote(); }
+
+    @Override
     public int capacity() {
         return connection.capacity();
     }

@@ -108,6 +108,9 @@ final class NetworkConnection implements ServerConnection {
     }
 
     @Override
+    public boolean isRemote() { return true; }
+
+    @Override
     public int capacity() {
         return capacity;
     }

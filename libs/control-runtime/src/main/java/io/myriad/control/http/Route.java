@@ -20,6 +20,8 @@ public record Route(@Nullable Proxy proxy, String serverName, boolean compressio
     public enum Client {
         /** Sends each request as it is. */
         PLAIN,
+        /** Like {@link #PLAIN}, but with a {@link ConnectionMonitor}, which the services' clients have too. */
+        MONITORED,
         /** A service of the control plane. Myriad's API server gets its writes in batches, and omits managed fields. */
         COMPONENT,
         /**
@@ -67,6 +69,14 @@ public record Route(@Nullable Proxy proxy, String serverName, boolean compressio
         return new Route(proxy, serverName, compression, connectTimeoutMillis, connectRetriesMax, handshakes,
                 Client.HEARTBEAT);
     }
+
+    /** Returns this route for long-lived watches, which leave a silent server. */
+    public Route monitored() {
+        return new Route(proxy, serverName, compression, connectTimeoutMillis, connectRetriesMax, handshakes,
+                Client.MONITORED);
+    }
+
+    public boolean isMonitored() { return client == Client.MONITORED || isComponent(); }
 
     public boolean isKubelet() { return client == Client.KUBELET; }
 

@@ -13,6 +13,11 @@ public interface ServerConnection extends AutoCloseable {
         return false;
     }
 
+    /** Whether the server is in another process, so that it can fall silent on its own. */
+    default boolean isRemote() {
+        return false;
+    }
+
     /** Closes the connection immediately. In-flight requests fail. */
     @Override
     void close();

@@ -438,22 +438,23 @@ public final class Informer<T> {
 
         private void apply(ObjectKey key, ApiObject object, boolean initial, long version) {
             events.increment();
-            T value;
+            T value = null;
+            boolean decoded = true;
             try {
                 value = spec.extractor().extract(object);
             } catch (RuntimeException | Error e) {
                 fault("Cannot decode", key, e);
-                value = null;
+                decoded = false; // The object exists, so it keeps its last value and is not reported as deleted.
             }
             writer.lock();
             try {
                 if (unlisted != null) {
                     unlisted.remove(key);
                 }
-                if (value == null) {
-                    remove(key);
-                } else {
+                if (value != null) {
                     put(key, value, initial, version);
+                } else if (decoded) {
+                    remove(key);
                 }
             } finally {
                 writer.unlock();

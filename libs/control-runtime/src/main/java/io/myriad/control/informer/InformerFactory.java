@@ -35,6 +35,10 @@ public final class InformerFactory implements AutoCloseable {
     /** The first and the longest backoff of client-go's reflectors. */
     private static final int REFLECTOR_BACKOFF_MILLIS = 800;
     private static final int REFLECTOR_BACKOFF_MAX_MILLIS = 30_000;
+    /** The longest backoff during an outage, so that the informers of a service resume soon after it, and together. */
+    private static final int OUTAGE_BACKOFF_MAX_MILLIS = 4_000;
+    /** How long all informers must have been failing before {@link #isBlind}. */
+    static final Duration BLIND_AFTER = Duration.ofSeconds(10);
     private static final int NAMED_RESOURCES_MAX = 3;
 
     private record Source(GroupVersionResource resource, String namespace, Selection selection) {}
@@ -67,10 +71,11 @@ public final class InformerFactory implements AutoCloseable {
     private long created;
 
     public InformerFactory(ApiClient client, MeterRegistry registry) {
-        this(client, registry, Duration.ofSeconds(30));
+        this(client, null, registry, System::nanoTime, () -> ThreadLocalRandom.current().nextLong(), 100,
+                REFLECTOR_BACKOFF_MAX_MILLIS, OUTAGE_BACKOFF_MAX_MILLIS);
     }
 
-    /** Creates a factory whose backoff after failed lists and watches grows up to the given time. */
+    /** Creates a factory whose backoff after failed lists and watches grows up to the given time, in an outage too. */
     public InformerFactory(ApiClient client, MeterRegistry registry, Duration backoffMax) {
         this(client, registry, System::nanoTime, () -> ThreadLocalRandom.current().nextLong(), 100,
                 backoffMax.toMillis());
@@ -78,16 +83,18 @@ public final class InformerFactory implements AutoCloseable {
 
     InformerFactory(ApiClient client, MeterRegistry registry, LongSupplier nanoTime, RandomGenerator random,
             long backoffFirstMillis, long backoffMaxMillis) {
-        this(client, null, registry, nanoTime, random, backoffFirstMillis, backoffMaxMillis);
+        this(client, null, registry, nanoTime, random, backoffFirstMillis, backoffMaxMillis, backoffMaxMillis);
     }
 
     private InformerFactory(ApiClient client, @Nullable VersionQuery clusterVersions, MeterRegistry registry,
-            LongSupplier nanoTime, RandomGenerator random, long backoffFirstMillis, long backoffMaxMillis) {
+            LongSupplier nanoTime, RandomGenerator random, long backoffFirstMillis, long backoffMaxMillis,
+            long outageMaxMillis) {
         this.client = client;
         this.versions = new VersionQuery(client);
         this.clusterVersions = clusterVersions == null ? versions : clusterVersions;
         this.registry = registry;
-        this.timing = new Reflector.Timing(nanoTime, random, this::after, backoffFirstMillis, backoffMaxMillis);
+        this.timing = new Reflector.Timing(nanoTime, random, this::after, backoffFirstMillis, backoffMaxMillis,
+                outageMaxMillis);
     }
 
     /**
@@ -96,8 +103,7 @@ public final class InformerFactory implements AutoCloseable {
      */
     public InformerFactory sibling(ApiClient other) {
         return new InformerFactory(other, clusterVersions, registry, timing.nanoTime(), timing.random(),
-                REFLECTOR_BACKOFF_MILLIS,
-                REFLECTOR_BACKOFF_MAX_MILLIS);
+                REFLECTOR_BACKOFF_MILLIS, REFLECTOR_BACKOFF_MAX_MILLIS, REFLECTOR_BACKOFF_MAX_MILLIS);
     }
 
     /** Sets the listener for objects that cannot be processed. They are logged in any case. */
@@ -149,6 +155,28 @@ public final class InformerFactory implements AutoCloseable {
         return members.values().stream()
                 .filter(member -> member.reflector.rejection() != null && !member.reflector.freshness.isCurrent())
                 .<Informer<?>>map(Member::informer).collect(Collectors.toSet());
+    }
+
+    /**
+     * Whether no server has accepted a list or watch of any synced informer for a long time. The failure of a single
+     * resource never counts, even if it is the only one.
+     */
+    public synchronized boolean isBlind() {
+        List<Member> synced = members.values().stream().filter(member -> member.informer.synced().isDone()).toList();
+        return synced.stream().allMatch(member -> member.reflector.freshness.failingNanos() >= BLIND_AFTER.toNanos())
+                && synced.stream().map(member -> member.informer.resource()).distinct().count() > 1;
+    }
+
+    /** Returns the server's error for each resource that cannot be listed or watched, sorted by resource. */
+    public synchronized Map<String, String> rejections() {
+        Map<String, String> found = new TreeMap<>();
+        members.forEach((spec, member) -> {
+            String rejection = member.reflector.rejection();
+            if (rejection != null && !member.reflector.freshness.isCurrent()) {
+                found.put(spec.resource().groupResource(), rejection);
+            }
+        });
+        return found;
     }
 
     /** Returns the sum of {@link Informer#examined} over all informers. */

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.api.StaleCache;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.value.ResourceVersions;
@@ -85,9 +86,13 @@ final class Reflector implements AutoCloseable {
         void send(Sink sink, ObjectKey key, ApiObject object);
     }
 
-    /** The clock, scheduler and backoff of a reflector, which tests replace. */
+    /**
+     * The clock, scheduler and backoff of a reflector, which tests replace.
+     *
+     * @param outageMaxMillis the longest backoff while no server is reachable and current
+     */
     record Timing(LongSupplier nanoTime, RandomGenerator random, BiConsumer<Long, Runnable> afterNanos,
-            long backoffFirstMillis, long backoffMaxMillis) {}
+            long backoffFirstMillis, long backoffMaxMillis, long outageMaxMillis) {}
 
     private final ApiClient client;
     private final VersionQuery versions;
@@ -95,6 +100,7 @@ final class Reflector implements AutoCloseable {
     private final Selection selection;
     private final Timing timing;
     private final Backoff backoff;
+    private final Backoff outageBackoff;
     private int retries;
     /** Whether the last watch found that the resource is not served, which is logged once because it may last. */
     private boolean absent;
@@ -119,6 +125,7 @@ final class Reflector implements AutoCloseable {
         this.timing = timing;
         this.freshness = new Freshness(timing.nanoTime);
         this.backoff = new Backoff(timing.backoffFirstMillis, timing.backoffMaxMillis);
+        this.outageBackoff = new Backoff(timing.backoffFirstMillis, timing.outageMaxMillis);
     }
 
     /** Adds a sink. Must be called before {@link #start}. */
@@ -135,7 +142,7 @@ final class Reflector implements AutoCloseable {
         return !sinks.isEmpty();
     }
 
-    /** Returns the server's last error for a list or watch, or null. */
+    /** Returns the server's last error for a list or watch; null if a list has succeeded since. */
     @Nullable
     String rejection() {
         return rejection;
@@ -189,10 +196,17 @@ final class Reflector implements AutoCloseable {
         }
     }
 
-    private void pause() {
-        freshness.interrupted();
+    private void pause(@Nullable Throwable why) {
+        if (freshness.isCurrent()) {
+            rejection = null; // from an earlier interruption
+        }
+        noteRejection(why);
+        freshness.failed();
         failures.increment();
-        timing.afterNanos.accept(backoff.jitteredNanos(retries++, 0.5, timing.random), this::proceed);
+        boolean outage = why instanceof TransportException
+                || why instanceof StatusException refused && StaleCache.isCauseOf(refused.status());
+        timing.afterNanos.accept((outage ? outageBackoff : backoff).jitteredNanos(retries++, 0.5, timing.random),
+                this::proceed);
     }
 
     // ---- paginated lists
@@ -211,6 +225,7 @@ final class Reflector implements AutoCloseable {
                 listFailed(error, continueToken);
                 return;
             }
+            freshness.accepted();
             try {
                 if (continueToken.isEmpty()) {
                     sinks.forEach(Sink::listBegan);
@@ -230,18 +245,18 @@ final class Reflector implements AutoCloseable {
     }
 
     private void listFailed(Throwable error, String continueToken) {
-        Throwable cause = error.getCause() == null ? error : error.getCause();
+        Throwable cause = Futures.cause(error);
         if (code(cause) == 410 && !continueToken.isEmpty()) {
             list("", 0); // the continue token expired: fall back to an unpaginated list
             return;
         }
-        noteRejection(cause);
         log.warn(LogMarkers.MAY_FLOOD, "Failed to list {}, retrying: {}", path, cause.getMessage());
-        pause();
+        pause(cause);
     }
 
     private void listed(String version) {
         resourceVersion = version;
+        rejection = null;
         sinks.forEach(sink -> sink.listEnded(version));
         freshness.listed();
     }
@@ -257,8 +272,7 @@ final class Reflector implements AutoCloseable {
             }
             if (error != null) {
                 log.debug("Failed to get the resource version of {}", path, error);
-                noteRejection(Futures.cause(error));
-                pause();
+                pause(Futures.cause(error));
             } else if (ResourceVersions.isOlder(version, resourceVersion)) {
                 log.warn(LogMarkers.MAY_FLOOD, "Resource version of {} went back from {} to {}, relisting", path,
                         resourceVersion, version);
@@ -299,6 +313,7 @@ final class Reflector implements AutoCloseable {
 
         @Override
         public void opened() {
+            freshness.accepted();
             if (!listing) {
                 freshness.reached(resourceVersion);
             }
@@ -348,7 +363,6 @@ final class Reflector implements AutoCloseable {
             if (stopped) {
                 return;
             }
-            noteRejection(why);
             int code = code(why);
             long lastedNanos = timing.nanoTime.getAsLong() - startNanos;
             boolean stillAbsent = absent && code == 404;
@@ -356,15 +370,17 @@ final class Reflector implements AutoCloseable {
             if (code == 410) {
                 log.info(LogMarkers.MAY_FLOOD, "Watch of {} expired, relisting: {}", path, String.valueOf(why));
                 resourceVersion = "";
-                pause();
+                pause(why);
             } else if (listing && (code == 400 || code == 422)) {
                 log.info("Streaming lists of {} are not supported by the server, falling back to paginated lists",
                         path);
                 watchList = false;
                 proceed();
             } else if (why == null && !listing && lastedNanos >= timeoutNanos) {
+                freshness.ended();
                 watch(false);
             } else if (why == null && (useful || lastedNanos > SHORT_WATCH_NANOS)) {
+                freshness.ended();
                 proceed();
             } else {
                 if (why != null && !(why instanceof TransportException) && !stillAbsent) {
@@ -372,7 +388,7 @@ final class Reflector implements AutoCloseable {
                 } else {
                     log.debug("Watch of {} was interrupted", path, why);
                 }
-                pause();
+                pause(why);
             }
         }
     }

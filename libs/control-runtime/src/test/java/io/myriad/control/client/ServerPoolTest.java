@@ -89,6 +89,17 @@ class ServerPoolTest {
     }
 
     @Test
+    void refusalsDoNotLeadBackToAFailedServer() {
+        pool.failed(pool.current());
+        pool.failed(pool.current());
+        ServerPool.Server last = pool.current();
+        for (int i = 0; i < 5; i++) {
+            pool.refused(last);
+        }
+        assertThat(pool.current()).isEqualTo(last);
+    }
+
+    @Test
     void theOnlyServerIsKept() {
         ServerPool one = new ServerPool(THREE.subList(0, 1), clock, new Random(1));
         one.failed(one.current());

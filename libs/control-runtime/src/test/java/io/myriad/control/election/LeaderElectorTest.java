@@ -28,6 +28,7 @@ class LeaderElectorTest {
         final LongSupplier time;
         CompletableFuture<Void> stopping = CompletableFuture.completedFuture(null);
         boolean slowToStop;
+        boolean blind;
         Map<String, Long> inherited = Map.of();
 
         Candidate(String name, LongSupplier time, Random random) {
@@ -66,6 +67,9 @@ class LeaderElectorTest {
         }
 
         @Override
+        public boolean isBlind() { return blind; }
+
+        @Override
         public void leaderChanged(String identity) {
             told.add("leader " + identity);
         }
@@ -85,6 +89,21 @@ class LeaderElectorTest {
         assertThat(lease.record.holder()).isEqualTo("a");
         assertThat(lease.record.durationSeconds()).isEqualTo(15);
         assertThat(candidate.elector.mayWrite()).isTrue();
+    }
+
+    @Test
+    void aBlindLeaderReleasesTheLeaseAndStandsByUntilItSeesAgain() {
+        Candidate leader = leader();
+        leader.blind = true;
+        run(60, leader);
+        assertThat(leader.told).endsWith("stop");
+        assertThat(leader.state()).isEqualTo(State.STANDBY);
+        assertThat(lease.record.holder()).isEmpty();
+        assertThat(leader.elector.problem().orElseThrow()).endsWith("no API server accepts its watches");
+
+        leader.blind = false;
+        run(5, leader);
+        assertThat(leader.state()).isEqualTo(State.LEADING);
     }
 
     @Test

@@ -39,7 +39,7 @@ class InformerBehaviourTest {
     private final InformerFactory factory = new InformerFactory(client, registry,
             () -> System.nanoTime() + aheadNanos.get(), new Random(1), 1, 20);
     private final Informer<String> informer = factory.informer(InformerSpec.of(Resources.CONFIG_MAPS, object -> {
-        if (object.name().equals("unreadable")) {
+        if (object.name().equals("unreadable") || object.resourceVersion().equals("666")) {
             throw new StackOverflowError("unreadable");
         }
         return object.resourceVersion();
@@ -402,6 +402,76 @@ class InformerBehaviourTest {
         hears("added c 12");
         assertThat(informer.faults()).isEqualTo(1);
         assertThat(informer.size()).isEqualTo(3);
+    }
+
+    @Test
+    void anObjectThatCannotBeDecodedAnyMoreIsNotReportedAsDeleted() throws Exception {
+        Call call = begin();
+        call.event("MODIFIED", object("a", 666));
+        call.event("ADDED", object("c", 667));
+        hears("added c 667");
+        assertThat(informer.get("d", "a")).isEqualTo("3");
+    }
+
+    @Test
+    void aListThatFailsKeepsTheCacheAndIsRepeated() throws Exception {
+        begin().event("ERROR", GONE);
+        server.next().refuse(500, "InternalError");
+        Call partial = server.next();
+        partial.event("ADDED", object("a", 3));
+        partial.event("ERROR", "{'kind':'Status','apiVersion':'v1','message':'corrupt object b','code':500}");
+        Call third = server.next();
+        aheadNanos.addAndGet(InformerFactory.BLIND_AFTER.toNanos());
+        assertThat(informer.size()).isEqualTo(2);
+        assertThat(heard).isEmpty();
+        assertThat(factory.isCurrent(informer)).isFalse();
+        assertThat(factory.isBlind()).as("a single resource").isFalse();
+        assertThat(factory.rejections()).containsEntry("configmaps", "corrupt object b");
+
+        third.event("ADDED", object("a", 3));
+        third.event("BOOKMARK", bookmark(20, true));
+        hears("deleted b");
+        Await.until("the list is current", () -> factory.isCurrent(informer));
+        assertThat(factory.rejections()).isEmpty();
+    }
+
+    @Test
+    void isBlindOnlyWhileAllResourcesHaveBeenFailingForLong() throws Exception {
+        Call maps = begin();
+        Informer<String> secrets = factory.informer(InformerSpec.of(Resources.SECRETS, ApiObject::name));
+        factory.start();
+        Call second = server.next();
+        second.event("BOOKMARK", bookmark(10, true));
+        secrets.synced().get(30, TimeUnit.SECONDS);
+
+        maps.cut();
+        Call query = server.next();
+        aheadNanos.addAndGet(InformerFactory.BLIND_AFTER.toNanos());
+        assertThat(factory.isBlind()).isFalse();
+        second.cut();
+        server.next();
+        aheadNanos.addAndGet(InformerFactory.BLIND_AFTER.toNanos());
+        assertThat(factory.isBlind()).isTrue();
+
+        tellVersion(query, 10);
+        server.next().event("BOOKMARK", bookmark(11, false));
+        Await.until("one resource is watched again", () -> !factory.isBlind());
+    }
+
+    @Test
+    void aWatchThatEndedInOrderIsCurrentOnlyIfItResumesSoon() {
+        Freshness freshness = new Freshness(aheadNanos::get);
+        freshness.listed();
+        freshness.ended();
+        freshness.resuming("12");
+        freshness.reached("11");
+        aheadNanos.addAndGet(Freshness.RESUME_NANOS);
+        assertThat(freshness.isCurrent()).isTrue();
+
+        freshness.ended();
+        assertThat(freshness.isCurrent()).isTrue();
+        aheadNanos.addAndGet(Freshness.RESUME_NANOS);
+        assertThat(freshness.isCurrent()).isFalse();
     }
 
     @Test
