@@ -177,7 +177,7 @@ public final class StageController implements AutoCloseable {
     }
 
     private static boolean isTemporary(StatusException e) {
-        return e.status().code() == 429 || e.status().code() == 503;
+        return e.status().code() == 429 || e.status().code() == 503 || e.status().code() == 504;
     }
 
     /** Returns the Stage objects. They are watched only once a list succeeds, since a cluster need not have the kind. */
