@@ -38,6 +38,11 @@ final class StorageConfiguration {
     }
 
     @Bean
+    StorageKeys storageKeys() {
+        return keys;
+    }
+
+    @Bean
     Stores stores() throws IOException {
         return new Stores(options.store(), keys, schema, metrics);
     }
