@@ -18,6 +18,7 @@ import io.myriad.apiserver.registry.BuiltinCatalog;
 import io.myriad.apiserver.registry.CatalogLookup;
 import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.apiserver.registry.StorageProvider;
+import io.myriad.apiserver.registry.stored.StoredVersions;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.storage.StorageKeys;
 import io.myriad.cel.validation.CelEngine;
@@ -70,7 +71,8 @@ final class StorageConfiguration {
     @Bean
     Storages storages(Stores stores, Strategies strategies) {
         return new Storages(schema, keys, stores.objects(), stores.overriddenObjects(),
-                kind -> strategies.of(kind, false).selectableFields(), metrics);
+                kind -> strategies.of(kind, false).selectableFields(), metrics)
+                .converting(new StoredVersions(kind -> strategies.of(kind, false)));
     }
 
     @Bean

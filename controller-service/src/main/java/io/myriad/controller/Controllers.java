@@ -244,7 +244,7 @@ final class Controllers {
                 ClusterInformers.reportingRequests(requested,
                         () -> Optional.ofNullable(descriptor.constructor().create(inputs.named(descriptor.name()))))
                         .ifPresent(controller -> controllers.add(new GatedController(controller,
- requested.stream().map(Informer::synced).toList())));
+                                requested.stream().map(Informer::synced).toList())));
             }
         }
         return controllers;

@@ -29,7 +29,8 @@ final class InitialSync {
     boolean givesUp(List<InformerFactory.Unsynced> unsynced, long nowNanos) {
         Map<String, Integer> now = unsynced.stream()
                 .collect(Collectors.toMap(InformerFactory.Unsynced::resource, InformerFactory.Unsynced::objects));
-        if (!now.equals(listed) || unsynced.stream().anyMatch(one -> REQUIRED.contains(one.resource()) && !one.unreadable())) {
+        if (!now.equals(listed)
+                || unsynced.stream().anyMatch(one -> REQUIRED.contains(one.resource()) && !one.unreadable())) {
             listed = now;
             progressNanos = nowNanos;
         }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ import io.myriad.control.events.ObjectReference;
 import io.myriad.model.storage.ClaimSpec;
 import io.myriad.model.storage.PersistentVolume;
 import io.myriad.model.storage.PersistentVolumeClaim;
+import io.myriad.process.LogMarkers;
 import io.myriad.scheduler.core.VolumeRequirements;
 import io.myriad.scheduler.device.DeviceClaim;
 import io.myriad.scheduler.device.DeviceGrant;
@@ -55,6 +57,7 @@ final class ApiPodWriter implements PodWriter {
     private record StatusUpdate(Pod pod, Pod.@Nullable Condition condition, @Nullable String nominatedNode) {}
 
     private final ApiClient client;
+    private final BooleanSupplier preemptionPrevented;
     private final ClaimWriter claims;
     private final Map<String, EventRecorder> events;
     private final InstantSource clock;
@@ -70,7 +73,8 @@ final class ApiPodWriter implements PodWriter {
      * @param extenders the extenders, one of which may bind pods instead; or null
      */
     ApiPodWriter(ApiClient client, Map<String, EventRecorder> events, InstantSource clock,
-            @Nullable HttpExtenders extenders) {
+            @Nullable HttpExtenders extenders, BooleanSupplier preemptionPrevented) {
+        this.preemptionPrevented = preemptionPrevented;
         this.client = client;
         this.claims = new ClaimWriter(client, clock);
         this.events = events;
@@ -283,6 +287,10 @@ final class ApiPodWriter implements PodWriter {
 
     @Override
     public void preempt(Pod victim, Pod preemptor) {
+        if (preemptionPrevented.getAsBoolean()) {
+            log.warn(LogMarkers.MAY_FLOOD, "Not preempting pod {} while an object is unreadable", victim.key());
+            return;
+        }
         ObjectNode patch = JsonNodes.FACTORY.objectNode();
         patch.putObject("metadata").put("uid", victim.uid());
         patch.putObject("status").putArray("conditions").addObject().put("type", "DisruptionTarget")

@@ -1,8 +1,11 @@
 package io.myriad.scheduler;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -41,6 +44,13 @@ import io.myriad.scheduler.model.Workload;
 /** Watches the objects that scheduling depends on and passes their changes to the loop. */
 final class ClusterWatch {
     private static final Selection NOT_ENDED = Selection.fields("status.phase!=Succeeded,status.phase!=Failed");
+    /** The resources whose selectors spread pods by default. */
+    private static final Set<GroupVersionResource> SPREADING = Set.of(Resources.SERVICES, Resources.REPLICA_SETS,
+            Resources.STATEFUL_SETS, Resources.REPLICATION_CONTROLLERS);
+    /** Without budgets only preemption waits, and without claims only the pods that have one. */
+    private static final Set<GroupVersionResource> DISPENSABLE = Stream.concat(SPREADING.stream(),
+            Stream.of(Resources.POD_DISRUPTION_BUDGETS, Resources.PERSISTENT_VOLUME_CLAIMS))
+            .collect(Collectors.toUnmodifiableSet());
 
     private final InformerFactory informers;
     private final Features features;
@@ -99,7 +109,13 @@ final class ClusterWatch {
                     (key, before, now) -> new Input.TaintRuleSeen(key.name(), now));
         }
         informers.start();
-        return informers.allSynced().thenRun(() -> loop.accept(new Input.Synced()));
+        return informers.allSynced(DISPENSABLE).thenRun(() -> loop.accept(new Input.Synced()));
+    }
+
+    /** Whether a cache that the choice of victims depends on stands still, because an object is unreadable. */
+    static boolean preventsPreemption(InformerFactory informers) {
+        return informers.rejected().stream()
+                .anyMatch(informer -> !informer.readable().isDone() && !SPREADING.contains(informer.resource()));
     }
 
     private static GroupVersionResource device(String name) {

@@ -65,7 +65,8 @@ public final class SchedulerService implements Service, ReplicatedComponent.Work
         if (!scheduling.extenders().stream().allMatch(ExtenderSettings::knowsNodes)) {
             objects.watchNodes(component.informers());
         }
-        this.writer = new ApiPodWriter(client, events, Clock.systemUTC(), extenders);
+        this.writer = new ApiPodWriter(client, events, Clock.systemUTC(), extenders,
+                () -> ClusterWatch.preventsPreemption(component.informers()));
         SchedulerMetrics metrics = new SchedulerMetrics(registry, names);
         ClusterState cluster = new ClusterState();
         List<ProfileScheduler> algorithms = scheduling.profiles().stream()

@@ -94,8 +94,8 @@ final class CacheLoader {
                 CachedObject old = known.get(object.namespace(), object.name());
                 objects.add(old != null && old.resourceVersion() == object.resourceVersion()
                         && !(old instanceof CachedObject.Unreadable)
-                        ? old
-                        : store.share(object, old));
+                                ? old
+                                : store.share(object, old));
             }
             progress = Math.max(progress, objects.size());
             if (page.next().isEmpty()) {

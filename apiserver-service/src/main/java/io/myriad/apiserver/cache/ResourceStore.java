@@ -50,11 +50,16 @@ final class ResourceStore {
     private final Cache<String, String> namespaces = Caches.withMaximumSize(MAX_SHARED_NAMESPACES);
 
     ResourceStore(KeyValueStore store, StoredKind kind, Indexer indexer, CacheMetrics metrics) {
+        this(store, kind, StoredKind.Converter.NONE, indexer, metrics);
+    }
+
+    ResourceStore(KeyValueStore store, StoredKind kind, StoredKind.Converter converter, Indexer indexer,
+            CacheMetrics metrics) {
         this.store = store;
         this.kind = kind;
         this.indexer = indexer;
         this.metrics = metrics;
-        this.values = new StoredValues(kind);
+        this.values = new StoredValues(kind, converter);
     }
 
     StoredKind kind() {

@@ -54,6 +54,7 @@ public final class Storages implements AutoCloseable {
     private final Map<String, StoreWatcher> overrides;
     private final Map<String, KeyValueStore> overrideStores;
     private final Function<GroupVersionKind, Map<String, List<String>>> selectableFields;
+    private StoredKind.Converter converter = StoredKind.Converter.NONE;
     private final MeterRegistry metrics;
     private final CacheLimits limits;
     private final CacheMemory memory;
@@ -93,6 +94,12 @@ public final class Storages implements AutoCloseable {
         this.overrides = overrides.entrySet().stream().collect(
                 Collectors.toUnmodifiableMap(Map.Entry::getKey,
                         override -> new StoreWatcher(override.getValue(), keys.root(), memory)));
+    }
+
+    /** Sets the reader of other versions and encodings. Call it before any resource is requested. */
+    public Storages converting(StoredKind.Converter otherVersions) {
+        converter = otherVersions;
+        return this;
     }
 
     /** Starts watching the stores. Requests that need a cache wait until then. */
@@ -158,7 +165,8 @@ public final class Storages implements AutoCloseable {
             @Nullable String watchField) {
         KeyValueStore store = overrideStores.getOrDefault(resource.groupResource(), mainStore);
         CacheMetrics measured = new CacheMetrics(metrics, resource.group(), resource.resource());
-        WatchCache cache = new WatchCache(resource.groupResource(), new ResourceStore(store, kind, indexer, measured),
+        WatchCache cache = new WatchCache(resource.groupResource(),
+                new ResourceStore(store, kind, converter, indexer, measured),
                 storeWatcher(resource.groupResource()), watchField,
                 InitializationPolicy.of(resource.groupResource()), limits, historyClock);
         unreadable.put(cache, new UnreadableObjects(resource, cache.core()));

@@ -19,12 +19,16 @@ import io.myriad.apiserver.storage.StoredKind;
 
 /** Converts between the decrypted values of one resource and the encoded objects in them. Immutable. */
 final class StoredValues {
+    private final StoredKind stored;
+    private final StoredKind.Converter converter;
     private final GroupVersionKind kind;
     private final boolean protobuf;
     /** Null for a custom resource, whose indexer parses each value. */
     private final @Nullable ObjectType type;
 
-    StoredValues(StoredKind stored) {
+    StoredValues(StoredKind stored, StoredKind.Converter converter) {
+        this.stored = stored;
+        this.converter = converter;
         this.kind = stored.kind();
         this.protobuf = stored.encoding() == StoredKind.Encoding.PROTOBUF;
         this.type = builtinType(kind);
@@ -54,16 +58,18 @@ final class StoredValues {
         if (type == null) {
             return new WireReader.Slice(value, 0, value.length);
         }
-        if (!protobuf) {
-            var _ = JsonReader.read(value, null);
+        if (Envelope.isEnvelope(value)) {
+            Envelope envelope = Envelope.parse(value);
+            if (protobuf && isStorageVersion(envelope)) {
+                WireCheck.require(value, envelope.offset(), envelope.length(), type);
+                return new WireReader.Slice(value, envelope.offset(), envelope.length());
+            }
+        } else if (!protobuf
+                && JsonReader.read(value, null).object().path("apiVersion").asString("").equals(kind.apiVersion())) {
             return new WireReader.Slice(value, 0, value.length);
         }
-        Envelope envelope = Envelope.parse(value);
-        if (!isStorageVersion(envelope)) {
-            throw new MalformedException("found " + envelope.apiVersion() + " " + envelope.kind());
-        }
-        WireCheck.require(value, envelope.offset(), envelope.length(), type);
-        return new WireReader.Slice(value, envelope.offset(), envelope.length());
+        byte[] converted = converter.convert(value, stored, type);
+        return new WireReader.Slice(converted, 0, converted.length);
     }
 
     private boolean isStorageVersion(Envelope envelope) {

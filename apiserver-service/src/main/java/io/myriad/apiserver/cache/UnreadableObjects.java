@@ -33,7 +33,8 @@ final class UnreadableObjects {
                     + "?ignoreStoreReadErrorWithClusterBreakingPotential=true'");
         }
         if (all.size() > MAX_OBJECTS) {
-            report.accept("objects of " + resource.groupResource(), (all.size() - MAX_OBJECTS) + " more are unreadable");
+            report.accept("objects of " + resource.groupResource(),
+                    (all.size() - MAX_OBJECTS) + " more are unreadable");
         }
     }
 

@@ -64,7 +64,8 @@ public final class CatalogLookup implements ObjectLookup {
         }
         FieldSelector fields = field.isEmpty() ? FieldSelector.everything() : FieldSelector.parse(field + "=" + value);
         return list(served, new Selection(namespace, LabelSelector.everything(), fields, skipsUnreadable)).stream()
-                .filter(object -> !(object instanceof CachedObject.Unreadable)).map(served.form()::decodeLazily).toList();
+                .filter(object -> !(object instanceof CachedObject.Unreadable)).map(served.form()::decodeLazily)
+                .toList();
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.myriad.apiserver.storage;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.GroupVersionKind;
+import io.myriad.api.codec.MalformedException;
+import io.myriad.api.schema.ObjectType;
 
 /**
  * How objects of a kind are stored: key prefix, version, and encoding. Resources whose versions or groups share
@@ -20,6 +22,22 @@ public record StoredKind(String prefix, boolean namespaced, GroupVersionKind kin
         PROTOBUF,
         /** JSON text. */
         JSON
+    }
+
+    /** Reads the values of built-in kinds that have another version or encoding than today's writes. */
+    public interface Converter {
+        /** Converts no value. */
+        Converter NONE = (_, target, _) -> {
+            throw new MalformedException("not stored as " + target.kind());
+        };
+
+        /**
+         * Returns the object in the version and encoding of {@code target}, without an envelope.
+         *
+         * @param type the type of the storage version
+         * @throws RuntimeException if the value is malformed, or of an unknown kind or version
+         */
+        byte[] convert(byte[] value, StoredKind target, ObjectType type);
     }
 
     /** The namespace and the name in a key; an empty namespace for cluster-scoped objects. */

@@ -69,7 +69,8 @@ final class UnreadableObjectsTest {
         assertThat(cache.list(query(select("b", "", ""))).items()).hasSize(1);
         assertThat(cache.list(query(select("a", "", "metadata.name=first"))).items()).hasSize(1);
         String next = cache.list(new ListQuery(ALL, "", VersionMatch.UNSET, 1, "")).continueToken();
-        assertFails(StatusReason.STORE_READ_ERROR, () -> cache.list(new ListQuery(ALL, "", VersionMatch.UNSET, 1, next)));
+        assertFails(StatusReason.STORE_READ_ERROR,
+                () -> cache.list(new ListQuery(ALL, "", VersionMatch.UNSET, 1, next)));
         assertThat(fixture.storages.failures().get("object " + KEY))
                 .contains("kubectl delete --raw '/api/v1/namespaces/a/pods/m?ignoreStoreReadError");
     }

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.myriad.api.codec.Envelope;
 import io.myriad.apiserver.storage.EtcdConnection;
 import io.myriad.apiserver.storage.EtcdStore;
 import io.myriad.apiserver.storage.KeyValueStore;
@@ -105,7 +106,8 @@ final class StoredBytesTest {
     }
 
     private void assertLeaseIsRenewed() throws IOException {
-        assertThat(send("PATCH", LEASES + "/leader", "{'spec':{'holderIdentity':'" + store.revisions().revision() + "'}}"))
+        assertThat(
+                send("PATCH", LEASES + "/leader", "{'spec':{'holderIdentity':'" + store.revisions().revision() + "'}}"))
                 .startsWith("200");
     }
 
@@ -168,6 +170,27 @@ final class StoredBytesTest {
         awaitCode(200, "GET", secrets, "");
         assertThat(send("PATCH", secrets + "/s", "{}")).startsWith("200");
         assertThat(text(key)).startsWith("k8s:enc:aescbc:v1:one:");
+    }
+
+    @Test
+    void anObjectInAnOldVersionIsServedAndRewrittenOnce() throws IOException {
+        String path = "/apis/policy/v1/namespaces/default/poddisruptionbudgets/old";
+        String key = "poddisruptionbudgets/default/old";
+        put(key, """
+                {"apiVersion": "policy/v1beta1", "kind": "PodDisruptionBudget",
+                 "metadata": {"name": "old", "namespace": "default", "uid": "1", "generation": 1,
+                   "creationTimestamp": "2020-01-01T00:00:00Z",
+                   "managedFields": [{"manager": "m", "operation": "Update", "apiVersion": "policy/v1beta1",
+                     "fieldsType": "FieldsV1", "fieldsV1": {"f:spec": {"f:minAvailable": {}}}}]},
+                 "spec": {"minAvailable": 1, "selector": {"matchLabels": {"a": "b"}}}}""");
+        assertThat(send("GET", path, "")).startsWith("200").contains("\"minAvailable\":1");
+
+        assertThat(send("PATCH", path, "{}")).startsWith("200");
+        assertThat(Envelope.parse(stored(key).value()).apiVersion()).isEqualTo("policy/v1");
+        long rewritten = stored(key).revision();
+        assertThat(send("PATCH", path, "{}")).startsWith("200");
+        assertThat(stored(key).revision()).isEqualTo(rewritten);
+        assertThat(send("PATCH", path, "{'spec':{'minAvailable':2}}")).startsWith("200");
     }
 
     @Test

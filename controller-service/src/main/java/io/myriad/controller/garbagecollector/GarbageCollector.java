@@ -20,6 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.codec.ObjectBytes.OwnerReference;
@@ -424,10 +425,14 @@ public final class GarbageCollector implements Controller {
                     .anyMatch(one -> one.asString("").equals(GraphNode.FOREGROUND_FINALIZER));
             return waits ? Verdict.OwnerState.WAITING : Verdict.OwnerState.SOLID;
         } catch (StatusException e) {
-            if (e.status().reason() == StatusReason.NOT_FOUND) {
-                return absent(item, reference, namespace);
+            if (e.status().reason() != StatusReason.NOT_FOUND) {
+                throw e;
             }
-            throw e;
+            // A 404 without the name means that this server does not serve the resource, or not yet.
+            Status.Details details = e.status().details();
+            return details == null || details.name().isEmpty()
+                    ? Verdict.OwnerState.UNKNOWN
+                    : absent(item, reference, namespace);
         }
     }
 

@@ -9,6 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.tree.JsonNodes;
@@ -154,8 +155,11 @@ public final class StorageVersionMigrator implements LoopController {
             if (TRANSIENT.contains(reason)) {
                 throw e;
             }
-            // On Conflict or NotFound, a later write has migrated or deleted the object.
-            return reason == StatusReason.CONFLICT || reason == StatusReason.NOT_FOUND ? null : e;
+            // On Conflict or NotFound, a later write has migrated or deleted the object. A 404 without its name is
+            // for the resource.
+            Status.Details details = e.status().details();
+            boolean deleted = reason == StatusReason.NOT_FOUND && details != null && !details.name().isEmpty();
+            return reason == StatusReason.CONFLICT || deleted ? null : e;
         }
     }
 

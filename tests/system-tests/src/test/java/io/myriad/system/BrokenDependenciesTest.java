@@ -27,6 +27,7 @@ final class BrokenDependenciesTest {
     private static final String CLOSED = "https://127.0.0.1:" + FreePorts.one();
     private static final String SECRET = "/registry/secrets/kube-public/broken";
     private static final String CONFIG_MAP = "/registry/configmaps/kube-public/broken";
+    private static final String BUDGET = "/registry/poddisruptionbudgets/kube-public/broken";
     private static final String WIDGETS = "/apis/example.com/v2/namespaces/default/widgets";
     private static final String DEFINITION = """
             apiVersion: apiextensions.k8s.io/v1
@@ -48,6 +49,7 @@ final class BrokenDependenciesTest {
         API_SERVICE("APIService v1.broken.example.com"),
         UNDECRYPTABLE_OBJECT(SECRET),
         UNDECODABLE_OBJECT(CONFIG_MAP),
+        UNDECODABLE_BUDGET(BUDGET),
         OVERRIDE_STORE("store of events");
 
         private final String named;
@@ -83,6 +85,7 @@ final class BrokenDependenciesTest {
                     """).inNamespace("default").create();
             StoreGateway.delete(cluster, SECRET);
             StoreGateway.delete(cluster, CONFIG_MAP);
+            StoreGateway.delete(cluster, BUDGET);
             Await.until("the token controller runs", TestCluster.PATIENCE,
                     () -> client.secrets().withName("token").get().getData().containsKey("token"));
             Await.until("the deleted objects are not reported", TestCluster.PATIENCE,
@@ -141,6 +144,7 @@ final class BrokenDependenciesTest {
                     """).create();
             case UNDECRYPTABLE_OBJECT -> StoreGateway.put(cluster, SECRET, "k8s:enc:aescbc:v1:lost:garbage");
             case UNDECODABLE_OBJECT -> StoreGateway.put(cluster, CONFIG_MAP, "garbage");
+            case UNDECODABLE_BUDGET -> StoreGateway.put(cluster, BUDGET, "garbage");
             case OVERRIDE_STORE -> {}
         }
     }

@@ -209,7 +209,7 @@ final class PodSecurity implements AdmissionPlugin {
      * Warns about existing pods that violate the new level: one warning per set of failed checks, naming the first pod.
      */
     private void warnAboutExistingPods(Attributes attributes, Standard enforced) {
-        List<ObjectNode> pods = prioritizePods(lookup.select(PODS, attributes.name(), "", ""));
+        List<ObjectNode> pods = prioritizePods(lookup.selectReadable(PODS, attributes.name(), "", ""));
         Map<String, TreeSet<String>> names = new TreeMap<>();
         for (ObjectNode pod : pods.subList(0, Math.min(pods.size(), MAX_PODS))) {
             List<String> reason = enforced.violations(latest, pod.path("metadata"), pod.path("spec")).stream()

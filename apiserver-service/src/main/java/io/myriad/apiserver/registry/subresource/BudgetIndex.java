@@ -27,7 +27,8 @@ import io.myriad.apiserver.storage.WatchCursor;
  * events since the previous one, so the index needs no thread and costs nothing without evictions. Thread-safe.
  */
 final class BudgetIndex {
-    private static final Selection ALL = new Selection("", LabelSelector.everything(), FieldSelector.everything(), true);
+    private static final Selection ALL = new Selection("", LabelSelector.everything(), FieldSelector.everything(),
+            true);
 
     private record Entry(CachedObject stored, LabelSelector selector) {}
 

@@ -74,6 +74,8 @@ public final class Informer<T> {
     /** The value of {@link #requestedLists} for the last list that was completed. */
     private volatile int completedList;
     private final List<Awaited> awaited = new CopyOnWriteArrayList<>();
+    /** Completes when the server first fails to read an object. */
+    final CompletableFuture<Void> foundUnreadable = new CompletableFuture<>();
     final Reflector.Sink sink = new StoreSink();
 
     Informer(InformerSpec<T> spec, FailureListener failures) {
@@ -373,6 +375,7 @@ public final class Informer<T> {
             if (readable.isDone()) {
                 readable = new CompletableFuture<>();
             }
+            foundUnreadable.complete(null);
         }
 
         @Override

@@ -195,8 +195,16 @@ public final class InformerFactory implements AutoCloseable {
     }
 
     /** Returns a future that completes when all informers declared so far have synced. */
-    public synchronized CompletableFuture<Void> allSynced() {
-        return CompletableFuture.allOf(members.values().stream().map(member -> member.informer.synced())
+    public CompletableFuture<Void> allSynced() {
+        return allSynced(Set.of());
+    }
+
+    /** Like {@link #allSynced()}, but stops waiting for a dispensable resource if one of its objects is unreadable. */
+    public synchronized CompletableFuture<Void> allSynced(Set<GroupVersionResource> dispensable) {
+        return CompletableFuture.allOf(members.values().stream().map(Member::informer)
+                .map(informer -> dispensable.contains(informer.resource())
+                        ? CompletableFuture.anyOf(informer.synced(), informer.foundUnreadable)
+                        : informer.synced())
                 .toArray(CompletableFuture[]::new));
     }
 
