@@ -1,7 +1,5 @@
 package io.myriad.system;
 
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -11,10 +9,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,10 +23,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.testing.Await;
+import io.myriad.testing.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** {@code check operator} finds each bug that is planted in a small operator, and none in the same operator without them. */
+/**
+ * {@code check operator} finds each bug that is planted in a small operator, and none in the same operator without them.
+ *
+ * <p>A check mostly waits, so the cases run concurrently. The annotation is on the methods, because on the class it would
+ * also let other classes run meanwhile.
+ */
 @Tag("operators")
 class CheckOperatorTest {
     private static final Path OPERATOR = MyriadCommand.checkout()
@@ -39,9 +46,13 @@ class CheckOperatorTest {
     Path home;
     private Program check;
 
+    @BeforeAll
+    static void build(@TempDir Path directory) throws Exception {
+        new MyriadCommand(directory).run("build");
+    }
+
     @BeforeEach
-    void build() throws Exception {
-        new MyriadCommand(home).run("build");
+    void prepare() throws Exception {
         // A path below the test's directory identifies the operator's processes.
         Files.copy(OPERATOR.resolve("shop_operator.py"), home.resolve("operator.py"));
         Files.writeString(home.resolve("kubeconfig"), "the user's own");
@@ -83,21 +94,18 @@ class CheckOperatorTest {
     }
 
     @Test
-    void theCorrectOperatorPassesAllChecksBehindItsWebhook() throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
-
+    @Execution(ExecutionMode.CONCURRENT)
+    void theCorrectOperatorPassesAllChecksBehindItsWebhook() {
         JsonNode report = JsonMapper.shared()
                 .readTree(report(0, "none", "--manifests=" + OPERATOR.resolve("webhook.yaml"),
-                        "--webhook-port=" + port, "--output=json"));
+                        "--webhook-port=" + FreePorts.one(), "--output=json"));
 
         assertThat(report.path("checks").findValuesAsString("verdict")).hasSize(6).containsOnly("safe");
         assertThat(report.at("/checks/1/notes/0").asString()).contains("jobs.batch (create)");
     }
 
     @ParameterizedTest
+    @Execution(ExecutionMode.CONCURRENT)
     @CsvSource(delimiter = '|', textBlock = """
             writes-the-time       | --only=settles                    | what keeps changing: status.syncedAt
             keeps-its-finalizer   | --only=cleans-up                  | keeps the finalizer example.com/role
@@ -114,6 +122,7 @@ class CheckOperatorTest {
     }
 
     @ParameterizedTest
+    @Execution(ExecutionMode.CONCURRENT)
     @Tag("ci")
     @CsvSource(delimiter = '|', textBlock = """
             changes-the-selector                | --only=settles                    | rejects a write for good; field is immutable; Operator's log:; field is immutable
@@ -132,6 +141,7 @@ class CheckOperatorTest {
     }
 
     @ParameterizedTest
+    @Execution(ExecutionMode.CONCURRENT)
     @Tag("ci")
     @CsvSource(delimiter = '|', textBlock = """
             has-a-slow-pod,waits-for-its-application,reports-readiness | --only=cleans-up  | the samples became ready, although
@@ -142,6 +152,7 @@ class CheckOperatorTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     @Tag("ci")
     void aFailingHandlerIsInconclusiveAndItsRunIsSaved() throws Exception {
         assertThat(report(3, "fails-in-its-handler", "--only=settles", "--save-runs=runs")).containsSubsequence(
@@ -158,6 +169,7 @@ class CheckOperatorTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void theEntryThatTheReportShowsAcceptsItsFinding() throws Exception {
         String bug = "forgets-the-owner";
         String entry = report(2, bug, "--only=cleans-up", "--wait=10s").lines()
@@ -177,12 +189,14 @@ class CheckOperatorTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aPendingPodComesWithItsReason() {
         assertThat(report(3, "mounts-a-missing-volume", "--only=permissions", "--wait=10s"))
                 .containsPattern("Unknown: .*pods/books in default is .*\"absent\" not found");
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aConversionWebhookThatTheSamplesDoNotNeedIsNotAwaited() throws Exception {
         Files.writeString(home.resolve("converted-rbac.yaml"),
                 Files.readString(OPERATOR.resolve("config/operator.yaml")).replace("  versions:\n", """
@@ -198,6 +212,7 @@ class CheckOperatorTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void findsWhatDoesNotScale() {
         assertThat(report(2, "caches-all-secrets,polls,lists-everything,reads-all-siblings,leaks", "--only=scales"))
                 .contains("Finding: the operator polls: get configmaps/books in default",
@@ -209,12 +224,14 @@ class CheckOperatorTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void anOperatorThatWaitsForItsApplicationIsInconclusive() {
         assertThat(report(3, "waits-for-its-application,writes-the-time", "--skip=scales", "--output=junit"))
                 .contains("failures=\"0\" errors=\"5\" skipped=\"1\"", "an HTTP request to books.default.svc:8080");
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     @Tag("ci")
     void findsMissingPermissionsAndWritesRolesThatSuffice() throws Exception {
         assertThat(report(2, "lacks-a-permission", "--only=permissions", "--write-rbac=rbac.yaml"))
@@ -230,6 +247,7 @@ class CheckOperatorTest {
     }
 
     @ParameterizedTest
+    @Execution(ExecutionMode.CONCURRENT)
     @CsvSource(delimiter = '|', textBlock = """
             cat "$KUBECONFIG" ~/.kube/config; exit 7 | exited with code 7  | current-context: myriad-test
             echo starting; exec tail -f operator.py  | sent no request     | main()
@@ -243,6 +261,7 @@ class CheckOperatorTest {
     }
 
     @ParameterizedTest
+    @Execution(ExecutionMode.CONCURRENT)
     @ValueSource(strings = {"TERM", "KILL"})
     void theOperatorEndsWithTheCommand(String signal) throws Exception {
         try (Running running = check.start(home.resolve("log"), arguments("none"))) {
