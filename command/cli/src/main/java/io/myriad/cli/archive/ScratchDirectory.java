@@ -7,10 +7,21 @@ import java.nio.file.Path;
 import io.myriad.local.cluster.ClusterDirectory;
 
 /** A temporary directory that only the user can read, for keys that are on their way elsewhere. */
-public record ScratchDirectory(Path path) implements AutoCloseable {
+public final class ScratchDirectory implements AutoCloseable {
+    private final Path path;
+    private final Watchdog watchdog;
+
+    private ScratchDirectory(Path path) throws IOException {
+        this.path = path;
+        this.watchdog = new Watchdog(path);
+    }
 
     public static ScratchDirectory create() throws IOException {
         return new ScratchDirectory(Files.createTempDirectory("myriad-"));
+    }
+
+    public Path path() {
+        return path;
     }
 
     /** Creates a subdirectory. */
@@ -20,6 +31,8 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        ClusterDirectory.delete(path);
+        try (Watchdog _ = watchdog) {
+            ClusterDirectory.delete(path);
+        }
     }
 }

@@ -4,10 +4,15 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -15,19 +20,29 @@ import java.util.zip.ZipOutputStream;
 import io.myriad.files.FileErrors;
 import io.myriad.terminal.UserError;
 
-/** Writes a ZIP file that only its owner can read. An existing file is replaced only by a complete archive. */
+/**
+ * Writes a ZIP file that only its owner can read. An existing file is replaced only by a complete archive. If the process is
+ * killed, a watchdog deletes the unfinished one. If that is killed too, the next archive in the same directory does.
+ */
 public final class ZipArchive implements AutoCloseable {
     private static final int BUFFER_BYTES = 1 << 20;
+    private static final String PREFIX = ".myriad-";
+    private static final String SUFFIX = ".part";
+    /** An unfinished archive is abandoned if it has not been written for this long, and its writer holds no lock. */
+    private static final Duration ABANDONED_AFTER = Duration.ofMinutes(1);
 
     private final Path file;
     private final Path temporary;
+    private final Watchdog watchdog;
     private final FileChannel channel;
     private final ZipOutputStream zip;
 
     private ZipArchive(Path file, Path temporary) throws IOException {
         this.file = file;
         this.temporary = temporary;
+        this.watchdog = new Watchdog(temporary);
         this.channel = FileChannel.open(temporary, StandardOpenOption.WRITE);
+        var _ = lock(channel);
         this.zip = new ZipOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES));
         zip.setLevel(Deflater.BEST_SPEED);
     }
@@ -42,12 +57,46 @@ public final class ZipArchive implements AutoCloseable {
             throw new UserError(file + " is not a regular file; name a file for the archive");
         }
         Path directory = file.toAbsolutePath().resolveSibling("");
+        deleteAbandoned(directory);
         try {
-            return new ZipArchive(file, Files.createTempFile(directory, "." + file.getFileName(), ".part"));
+            return new ZipArchive(file, Files.createTempFile(directory, PREFIX, SUFFIX));
         } catch (IOException e) {
             String reason = FileErrors.describe(e);
             throw new UserError("cannot write to " + directory + ": " + reason.replaceFirst("^.*\\.part: ", "")
                     + "; name a file in another directory", e);
+        }
+    }
+
+    private static void deleteAbandoned(Path directory) {
+        try (DirectoryStream<Path> unfinished = Files.newDirectoryStream(directory, PREFIX + "[0-9]*" + SUFFIX)) {
+            unfinished.forEach(ZipArchive::deleteIfAbandoned);
+        } catch (IOException e) {
+            // A directory can be writable without being readable.
+        }
+    }
+
+    private static void deleteIfAbandoned(Path unfinished) {
+        try {
+            if (Files.isRegularFile(unfinished, LinkOption.NOFOLLOW_LINKS)
+                    && Files.getLastModifiedTime(unfinished).toInstant().plus(ABANDONED_AFTER)
+                            .isBefore(Instant.now())) {
+                try (FileChannel other = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
+                    if (lock(other)) {
+                        Files.delete(unfinished);
+                    }
+                }
+            }
+        } catch (IOException e) {
+            // The file belongs to another user, or has just been deleted.
+        }
+    }
+
+    /** Returns false if the file has another writer, or its file system has no locks. */
+    private static boolean lock(FileChannel channel) {
+        try {
+            return channel.tryLock() != null;
+        } catch (IOException | OverlappingFileLockException e) {
+            return false;
         }
     }
 
@@ -91,7 +140,7 @@ public final class ZipArchive implements AutoCloseable {
     /** Deletes an unfinished archive. */
     @Override
     public void close() throws IOException {
-        try (FileChannel _ = channel) {
+        try (Watchdog _ = watchdog; FileChannel _ = channel) {
             Files.deleteIfExists(temporary);
         }
     }
