@@ -1,20 +1,17 @@
 package io.myriad.store;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.Set;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.store.api.restore.PrepareRequest;
 import io.myriad.store.api.restore.RestoreRequest;
 import io.myriad.store.api.restore.UploadRequest;
+import io.myriad.store.disk.CompressedParts;
 import io.myriad.store.disk.OwnerOnly;
 import io.myriad.store.server.admin.RestoreService;
 import io.myriad.store.server.maintenance.DiskSpace;
@@ -33,6 +30,9 @@ final class StagedRestore implements RestoreService.Steps {
     private final Runnable restart;
     private Phase phase = Phase.NONE;
     private long clusterId;
+    /** The uploaded snapshot, until it has been imported. */
+    private @Nullable CompressedParts snapshot;
+    private long expectedBytes;
 
     private enum Phase {
         NONE, UPLOADING, PREPARED, COMMITTED
@@ -51,13 +51,12 @@ final class StagedRestore implements RestoreService.Steps {
             begin(request);
         }
         require(request.getClusterId(), Phase.UPLOADING);
-        try (OutputStream file = Channels.newOutputStream(OwnerOnly.open(snapshot(),
-                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND)))) {
-            if (Files.size(snapshot()) != request.getOffset()) {
-                throw new IOException("expected the part of the snapshot at offset " + Files.size(snapshot()));
+        CompressedParts file = Objects.requireNonNull(snapshot);
+        try {
+            if (file.size() != request.getOffset()) {
+                throw new IOException("expected the part of the snapshot at offset " + file.size());
             }
-            disk().requireRoomFor(request.getSize() - request.getOffset());
-            request.getBlob().writeTo(file);
+            file.append(request.getBlob().asReadOnlyByteBuffer());
         } catch (IOException e) {
             discard();
             throw e;
@@ -67,6 +66,9 @@ final class StagedRestore implements RestoreService.Steps {
     private void begin(UploadRequest request) throws IOException {
         discard();
         OwnerOnly.create(directory.staging());
+        snapshot = new CompressedParts(directory.staging(),
+                new DiskSpace(directory.staging(), usableBytes)::requireRoomFor);
+        expectedBytes = request.getSize();
         clusterId = request.getClusterId();
         phase = Phase.UPLOADING;
     }
@@ -79,9 +81,14 @@ final class StagedRestore implements RestoreService.Steps {
                 throw new IOException("--initial-cluster has " + cluster.members().size() + " members, but "
                         + request.getMembers() + " are being restored");
             }
-            InitialState.make(snapshot(), request.getRevision(), directory.stagedRaft(), cluster.members(),
+            CompressedParts file = Objects.requireNonNull(snapshot);
+            if (file.size() != expectedBytes) {
+                throw new IOException("received " + file.size() + " bytes of the snapshot instead of " + expectedBytes);
+            }
+            InitialState.make(file, request.getRevision(), directory.stagedRaft(), cluster.members(),
                     usableBytes, directory.current());
-            Files.delete(snapshot());
+            file.delete();
+            snapshot = null;
         } catch (IOException | RuntimeException e) {
             discard();
             throw e;
@@ -128,14 +135,7 @@ final class StagedRestore implements RestoreService.Steps {
 
     private void discard() throws IOException {
         phase = Phase.NONE;
+        snapshot = null;
         directory.discardStaged();
-    }
-
-    private Path snapshot() {
-        return directory.staging().resolve("snapshot.db");
-    }
-
-    private DiskSpace disk() {
-        return new DiskSpace(directory.staging(), usableBytes);
     }
 }

@@ -1,9 +1,9 @@
 package io.myriad.store;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -174,9 +174,9 @@ final class LeaseCheckpointApiTest {
         machine.leases().grant(LEASE, TTL);
         machine.leases().checkpoint(new RemainingTime(LEASE, remainingSeconds));
         Path path = directory.resolve("db");
-        try (FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ,
-                StandardOpenOption.WRITE); EtcdExport export = new EtcdExport(machine, 1, 1, Membership.UNKNOWN)) {
-            export.write(file);
+        try (OutputStream file = Files.newOutputStream(path);
+                EtcdExport export = new EtcdExport(machine, 1, 1, Membership.UNKNOWN)) {
+            export.write(file, _ -> {});
         }
         return path;
     }

@@ -101,8 +101,8 @@ final class RestoreApiTest {
         try (TestStore store = start()) {
             assertThatThrownBy(() -> stage(store, snapshot.substring(0, snapshot.size() - 100)))
                     .hasMessageContaining("truncated");
-            assertThatThrownBy(() -> restore(store).upload(part(snapshot, 0).setSize(1L << 50).build()))
-                    .hasMessageContaining("not enough disk space");
+            restore(store).upload(part(snapshot, 0).setSize(1L << 50).build());
+            assertThatThrownBy(() -> restore(store).prepare(prepare().build())).hasMessageContaining("instead of");
 
             restore(store).upload(part(snapshot, 0).build());
             assertThatThrownBy(() -> restore(store).upload(part(snapshot, 1).build())).hasMessageContaining("offset");

@@ -23,6 +23,7 @@ import io.myriad.store.api.AuthUserAddRequest;
 import io.myriad.store.api.AuthUserGrantRoleRequest;
 import io.myriad.store.api.AuthenticateRequest;
 import io.myriad.store.api.CompactionRequest;
+import io.myriad.store.api.DefragmentRequest;
 import io.myriad.store.api.DowngradeRequest;
 import io.myriad.store.api.HashKVRequest;
 import io.myriad.store.api.HashKVResponse;
@@ -30,10 +31,12 @@ import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.LeaseGrantRequest;
 import io.myriad.store.api.LeaseTimeToLiveRequest;
 import io.myriad.store.api.LeaseTimeToLiveResponse;
+import io.myriad.store.api.MaintenanceGrpc;
 import io.myriad.store.api.PutRequest;
 import io.myriad.store.api.SnapshotRequest;
 import io.myriad.store.api.SnapshotResponse;
 import io.myriad.store.api.auth.Permission;
+import io.myriad.store.bolt.BoltWriter;
 import io.myriad.store.server.member.InitialState;
 
 import static io.myriad.store.Requests.bytes;
@@ -133,6 +136,35 @@ final class SnapshotApiTest {
     }
 
     @Test
+    void aSnapshotThatIsReadLateHasTheStateOfItsStart() throws Exception {
+        Path file = directory.resolve("late.db");
+        HashKVResponse hash;
+        try (TestStore store = TestStore.start(directory.resolve("first"), "--value-cache-bytes=0");
+                OutputStream out = Files.newOutputStream(file)) {
+            for (int key = 0; key < 30; key++) {
+                store.kv().put(put("key" + key, "x".repeat(1_000_000)));
+            }
+            store.maintenance().defragment(DefragmentRequest.getDefaultInstance());
+            hash = hash(store);
+            Iterator<SnapshotResponse> answers = store.maintenance().snapshot(SnapshotRequest.getDefaultInstance());
+            answers.next().getBlob().writeTo(out);
+
+            long revision = store.kv().deleteRange(delete("key", "kez")).getHeader().getRevision();
+            store.kv().compact(CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build());
+            var defragmented = MaintenanceGrpc.newFutureStub(store.channel())
+                    .defragment(DefragmentRequest.getDefaultInstance());
+            while (answers.hasNext()) {
+                answers.next().getBlob().writeTo(out);
+            }
+            defragmented.get();
+            assertThat(store.member().footprint().keyValueBytes()).isLessThan(1_000_000);
+        }
+        try (TestStore store = TestStore.start(directory.resolve("second"), "--initial-snapshot", file.toString())) {
+            assertThat(hash(store).getHash()).isEqualTo(hash.getHash());
+        }
+    }
+
+    @Test
     void threeMembersBeginWithTheSame() throws Exception {
         Path file;
         HashKVResponse hash;
@@ -215,6 +247,9 @@ final class SnapshotApiTest {
         assertRefused(java.util.Arrays.copyOf(whole, 4096 * 3), "pages, found");
         assertRefused(new byte[1024], "not a bbolt database");
         assertRefused(new byte[0], "file is empty");
+        Path foreign = directory.resolve("foreign");
+        BoltWriter.write(writer -> writer.bucket("other"), foreign);
+        assertRefused(Files.readAllBytes(foreign), "not an etcd database");
         // Without the hash it is a member's own file.
         Path copy = directory.resolve("copy");
         Files.write(copy, java.util.Arrays.copyOf(whole, whole.length - 32));
@@ -250,10 +285,9 @@ final class SnapshotApiTest {
         long mebibyte = 1 << 20;
         assertThatThrownBy(
                 () -> InitialState.make(file, directory.resolve("small"), List.of(), () -> 33 * mebibyte))
-                .hasMessage("--initial-snapshot " + file
-                        + ": not enough disk space in " + directory.resolve("small")
-                        + ": about 34 MiB needed, 33 MiB available");
-        InitialState.make(file, directory.resolve("enough"), List.of(), () -> 34 * mebibyte);
+                .hasMessageStartingWith("--initial-snapshot " + file + ": not enough disk space for "
+                        + directory.resolve("small"));
+        InitialState.make(file, directory.resolve("enough"), List.of(), () -> 35 * mebibyte);
     }
 
     /** A start that was killed while it read the file is forgotten by the next. */

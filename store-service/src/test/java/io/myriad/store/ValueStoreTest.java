@@ -156,11 +156,15 @@ final class ValueStoreTest {
                 int before = redis.entries().size();
                 redis.replaceWith(replica);
                 store.kv().put(put("after", value("after", 1)));
-                long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-                while (redis.entries().size() <= before) {
-                    assertThat(System.nanoTime()).isLessThan(deadline);
-                    store.maintenance().defragment(DefragmentRequest.getDefaultInstance());
-                }
+                Await.until("a checkpoint has written the values again", () -> {
+                    try {
+                        store.maintenance().defragment(DefragmentRequest.getDefaultInstance());
+                    } catch (StatusRuntimeException e) {
+                        // The first checkpoints find the closed connection and the loss.
+                        assertThat(e).hasMessageContaining("the value store");
+                    }
+                    return redis.entries().size() > before;
+                });
             }
             try (TestStore store = start("data", redis)) {
                 check(store, "b");
@@ -223,7 +227,8 @@ final class ValueStoreTest {
             write(store, "a");
             int before = redis.entries().size();
             redis.refuseValues("OOM command not allowed when used memory > 'maxmemory'.");
-            write(store, "b");
+            assertThatThrownBy(() -> write(store, "b")).hasMessageContaining("is full");
+            store.maintenance().defragment(DefragmentRequest.getDefaultInstance());
             check(store, "b");
             assertThat(redis.entries()).hasSize(before);
             long revision = store.member().view().revision();

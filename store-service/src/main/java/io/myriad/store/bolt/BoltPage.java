@@ -21,11 +21,11 @@ final class BoltPage {
      * An element of a page.
      *
      * @param number the flags of a leaf element, or the child page of a branch element
-     * @param value empty in a branch element
+     * @param value empty in a branch element, and while the database is only measured
      */
-    record Element(long number, byte[] key, byte[] value) {
+    record Element(long number, byte[] key, byte[] value, int valueBytes) {
         int bytes() {
-            return BoltLayout.ELEMENT_BYTES + key.length + value.length;
+            return BoltLayout.ELEMENT_BYTES + key.length + valueBytes;
         }
     }
 

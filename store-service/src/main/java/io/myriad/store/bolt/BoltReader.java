@@ -1,35 +1,33 @@
 package io.myriad.store.bolt;
 
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.store.disk.ByteSource;
+
 /**
  * Reads a database that may be corrupt or malicious. Every offset is checked against its page, every page against the
- * file, and no byte is returned twice, so the time to read any file is bounded by its length. The file must not be
- * truncated meanwhile.
+ * file, and no byte is returned twice, so the time to read any file is bounded by its length. Pages are
+ * released when they have been read, so a bucket can be visited only once.
  */
-public final class BoltReader implements AutoCloseable {
+public final class BoltReader {
 
     private static final int MIN_PAGE_BYTES = 512;
     private static final int MAX_PAGE_BYTES = 1 << 20;
     /** Maximum tree depth, far more than any valid file has. */
     private static final int MAX_DEPTH = 64;
 
-    private final Arena arena = Arena.ofShared();
-    private final MemorySegment file;
+    private final ByteSource file;
+    private final long fileBytes;
     private final BoltMeta meta;
     private final BitSet visited = new BitSet();
     private final Map<String, ByteBuffer> buckets = new TreeMap<>();
@@ -41,20 +39,16 @@ public final class BoltReader implements AutoCloseable {
     }
 
     /** @param bytes length of the database in the file; a hash may follow it */
-    public BoltReader(Path path, long bytes) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            file = channel.map(FileChannel.MapMode.READ_ONLY, 0, Math.min(bytes, channel.size()), arena);
-            meta = meta();
-            visit(page(meta.root()), 0, (flags, key, value) -> {
-                if ((flags & BoltLayout.BUCKET) == 0) {
-                    throw new CorruptBoltException(meta.root(), "key outside of any bucket");
-                }
-                buckets.put(StandardCharsets.UTF_8.decode(key).toString(), value);
-            });
-        } catch (IOException | RuntimeException e) {
-            arena.close();
-            throw e;
-        }
+    public BoltReader(ByteSource file, long bytes) throws IOException {
+        this.file = file;
+        fileBytes = Math.min(bytes, file.size());
+        meta = meta();
+        visit(page(meta.root()), 0, (flags, key, value) -> {
+            if ((flags & BoltLayout.BUCKET) == 0) {
+                throw new CorruptBoltException(meta.root(), "key outside of any bucket");
+            }
+            buckets.put(StandardCharsets.UTF_8.decode(key).toString(), value);
+        });
     }
 
     /** Receives the elements of a leaf. */
@@ -63,7 +57,7 @@ public final class BoltReader implements AutoCloseable {
         void accept(int flags, ByteBuffer key, ByteBuffer value) throws IOException;
     }
 
-    private BoltMeta meta() throws CorruptBoltException {
+    private BoltMeta meta() throws IOException {
         BoltMeta newest = metaAt(0);
         // Try every page size: if the first meta page is corrupt, the offset of the second is unknown.
         for (int bytes = MIN_PAGE_BYTES; bytes <= MAX_PAGE_BYTES; bytes *= 2) {
@@ -76,16 +70,16 @@ public final class BoltReader implements AutoCloseable {
         if (newest == null) {
             throw new CorruptBoltException("both meta pages are invalid");
         }
-        long pages = file.byteSize() / newest.pageBytes();
+        long pages = fileBytes / newest.pageBytes();
         if (newest.pages() < BoltMeta.PAGES || newest.pages() > pages || pages > Integer.MAX_VALUE) {
             throw new CorruptBoltException("expected " + newest.pages() + " pages, found " + pages);
         }
         return newest;
     }
 
-    private @Nullable BoltMeta metaAt(long offset) {
+    private @Nullable BoltMeta metaAt(long offset) throws IOException {
         int bytes = 128;
-        if (offset + bytes > file.byteSize()) {
+        if (offset + bytes > fileBytes) {
             return null;
         }
         BoltMeta found = BoltMeta.decode(buffer(offset, bytes));
@@ -93,12 +87,12 @@ public final class BoltReader implements AutoCloseable {
                 || Integer.bitCount(found.pageBytes()) != 1 ? null : found;
     }
 
-    private ByteBuffer buffer(long offset, long bytes) {
-        return file.asSlice(offset, bytes).asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
+    private ByteBuffer buffer(long offset, long bytes) throws IOException {
+        return file.read(offset, (int) bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Names of the buckets. */
-    public Iterable<String> buckets() {
+    public Set<String> buckets() {
         return buckets.keySet();
     }
 
@@ -108,7 +102,6 @@ public final class BoltReader implements AutoCloseable {
         if (bucket == null) {
             return;
         }
-        visited.clear();
         if (bucket.remaining() < BoltLayout.BUCKET_HEADER_BYTES) {
             throw new CorruptBoltException("bucket " + name + " has no header");
         }
@@ -135,7 +128,7 @@ public final class BoltReader implements AutoCloseable {
     /** A page with its overflow pages. */
     private record Page(long id, ByteBuffer bytes) {}
 
-    private Page page(long id) throws CorruptBoltException {
+    private Page page(long id) throws IOException {
         long size = meta.pageBytes();
         long pages = meta.pages();
         if (id < BoltMeta.PAGES || id >= pages) {
@@ -156,6 +149,7 @@ public final class BoltReader implements AutoCloseable {
         if (content.getLong(0) != id) {
             throw new CorruptBoltException(id, "unexpected page number " + content.getLong(0));
         }
+        file.release(id * size, (int) bytes);
         return new Page(id, content);
     }
 
@@ -190,10 +184,5 @@ public final class BoltReader implements AutoCloseable {
                         bytes.slice((int) value, (int) (end - value)));
             }
         }
-    }
-
-    @Override
-    public void close() {
-        arena.close();
     }
 }

@@ -23,8 +23,7 @@ final class BucketTree {
         this.pages = pages;
     }
 
-    void add(int flags, byte[] key, byte[] value) throws IOException {
-        BoltPage.Element element = new BoltPage.Element(flags, key, value);
+    void add(BoltPage.Element element) throws IOException {
         if (leaf.count() > 0 && !leaf.hasRoomFor(element)) {
             addChild(0, leaf);
             leaf = new BoltPage(BoltLayout.LEAF);
@@ -37,7 +36,7 @@ final class BucketTree {
             branches.add(new BoltPage(BoltLayout.BRANCH));
         }
         BoltPage branch = branches.get(level);
-        BoltPage.Element element = new BoltPage.Element(pages.append(child), child.firstKey(), NOTHING);
+        BoltPage.Element element = new BoltPage.Element(pages.append(child), child.firstKey(), NOTHING, 0);
         boolean full = !branch.hasRoomFor(element);
         branch.add(element);
         if (full && branch.count() >= 2 * MIN_CHILDREN) {

@@ -367,11 +367,10 @@ public final class KeyVersion {
         return (int) Varints.get(bytes, 1);
     }
 
-    /** Whether the key of an encoded {@code mvccpb.KeyValue} starts with a prefix. */
-    public static boolean keyStartsWith(byte[] keyValue, byte[] prefix) {
+    /** Returns a copy of the key of an encoded {@code mvccpb.KeyValue}. */
+    public static byte[] keyOf(byte[] keyValue) {
         int offset = keyOffset(keyValue);
-        return keyLength(keyValue) >= prefix.length
-                && Arrays.equals(keyValue, offset, offset + prefix.length, prefix, 0, prefix.length);
+        return Arrays.copyOfRange(keyValue, offset, offset + keyLength(keyValue));
     }
 
     /** The key, without a copy. */

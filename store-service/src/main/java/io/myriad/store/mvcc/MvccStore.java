@@ -82,6 +82,11 @@ public final class MvccStore implements RevisionStore {
         return compacted.size();
     }
 
+    /** Whether {@link #removeCompacted} has yet to remove versions for a compaction at this revision. */
+    public boolean hasVersionsToRemove(long compaction) {
+        return nextCompacted(compaction) != null;
+    }
+
     /** Size of the values evicted from memory. Thread-safe. */
     public long savedBytes() {
         return values.savedBytes();

@@ -54,22 +54,23 @@ public final class SnapshotSource implements AutoCloseable {
     public void forEach(Sink sink) throws IOException {
         List<KeyVersion> versions = new ArrayList<>();
         view.forEachVersion(versions::add);
-        emit(versions, sink);
+        versions.sort(KeyVersion::compareRevisions);
+        forEachLoaded(versions, sink);
     }
 
-    private static void emit(List<KeyVersion> versions, Sink sink) throws IOException {
-        versions.sort(KeyVersion::compareRevisions);
+    /** Passes versions of an open snapshot to the sink, with their values, which are read in batches. */
+    public static void forEachLoaded(List<KeyVersion> versions, Sink sink) throws IOException {
         for (KeyVersion version : new LoadingVersions(versions)) {
             sink.accept(version);
         }
     }
 
     /**
-     * Passes the versions that reads can return to the sink, with their values and in revision order: all versions
+     * Returns the versions that reads can return, in revision order and without loading their values: all versions
      * after the compact revision, and for each key the last earlier one unless it is a tombstone. As in etcd, a
      * tombstone at the compact revision itself is included. May be called from any thread.
      */
-    public void forEachReadable(Sink sink) throws IOException {
+    public List<KeyVersion> readable() {
         List<KeyVersion> versions = new ArrayList<>();
         view.forEachVersion(version -> {
             if (version.modRevision() <= compactedRevision && !versions.isEmpty()
@@ -80,7 +81,8 @@ public final class SnapshotSource implements AutoCloseable {
                 versions.add(version);
             }
         });
-        emit(versions, sink);
+        versions.sort(KeyVersion::compareRevisions);
+        return versions;
     }
 
     /**

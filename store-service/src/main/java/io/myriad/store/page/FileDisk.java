@@ -51,7 +51,7 @@ final class FileDisk implements PageDisk {
 
     /** Opens a file. If it does not exist, it is created and formatted atomically. */
     static FileDisk open(Path path, Formatter formatter) throws IOException {
-        if (!Files.exists(path)) {
+        if (Files.notExists(path)) {
             DurableFile.replace(path, channel -> formatter.format(new FileDisk(path, channel)));
         }
         return new FileDisk(path, FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE));

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.store.disk.DiskRoom;
 import io.myriad.store.failpoint.Failpoint;
 
 /**
@@ -49,6 +50,8 @@ public final class PageFile implements AutoCloseable {
 
     /** Page size in bytes. */
     public static final int PAGE_BYTES = Pages.PAGE_BYTES;
+    /** The result of {@link #eraseFreePages} at the end of the file. */
+    public static final int ERASED = -1;
 
     private final PageDisk disk;
     private final Pages pages;
@@ -141,6 +144,7 @@ public final class PageFile implements AutoCloseable {
             throw new IllegalStateException("another transaction is in progress");
         }
         release();
+        pages.growFreely();
         inTransaction = true;
         TreeEditor editor = new TreeEditor(pages, space, newest.meta().root());
         return new PageTransaction(this, editor, new TreeWriter(pages, space, editor), spillBytes);
@@ -171,6 +175,10 @@ public final class PageFile implements AutoCloseable {
             failure = e.toString();
             throw e;
         }
+    }
+
+    void growWithin(DiskRoom room) {
+        pages.growWithin(room, fileBytes());
     }
 
     void unthrottle() {
@@ -215,6 +223,31 @@ public final class PageFile implements AutoCloseable {
                 transaction.commit(newest.meta().appliedIndex(), newest.meta().appliedTerm());
             }
             return moved;
+        }
+    }
+
+    /**
+     * Overwrites free pages with zeros, since they still have the content of deleted entries. Does nothing while readers
+     * of older states pin pages.
+     *
+     * @param from the first page to consider; 0 at the start of a pass
+     * @return the page at which the pass continues, or {@link #ERASED}
+     */
+    public int eraseFreePages(int from, int maxPages) throws IOException {
+        try (PageTransaction _ = begin()) {
+            if (space.pinnedPages() > 0) {
+                return from;
+            }
+            int page = Math.max(from, MetaPage.PAGES);
+            ByteBuffer zeros = ByteBuffer.allocate(PAGE_BYTES);
+            for (int erased = 0; page < space.pages() && erased < maxPages; page++) {
+                if (!space.map().isUsed(page)) {
+                    pages.write(page, zeros.clear(), false);
+                    erased++;
+                }
+            }
+            pages.force();
+            return page < space.pages() ? page : ERASED;
         }
     }
 

@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.store.disk.DiskRoom;
+
 /**
  * An atomic change of a page file. Each changed page is written once, at commit. A transaction that changes more than
  * {@link #SPILL_BYTES} writes pages earlier, to free ones, so its size is not limited by memory. Not thread-safe.
@@ -46,11 +48,6 @@ public final class PageTransaction implements AutoCloseable {
         return editor.get(key);
     }
 
-    /** Returns the approximate file space used by an entry with the given key and value lengths. */
-    public static long storedBytes(int keyBytes, int valueBytes) {
-        return TreeEditor.storedBytes(keyBytes, valueBytes);
-    }
-
     /** Sets a key's value. The key is kept, not copied. */
     public void put(byte[] key, byte[] value) throws IOException {
         put(key, ByteBuffer.wrap(value));
@@ -83,6 +80,14 @@ public final class PageTransaction implements AutoCloseable {
         checkOpen();
         editor.deleteRange(from, to);
         spill();
+    }
+
+    /**
+     * Checks for disk space whenever the rest of the transaction extends the file, for content whose size is not known in
+     * advance. A write or the commit throws {@link OutOfSpaceException} if there is none.
+     */
+    public void growWithin(DiskRoom room) {
+        file.growWithin(room);
     }
 
     /** Disables write throttling for the rest of the transaction. */

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
+import io.myriad.store.disk.DiskRoom;
+
 /**
  * Reads and writes runs of pages. All data is verified before it is returned.
  *
@@ -16,6 +18,8 @@ final class Pages {
     static final int PAGE_BYTES = 4096;
 
     private static final int BUFFER_BYTES = 1 << 20;
+    /** Disk space is checked for this much growth at a time. */
+    private static final int GROWTH_BYTES = 1 << 20;
     static final byte[] NOTHING = new byte[0];
     private static final byte[] ZEROS = new byte[PAGE_BYTES];
 
@@ -23,6 +27,10 @@ final class Pages {
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     /** File position of the buffer's first byte. */
     private long bufferOffset = -1;
+    private DiskRoom room = DiskRoom.UNLIMITED;
+    /** The length of the file when {@link #room} was set, and the length for which it has been checked. */
+    private long initialBytes;
+    private long allowedBytes = Long.MAX_VALUE;
 
     Pages(PageDisk disk) {
         this.disk = disk;
@@ -85,10 +93,35 @@ final class Pages {
         return new CorruptPageException(name(), page, what);
     }
 
+    /** Checks for disk space before the file grows beyond a length, until {@link #growFreely}. */
+    void growWithin(DiskRoom limit, long fileBytes) {
+        room = limit;
+        initialBytes = fileBytes;
+        allowedBytes = fileBytes;
+    }
+
+    void growFreely() {
+        allowedBytes = Long.MAX_VALUE;
+    }
+
+    private void allow(long fileBytes) throws IOException {
+        long missing = fileBytes - disk.size();
+        try {
+            room.require(missing);
+        } catch (IOException e) {
+            throw new OutOfSpaceException(name(), fileBytes - initialBytes, e);
+        }
+        allowedBytes = fileBytes;
+    }
+
     /** Writes the buffer, from 0 to its limit, to an allocated run and returns its extent. */
     Extent write(int page, ByteBuffer content, boolean values) throws IOException {
         Extent extent = new Extent(page, content.limit(), checksum(content), values);
         long offset = offset(page);
+        long end = offset(page + extent.pages());
+        if (end > allowedBytes) {
+            allow(end + GROWTH_BYTES);
+        }
         int padding = extent.pages() * PAGE_BYTES - content.limit();
         if (offset != bufferOffset + buffer.position() || content.limit() + padding > buffer.remaining()) {
             flush();

@@ -165,16 +165,6 @@ final class TreeEditor {
         return NodePage.ENTRY_OVERHEAD + keyBytes + valueBytes <= MAX_INLINE_ENTRY_BYTES;
     }
 
-    /** Approximate size of an entry in the file if its neighbours have the same size. */
-    static long storedBytes(int keyBytes, int valueBytes) {
-        if (isInline(keyBytes, valueBytes)) {
-            return Pages.PAGE_BYTES / (TreeWriter.CAPACITY / (NodePage.ENTRY_OVERHEAD + keyBytes + valueBytes));
-        }
-        int rest = restBytes(keyBytes, valueBytes);
-        return storedBytes(keyBytes, Extent.ENCODED_BYTES + rest) + (long) Pages.PAGE_BYTES
-                * Extent.pagesFor(RunKind.HEADER_BYTES + keyBytes + valueBytes - rest);
-    }
-
     /**
      * Returns how many trailing bytes of a long value are stored in its leaf: those that would only partly fill a page,
      * if they fit in a leaf.

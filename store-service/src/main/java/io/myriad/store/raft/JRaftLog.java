@@ -359,13 +359,25 @@ public final class JRaftLog implements ReplicatedLog {
         }
     }
 
-    /**
-     * Like {@link #requestSnapshot}, for a snapshot that is immediately followed by another; see
-     * {@link SnapshotPolicy#follow}.
-     */
-    public void requestFirstSnapshot(Runnable done) {
-        snapshots.follow();
-        requestSnapshot(done);
+    /** See {@link SnapshotRequests#pause}. */
+    public void pauseSnapshots(Consumer<Runnable> paused) {
+        snapshotRequests.pause(paused);
+    }
+
+    /** Starts a new log file, and returns an index that no entry of the older files exceeds. */
+    public long beginFile() {
+        storage.beginFile();
+        return storage.getLastLogIndex();
+    }
+
+    /** Returns the index of the oldest entry in the log. */
+    public long firstIndex() {
+        return storage.getFirstLogIndex();
+    }
+
+    /** Whether a file with entries before {@link #firstIndex} has yet to be deleted. */
+    public boolean hasObsoleteFiles() throws IOException {
+        return storage.hasObsoleteFiles();
     }
 
     @Override

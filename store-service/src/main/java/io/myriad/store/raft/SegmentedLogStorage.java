@@ -236,6 +236,11 @@ final class SegmentedLogStorage implements LogStorage {
         }
     }
 
+    /** Whether an obsolete file has yet to be deleted. Thread-safe. */
+    boolean hasObsoleteFiles() throws IOException {
+        return !filesEndingWith(directory, UnusedSegments.SUFFIX).isEmpty();
+    }
+
     /** Bytes written since the log was opened. Thread-safe. */
     long writtenBytes() {
         return writtenBytes.get();

@@ -1,11 +1,12 @@
 package io.myriad.store.state;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 
 import io.myriad.store.api.AlarmMember;
 import io.myriad.store.api.AlarmType;
@@ -45,18 +46,26 @@ public final class EtcdExport implements AutoCloseable {
         source = new SnapshotSource(machine.store());
     }
 
-    /** Writes a database into an empty file. May be called from any thread. */
-    public void write(FileChannel file) throws IOException {
-        BoltWriter out = new BoltWriter(file);
+    /**
+     * Writes the database. May be called from any thread.
+     *
+     * @param length receives the length of the database before its first byte is written
+     */
+    public void write(OutputStream target, LongConsumer length) throws IOException {
+        List<KeyVersion> versions = source.readable();
+        BoltWriter.Content content = out -> writeBuckets(out, versions);
+        BoltWriter.Measurement measured = BoltWriter.measure(content);
+        length.accept(measured.bytes());
+        BoltWriter.write(content, measured, target);
+    }
+
+    private void writeBuckets(BoltWriter out, List<KeyVersion> versions) throws IOException {
         writeAlarms(out);
         writeAuth(out);
         out.bucket(EtcdBuckets.CLUSTER);
         put(out, EtcdBuckets.CLUSTER_VERSION, EtcdBuckets.VERSION.getBytes(UTF_8));
         put(out, EtcdBuckets.DOWNGRADE, "{\"target-version\":\"\",\"enabled\":false}".getBytes(UTF_8));
-        out.bucket(EtcdBuckets.KEY);
-        source.forEachReadable(version -> out.put(
-                new EtcdBuckets.Revision(version.modRevision(), version.subRevision(), version.isTombstone()).toBytes(),
-                valueOf(version)));
+        writeVersions(out, versions);
         writeLeases(out);
         out.bucket(EtcdBuckets.MEMBERS);
         for (var member : cluster.members().entrySet()) {
@@ -64,7 +73,21 @@ public final class EtcdExport implements AutoCloseable {
         }
         out.bucket(EtcdBuckets.MEMBERS_REMOVED);
         writeMeta(out);
-        out.finish();
+    }
+
+    private static void writeVersions(BoltWriter out, List<KeyVersion> versions) throws IOException {
+        out.bucket(EtcdBuckets.KEY);
+        if (out.isMeasuring()) {
+            for (KeyVersion version : versions) {
+                out.putLength(keyOf(version), version.isTombstone() ? valueOf(version).length : version.size());
+            }
+        } else {
+            SnapshotSource.forEachLoaded(versions, version -> out.put(keyOf(version), valueOf(version)));
+        }
+    }
+
+    private static byte[] keyOf(KeyVersion version) {
+        return new EtcdBuckets.Revision(version.modRevision(), version.subRevision(), version.isTombstone()).toBytes();
     }
 
     private static void put(BoltWriter out, String key, byte[] value) throws IOException {

@@ -1,20 +1,18 @@
 package io.myriad.store.state;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
+
+import io.myriad.store.bolt.BoltReader;
+import io.myriad.store.disk.ByteSource;
 
 /**
  * An etcd database file: written by {@code etcdctl snapshot save}, with a SHA-256 appended, or a copy of a member's
  * file without one. As in {@code etcdutl}, the length tells which: a database is a multiple of the sector size.
- *
- * @param databaseBytes length of the database
  */
-record EtcdFile(Path path, long databaseBytes) {
+final class EtcdFile {
 
     private static final int SECTOR_BYTES = 512;
     private static final int BUFFER_BYTES = 1 << 16;
@@ -24,9 +22,11 @@ record EtcdFile(Path path, long databaseBytes) {
 
     static final int HASH_BYTES = 32;
 
-    /** Inspects a database file and verifies its hash if it has one. */
-    static EtcdFile open(Path path) throws IOException {
-        long size = Files.size(path);
+    private EtcdFile() {}
+
+    /** Opens a database file, after verifying its hash if it has one. */
+    static BoltReader open(ByteSource file) throws IOException {
+        long size = file.size();
         if (size == 0) {
             throw new IOException("file is empty");
         }
@@ -35,33 +35,28 @@ record EtcdFile(Path path, long databaseBytes) {
             throw new IOException("invalid file size of " + size
                     + " bytes: the file is truncated");
         }
-        EtcdFile file = new EtcdFile(path, size - rest);
         if (rest != 0) {
-            file.checkHash();
+            checkHash(file, size - rest);
         }
-        return file;
+        BoltReader database = new BoltReader(file, size - rest);
+        if (!database.buckets().contains(EtcdBuckets.KEY)) {
+            throw new IOException("not an etcd database, or corrupt: it has no bucket " + EtcdBuckets.KEY);
+        }
+        return database;
     }
 
-    private void checkHash() throws IOException {
+    private static void checkHash(ByteSource file, long databaseBytes) throws IOException {
         MessageDigest digest;
         try {
             digest = MessageDigest.getInstance(ALGORITHM);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(ALGORITHM + " is not available", e);
         }
-        byte[] buffer = new byte[BUFFER_BYTES];
-        try (InputStream in = Files.newInputStream(path)) {
-            for (long left = databaseBytes; left > 0;) {
-                int read = in.read(buffer, 0, (int) Math.min(left, buffer.length));
-                if (read < 0) {
-                    throw new IOException("file was truncated while it was read");
-                }
-                digest.update(buffer, 0, read);
-                left -= read;
-            }
-            if (!Arrays.equals(digest.digest(), in.readNBytes(HASH_BYTES))) {
-                throw new IOException("SHA-256 mismatch: the file is corrupt");
-            }
+        for (long offset = 0; offset < databaseBytes; offset += BUFFER_BYTES) {
+            digest.update(file.read(offset, (int) Math.min(BUFFER_BYTES, databaseBytes - offset)));
+        }
+        if (!ByteBuffer.wrap(digest.digest()).equals(file.read(databaseBytes, HASH_BYTES))) {
+            throw new IOException("SHA-256 mismatch: the file is corrupt");
         }
     }
 }

@@ -3,7 +3,6 @@ package io.myriad.store.state;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +24,7 @@ import io.myriad.store.api.auth.Role;
 import io.myriad.store.api.auth.User;
 import io.myriad.store.api.mvcc.KeyValue;
 import io.myriad.store.bolt.BoltReader;
+import io.myriad.store.disk.ByteSource;
 import io.myriad.store.mvcc.MvccStore;
 
 /**
@@ -58,27 +58,17 @@ final class EtcdImport {
     }
 
     /**
-     * Reads a database file and passes its state to the sink as page file entries, in no particular order. They are
+     * Reads a database file and passes its state to the sink as page file entries, the versions in order. They are
      * valid only if this returns normally; otherwise the exception says what is wrong with the file.
      *
      * @param revision the revision to raise the store and its last compaction to; 0 keeps those of the database
-     * @param room checks that there is enough disk space for the entries
      */
-    static void read(Path path, long revision, StateCheckpoint.Room room, StateExport.Sink entries) throws IOException {
-        EtcdFile file = EtcdFile.open(path);
-        try (BoltReader database = new BoltReader(path, file.databaseBytes())) {
-            room.require(bytesToWrite(database));
-            new EtcdImport(database, revision, entries).read();
+    static void read(ByteSource file, long revision, StateExport.Sink entries) throws IOException {
+        try {
+            new EtcdImport(EtcdFile.open(file), revision, entries).read();
         } catch (InvalidProtocolBufferException | MalformedException e) {
             throw new IOException("file is corrupt: " + e.getMessage(), e);
         }
-    }
-
-    /** Approximate size in the page file, computed from the lengths of the versions. */
-    private static long bytesToWrite(BoltReader database) throws IOException {
-        long[] bytes = {0};
-        database.visit(EtcdBuckets.KEY, (key, value) -> bytes[0] += StateEntries.versionBytes(value.remaining()));
-        return bytes[0];
     }
 
     private void read() throws IOException {

@@ -2,9 +2,8 @@ package io.myriad.store.state;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,6 +14,7 @@ import com.google.protobuf.ByteString;
 import io.myriad.store.api.mvcc.KeyValue;
 import io.myriad.store.bolt.BoltReader;
 import io.myriad.store.bolt.BoltWriter;
+import io.myriad.store.disk.MappedFile;
 import io.myriad.store.mvcc.MvccStore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -29,7 +29,8 @@ public final class EtcdKeyValues {
      * @throws IOException if the file is truncated or corrupt
      */
     public static void read(Path path, BiConsumer<String, byte[]> visitor) throws IOException {
-        try (BoltReader database = new BoltReader(path, EtcdFile.open(path).databaseBytes())) {
+        try (MappedFile file = new MappedFile(path)) {
+            BoltReader database = EtcdFile.open(file);
             SortedMap<String, ByteBuffer> newest = new TreeMap<>();
             database.visit(EtcdBuckets.KEY, (revision, value) -> {
                 String key = parse(value).getKey().toStringUtf8();
@@ -53,8 +54,7 @@ public final class EtcdKeyValues {
 
     /** Writes a new file for {@code --initial-snapshot}. Each key has its own revision, and there is no history. */
     public static void write(Path path, SortedMap<String, byte[]> values) throws IOException {
-        try (FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            BoltWriter out = new BoltWriter(file);
+        BoltWriter.write(out -> {
             out.bucket(EtcdBuckets.KEY);
             long revision = MvccStore.FIRST_REVISION;
             for (Map.Entry<String, byte[]> entry : values.entrySet()) {
@@ -68,7 +68,6 @@ public final class EtcdKeyValues {
             out.bucket(EtcdBuckets.META);
             out.put(EtcdBuckets.FINISHED_COMPACTION.getBytes(UTF_8),
                     new EtcdBuckets.Revision(revision, 0, false).toBytes());
-            out.finish();
-        }
+        }, Files.createFile(path));
     }
 }

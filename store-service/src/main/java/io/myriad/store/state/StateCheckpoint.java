@@ -14,6 +14,8 @@ import java.util.function.LongConsumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.store.disk.ByteSource;
+import io.myriad.store.disk.DiskRoom;
 import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.mvcc.SnapshotSource;
 import io.myriad.store.mvcc.ValueBudget;
@@ -32,7 +34,7 @@ import io.myriad.store.value.ExternalValues;
  * ({@link #keptRevision}), and removed versions are recorded. The whole state is written if the file does not contain
  * an earlier state of this machine: the first time, and after a write with an unknown outcome.
  *
- * <p>Threads: any thread may call {@link #keptRevision}, {@link #export} and {@link #moveTail}; all other methods
+ * <p>Threads: any thread may call {@link #keptRevision}, {@link #export} and the steps of defragmentation; all other methods
  * except {@link Captured#write} are for the apply thread. Captures must not overlap.
  */
 public final class StateCheckpoint implements AutoCloseable {
@@ -74,6 +76,9 @@ public final class StateCheckpoint implements AutoCloseable {
     private volatile LongConsumer loadedBytes = bytes -> {};
     private volatile BooleanSupplier compress = () -> true;
     private volatile RemovedVersions removed = new RemovedVersions();
+    private volatile DiskRoom room = DiskRoom.UNLIMITED;
+    /** Guarded by {@link #changes}. */
+    private DictionaryRetirement retirement = new DictionaryRetirement();
 
     /** Opens a page file, creating an empty one if it does not exist. */
     @FunctionalInterface
@@ -119,7 +124,7 @@ public final class StateCheckpoint implements AutoCloseable {
 
     /** Whether a closed page file refers to values in a value store. */
     public static boolean refersToValues(Path path) throws IOException {
-        if (!Files.exists(path)) {
+        if (Files.notExists(path)) {
             return false;
         }
         boolean[] found = {false};
@@ -203,11 +208,10 @@ public final class StateCheckpoint implements AutoCloseable {
             this.appliedTerm = appliedTerm;
         }
 
-        /** Returns the approximate disk space needed to write the checkpoint, before it frees old pages. */
+        /** Returns the approximate disk space needed to write the checkpoint, before it frees old pages; 0 if unknown. */
         public long bytesToWrite() throws IOException {
             if (since < 0) {
-                long stateBytes = source.footprint().keyValueBytes();
-                return stateBytes + stateBytes / 2;
+                return 0;
             }
             long[] bytes = {taken.size() * BYTES_PER_REMOVAL};
             source.forEachAfter(since, version -> bytes[0] += SPACE_FACTOR * version.size());
@@ -219,7 +223,7 @@ public final class StateCheckpoint implements AutoCloseable {
             synchronized (changes) {
                 Failpoint.BEFORE_START_DB_TXN.hit();
                 try (PageTransaction transaction = begin();
-                        VersionWriter writer = new VersionWriter(transaction, compress.getAsBoolean())) {
+                        VersionWriter writer = writer(transaction)) {
                     Failpoint.AFTER_START_DB_TXN.hit();
                     if (generation != captured) {
                         throw new IOException(path + " was replaced after this checkpoint was captured");
@@ -254,11 +258,7 @@ public final class StateCheckpoint implements AutoCloseable {
                 values.put(writer, version.modRevision(), version.subRevision(), version.keyValue(),
                         version.isTombstone());
             };
-            if (since < 0) {
-                transaction.deleteRange(new byte[0], null);
-            } else {
-                transaction.deleteRange(StateEntries.firstLease(), StateEntries.firstVersion());
-            }
+            transaction.deleteRange(StateEntries.firstLease(), StateEntries.firstVersion());
             Failpoint.COMPACT_BEFORE_SET_FINISHED_COMPACT.hit();
             transaction.put(StateEntries.revisionsKey(),
                     StateEntries.revisions(source.revision(), source.compactedRevision()));
@@ -268,7 +268,12 @@ public final class StateCheckpoint implements AutoCloseable {
             }
             sections.forEach((number, bytes) -> transaction.put(StateEntries.sectionKey(number), bytes));
             if (since < 0) {
-                source.forEach(put);
+                transaction.growWithin(room);
+                try (PageReader before = file.read()) {
+                    writer.replace(before);
+                    source.forEach(put);
+                    writer.finish();
+                }
                 return;
             }
             taken.forEach((modRevision, subRevision) -> {
@@ -311,9 +316,14 @@ public final class StateCheckpoint implements AutoCloseable {
         return file.begin();
     }
 
+    private VersionWriter writer(PageTransaction transaction) {
+        return new VersionWriter(transaction, compress.getAsBoolean(), retirement.numbers());
+    }
+
     private void reopenAfter(Exception failure) {
         try {
             reopen();
+            file.begin().close(); // truncates the pages of the failed transaction
         } catch (IOException e) {
             failure.addSuppressed(e);
         }
@@ -326,7 +336,15 @@ public final class StateCheckpoint implements AutoCloseable {
     private void reopen() throws IOException {
         PageFile before = file;
         long index = appliedIndex();
-        file = opener.open(path);
+        PageFile reopened = opener.open(path);
+        try (PageReader state = reopened.read()) {
+            if (state.appliedIndex() < index) {
+                reopened.close();
+                throw new IOException(path + " was deleted or replaced while in use: it has applied index "
+                        + state.appliedIndex() + " instead of " + index);
+            }
+        }
+        file = reopened;
         before.close();
         if (appliedIndex() != index) {
             forget();
@@ -393,6 +411,41 @@ public final class StateCheckpoint implements AutoCloseable {
         }
     }
 
+    /** Begins to retire the dictionaries of removed versions; see {@link DictionaryRetirement}. Thread-safe. */
+    public void findObsoleteDictionaries() throws IOException {
+        synchronized (changes) {
+            try (PageReader state = file.read()) {
+                retirement = new DictionaryRetirement(state);
+            }
+        }
+    }
+
+    /** Runs one step of that retirement; returns whether another must follow. Thread-safe. */
+    public boolean retireDictionaries() throws IOException {
+        synchronized (changes) {
+            if (retirement.numbers().isEmpty()) {
+                return false;
+            }
+            try (PageTransaction transaction = begin(); PageReader state = file.read()) {
+                transaction.growWithin(room);
+                retirement.step(state, transaction);
+            } catch (IOException | RuntimeException e) {
+                retirement = new DictionaryRetirement();
+                reopenAfter(e);
+                throw e;
+            }
+            measure(written.keyValueBytes());
+            return !retirement.numbers().isEmpty();
+        }
+    }
+
+    /** See {@link PageFile#eraseFreePages}. Thread-safe. */
+    public int eraseFreePages(int from, int maxPages) throws IOException {
+        synchronized (changes) {
+            return file.eraseFreePages(from, maxPages);
+        }
+    }
+
     /** Updates the recorded database size. The caller must hold {@link #changes}. */
     private void measure(long keyValueBytes) {
         written = new DatabaseSize(file.fileBytes(), file.usedBytes(), keyValueBytes);
@@ -432,7 +485,7 @@ public final class StateCheckpoint implements AutoCloseable {
     /** A source of a full state. */
     @FunctionalInterface
     private interface Source {
-        /** Passes the state's entries to the sink in any order, and returns its applied index. */
+        /** Passes the state's entries to the sink, the versions in order, and returns its applied index. */
         long read(StateExport.Sink entries) throws IOException;
     }
 
@@ -462,25 +515,17 @@ public final class StateCheckpoint implements AutoCloseable {
         return restore();
     }
 
-    /** Checks for free disk space. */
-    @FunctionalInterface
-    public interface Room {
-        /** Throws with a message for the user if there is not enough space for this many bytes. */
-        void require(long bytes) throws IOException;
-    }
-
     /**
      * Restores the state from an etcd database: writes it to the file and loads it from there.
      *
      * @param revision the revision to raise the store and its last compaction to; 0 keeps those of the database
      * @param appliedIndex the applied index to record for the state
-     * @param room checked before anything is written
      * @throws IOException if the database is invalid. The message gives the reason, and file and state machine are
      *         unchanged
      */
-    public void restoreEtcd(Path database, long revision, long appliedIndex, Room room) throws IOException {
+    public void restoreEtcd(ByteSource database, long revision, long appliedIndex) throws IOException {
         replace(entries -> {
-            EtcdImport.read(database, revision, room, entries);
+            EtcdImport.read(database, revision, entries);
             return appliedIndex;
         });
         restore();
@@ -501,9 +546,12 @@ public final class StateCheckpoint implements AutoCloseable {
 
     private void overwrite(Source source) throws IOException {
         try (PageTransaction transaction = begin();
-                VersionWriter writer = new VersionWriter(transaction, compress.getAsBoolean())) {
+                PageReader before = file.read();
+                VersionWriter writer = writer(transaction)) {
             transaction.unthrottle(); // No throttling: no client is served until the restore has finished.
-            transaction.deleteRange(new byte[0], null);
+            transaction.growWithin(room);
+            transaction.deleteRange(StateEntries.revisionsKey(), StateEntries.firstVersion());
+            writer.replace(before);
             long appliedIndex = source.read((key, value) -> {
                 if (StateEntries.isVersion(key)) {
                     values.put(writer, StateEntries.modRevision(key), StateEntries.subRevision(key),
@@ -512,6 +560,7 @@ public final class StateCheckpoint implements AutoCloseable {
                     transaction.put(StateEntries.bytes(key), value);
                 }
             });
+            writer.finish();
             values.flush();
             Failpoint.APPLY_AFTER_OPEN_SNAPSHOT.hit();
             transaction.commit(appliedIndex, 0);
@@ -532,6 +581,11 @@ public final class StateCheckpoint implements AutoCloseable {
         try (PageReader reader = file.read(); ReadAhead _ = file.readAhead()) {
             StateExport.write(reader, values, target);
         }
+    }
+
+    /** Sets the check for transactions whose size is not known in advance, since it depends on compression. */
+    public void growWithin(DiskRoom limit) {
+        room = limit;
     }
 
     /** Sets a listener for the duration of each checkpoint's commit, without its pauses in favour of the Raft log. */

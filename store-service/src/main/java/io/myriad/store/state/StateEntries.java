@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.store.lease.LeaseTable;
 import io.myriad.store.mvcc.MvccStore;
-import io.myriad.store.page.PageTransaction;
 
 /**
  * Encodes the store's state as entries of a page file. The first byte of a key is the entry's type; numbers are
@@ -16,7 +15,7 @@ import io.myriad.store.page.PageTransaction;
  *
  * <table>
  * <tr><th>Key</th><th>Value</th></tr>
- * <tr><td>0, number (1)</td><td>a compression dictionary of {@link VersionWriter}</td></tr>
+ * <tr><td>0, number (1)</td><td>one of the {@link Dictionaries}</td></tr>
  * <tr><td>1</td><td>revision (8), compacted revision (8)</td></tr>
  * <tr><td>2, lease ID (8)</td><td>TTL in seconds (8); remaining TTL (8) if the lease has a checkpoint</td></tr>
  * <tr><td>4, section number (1)</td><td>a section of {@link StateSections}</td></tr>
@@ -88,11 +87,6 @@ final class StateEntries {
     static byte[] versionKey(long modRevision, int subRevision) {
         return ByteBuffer.allocate(1 + Long.BYTES + Integer.BYTES).put(VERSION).putLong(modRevision).putInt(subRevision)
                 .array();
-    }
-
-    /** Approximate size of a version in the page file. */
-    static long versionBytes(int keyValueBytes) {
-        return PageTransaction.storedBytes(1 + Long.BYTES + Integer.BYTES, 1 + keyValueBytes);
     }
 
     /** Encodes the entry value of a version. It reuses the given buffer if that is large enough. */

@@ -152,6 +152,11 @@ public final class StoreMachine {
         return store.removeCompacted(maxVersions);
     }
 
+    /** See {@link MvccStore#hasVersionsToRemove}. */
+    public boolean hasVersionsToRemove(long compaction) {
+        return store.hasVersionsToRemove(compaction);
+    }
+
     /** See {@link MvccStore#versionsToRemove}. */
     public long versionsToRemove() {
         return store.versionsToRemove();

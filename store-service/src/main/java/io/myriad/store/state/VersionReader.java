@@ -12,7 +12,7 @@ import io.myriad.store.page.PageReader;
 /** Decodes the entries of versions in one state of the page file, with the dictionaries of that state. */
 final class VersionReader implements AutoCloseable {
     private final PageReader state;
-    /** By the number of their dictionary, of which there are at most {@link VersionWriter#MAX_DICTIONARIES}. */
+    /** By the number of their dictionary, which is at most {@link Dictionaries#LAST_NUMBER}. */
     private final Map<Integer, ZstdDecompressCtx> decompressors = new HashMap<>();
 
     VersionReader(PageReader state) {

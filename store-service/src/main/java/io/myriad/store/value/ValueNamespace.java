@@ -41,7 +41,7 @@ public record ValueNamespace(UUID prefix, UUID owner) {
     /** Reads the namespace of a directory; null if there is none yet. */
     public static @Nullable ValueNamespace read(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
-        if (!Files.exists(file)) {
+        if (Files.notExists(file)) {
             return null;
         }
         Properties properties = new Properties();

@@ -2,10 +2,8 @@ package io.myriad.store.bolt;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Map;
@@ -15,6 +13,8 @@ import java.util.TreeMap;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import io.myriad.store.disk.MappedFile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -32,16 +32,14 @@ final class BoltFileTest {
 
     private Path write(SortedMap<String, SortedMap<byte[], byte[]>> buckets) throws IOException {
         Path path = Files.createTempFile(directory, "bolt", "");
-        try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
-            BoltWriter writer = new BoltWriter(file);
+        BoltWriter.write(writer -> {
             for (var bucket : buckets.entrySet()) {
                 writer.bucket(bucket.getKey());
                 for (var entry : bucket.getValue().entrySet()) {
                     writer.put(entry.getKey(), entry.getValue());
                 }
             }
-            writer.finish();
-        }
+        }, path);
         return path;
     }
 
@@ -70,7 +68,8 @@ final class BoltFileTest {
     }
 
     private void assertReads(Path path, Map<String, SortedMap<byte[], byte[]>> buckets) throws IOException {
-        try (BoltReader reader = new BoltReader(path, Files.size(path))) {
+        try (MappedFile file = new MappedFile(path)) {
+            BoltReader reader = new BoltReader(file, file.size());
             assertThat(reader.buckets()).as("seed %d", seed).containsExactlyElementsOf(buckets.keySet());
             for (var bucket : buckets.entrySet()) {
                 SortedMap<byte[], byte[]> read = read(reader, bucket.getKey());
@@ -114,15 +113,13 @@ final class BoltFileTest {
 
     @Test
     void entriesHaveToAscend() throws Exception {
-        try (FileChannel file = FileChannel.open(directory.resolve("f"), StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE)) {
-            BoltWriter writer = new BoltWriter(file);
+        BoltWriter.measure(writer -> {
             writer.bucket("b");
             writer.put(new byte[]{2}, new byte[0]);
             assertThatThrownBy(() -> writer.put(new byte[]{2}, new byte[0]))
                     .isInstanceOf(IllegalArgumentException.class);
             assertThatThrownBy(() -> writer.bucket("a")).isInstanceOf(IllegalArgumentException.class);
-        }
+        });
     }
 
     @Test
@@ -145,7 +142,8 @@ final class BoltFileTest {
             int length = random.nextInt(4) == 0 ? random.nextInt(damaged.length) : damaged.length;
             Files.write(path, Arrays.copyOf(damaged, length));
             long[] handedOver = {0};
-            try (BoltReader reader = new BoltReader(path, length)) {
+            try (MappedFile file = new MappedFile(path)) {
+                BoltReader reader = new BoltReader(file, length);
                 for (String bucket : reader.buckets()) {
                     reader.visit(bucket, (key, value) -> handedOver[0] += key.remaining() + value.remaining());
                 }
@@ -163,11 +161,11 @@ final class BoltFileTest {
     void noDatabaseIsRefused() throws Exception {
         Path path = directory.resolve("text");
         Files.write(path, new byte[0]);
-        assertThatThrownBy(() -> new BoltReader(path, 0)).isInstanceOf(CorruptBoltException.class);
+        assertThatThrownBy(() -> assertReads(path, Map.of())).isInstanceOf(CorruptBoltException.class);
         byte[] noise = new byte[20_000];
         random.nextBytes(noise);
         Files.write(path, noise);
-        assertThatThrownBy(() -> new BoltReader(path, noise.length)).isInstanceOf(CorruptBoltException.class)
+        assertThatThrownBy(() -> assertReads(path, Map.of())).isInstanceOf(CorruptBoltException.class)
                 .hasMessage("not a bbolt database, or corrupt: both meta pages are invalid");
     }
 }

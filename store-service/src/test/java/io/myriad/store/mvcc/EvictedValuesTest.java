@@ -287,7 +287,7 @@ final class EvictedValuesTest extends RevisionStoreContractTest {
         assertReadInOrder(2000, 5000);
         int[] bytes = new int[1];
         try (SnapshotSource source = new SnapshotSource(store)) {
-            source.forEachReadable(version -> bytes[0] += version.value().length());
+            SnapshotSource.forEachLoaded(source.readable(), version -> bytes[0] += version.value().length());
         }
         assertThat(bytes[0]).isEqualTo(1999 * 5000 + (9 << 20));
         assertReadInOrder(2000, 5000);

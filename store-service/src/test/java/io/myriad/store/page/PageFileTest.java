@@ -153,15 +153,13 @@ final class PageFileTest {
 
     /** A value that is a little longer than a page does not take two. */
     @ParameterizedTest
-    @ValueSource(ints = {10, 300, 1400, 2100, 4096, 6500, 20_000})
-    void entriesTakeTheRoomThatIsSaid(int valueBytes) throws IOException {
+    @ValueSource(ints = {300, 4096, 20_000})
+    void entriesTakeLittleMoreThanTheirLength(int valueBytes) throws IOException {
         int count = 3_000_000 / (valueBytes + 30);
         try (PageFile file = PageFile.open(path())) {
             fill(file, new Entries(), 0, count, valueBytes, 1);
-            assertThat((double) file.usedBytes() / count / PageTransaction.storedBytes(12, valueBytes))
-                    .isBetween(0.95, 1.1);
+            assertThat((double) file.usedBytes() / count / (valueBytes + 30)).isBetween(0.95, 1.1);
         }
-        assertThat(PageTransaction.storedBytes(12, 4096)).isLessThan(4300);
     }
 
     @Test

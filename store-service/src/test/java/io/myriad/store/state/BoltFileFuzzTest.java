@@ -2,11 +2,9 @@ package io.myriad.store.state;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 
@@ -14,6 +12,7 @@ import com.google.protobuf.ByteString;
 
 import io.myriad.store.api.mvcc.KeyValue;
 import io.myriad.store.bolt.BoltWriter;
+import io.myriad.store.disk.MappedFile;
 import io.myriad.testing.FuzzTarget;
 
 /** Imports a snapshot of etcd, as {@code --initial-snapshot} does. */
@@ -31,9 +30,15 @@ class BoltFileFuzzTest extends FuzzTarget {
         // Whole pages, since any other length is rejected before the file is parsed.
         Files.write(file, Arrays.copyOf(input, Math.ceilDiv(input.length, PAGE_BYTES) * PAGE_BYTES));
         try {
-            EtcdImport.read(file, 0, bytes -> {}, (key, value) -> {});
+            read();
         } catch (IOException corrupt) {
             // The documented error.
+        }
+    }
+
+    private void read() throws IOException {
+        try (MappedFile mapped = new MappedFile(file)) {
+            EtcdImport.read(mapped, 0, (key, value) -> {});
         }
     }
 
@@ -43,9 +48,7 @@ class BoltFileFuzzTest extends FuzzTarget {
     }
 
     private byte[] database(int versions) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE,
-                StandardOpenOption.TRUNCATE_EXISTING)) {
-            BoltWriter writer = new BoltWriter(channel);
+        BoltWriter.write(writer -> {
             writer.bucket(EtcdBuckets.ALARM);
             writer.put(new byte[]{8, 1, 16, 1}, new byte[0]);
             writer.bucket(EtcdBuckets.AUTH);
@@ -66,9 +69,8 @@ class BoltFileFuzzTest extends FuzzTarget {
             writer.bucket(EtcdBuckets.META);
             writer.put(bytes(EtcdBuckets.FINISHED_COMPACTION), new EtcdBuckets.Revision(2, 0, false).toBytes());
             writer.put(bytes(EtcdBuckets.STORAGE_VERSION), bytes(EtcdBuckets.VERSION));
-            writer.finish();
-        }
-        EtcdImport.read(file, 0, bytes -> {}, (key, value) -> {}); // it is valid
+        }, file);
+        read(); // it is valid
         return Files.readAllBytes(file);
     }
 

@@ -1,9 +1,9 @@
 package io.myriad.store.state;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.store.api.LeaseCheckpointRequest;
+import io.myriad.store.disk.MappedFile;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.lease.LeaseTable;
 import io.myriad.store.lease.RemainingTime;
@@ -91,14 +92,14 @@ final class LeaseCheckpointTest {
         machine.leases().grant(9, 600);
         apply(TERM, new RemainingTime(7, 500));
         Path path = directory.resolve("db");
-        try (FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ,
-                StandardOpenOption.WRITE); EtcdExport export = new EtcdExport(machine, 5, TERM, Membership.UNKNOWN)) {
-            export.write(file);
+        try (OutputStream file = Files.newOutputStream(path);
+                EtcdExport export = new EtcdExport(machine, 5, TERM, Membership.UNKNOWN)) {
+            export.write(file, _ -> {});
         }
         StoreMachine other = machine();
         try (StateCheckpoint checkpoint = new StateCheckpoint(directory.resolve("state.pages"), other,
-                ValueBudget.UNLIMITED, null)) {
-            checkpoint.restoreEtcd(path, 0, 5, bytes -> {});
+                ValueBudget.UNLIMITED, null); MappedFile file = new MappedFile(path)) {
+            checkpoint.restoreEtcd(file, 0, 5);
         }
         assertThat(other.leases().all())
                 .extracting(LeaseTable.Lease::id, LeaseTable.Lease::ttlSeconds, LeaseTable.Lease::remainingSeconds)

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -324,16 +325,31 @@ final class StateCheckpointTest {
     }
 
     @Test
-    void onlyPodsBecomeDictionaries() throws IOException {
+    void onlyAValueThatShrinksOthersBecomesADictionary() throws IOException {
         checkpoint = new StateCheckpoint(directory.resolve("state.pages"), machine, ValueBudget.UNLIMITED, null);
         keepHistory();
-        putSimilar("/registry/secrets/a/", 100, compressible(6_000));
+        put("/registry/secrets/a/", 100, () -> compressible(6_000));
         assertThat(dictionaries()).isZero();
 
         byte[] encrypted = new byte[6_000];
         random.nextBytes(encrypted);
         putSimilar("/registry/pods/a/", 100, encrypted);
         assertThat(dictionaries()).isZero();
+    }
+
+    @Test
+    void aDeletedFileIsNotReopenedAsAnEmptyOne() throws IOException {
+        checkpoint = new StateCheckpoint(directory.resolve("state.pages"), machine, new ValueBudget(0, Long.MAX_VALUE),
+                null);
+        keepHistory();
+        putSimilar("a", 3, compressible(6_000));
+        List<String> expected = contents(machine);
+        Files.delete(checkpoint.path());
+
+        assertThatThrownBy(() -> checkpoint.restore("a stream", InputStream.nullInputStream(), 1))
+                .isInstanceOf(IOException.class);
+
+        assertThat(contents(machine)).isEqualTo(expected);
     }
 
     /** Returns random bytes followed by as many zeros. */
@@ -344,9 +360,16 @@ final class StateCheckpointTest {
     }
 
     private void putSimilar(String prefix, int count, byte[] template) throws IOException {
-        for (int i = 0; i < count; i++) {
+        put(prefix, count, () -> {
             byte[] value = template.clone();
             value[random.nextInt(value.length)]++;
+            return value;
+        });
+    }
+
+    private void put(String prefix, int count, Supplier<byte[]> content) throws IOException {
+        for (int i = 0; i < count; i++) {
+            byte[] value = content.get();
             WriteView write = machine.store().begin();
             write.put((prefix + i).getBytes(StandardCharsets.UTF_8), Slice.of(value), 0);
             write.commit();

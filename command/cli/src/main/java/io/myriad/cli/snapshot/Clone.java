@@ -36,7 +36,7 @@ public record Clone(SnapshotFile snapshot) {
     /** Writes the keys and the data that a new cluster with this many store members starts with. */
     public void extract(ClusterDirectory cluster, int members, Progress progress)
             throws IOException, InterruptedException {
-        long needed = snapshot.dataBytes() * (1 + members) + Clusters.NEEDED_BYTES;
+        long needed = snapshot.dataBytes() + snapshot.compressedDataBytes() * members + Clusters.NEEDED_BYTES;
         long available = cluster.root().toFile().getUsableSpace();
         if (available < needed) {
             throw new UserError(cluster.root() + ": the clone needs " + (needed >> 20) + " MiB of disk space, but "

@@ -224,6 +224,11 @@ public final class SnapshotFile implements AutoCloseable {
         return data.getSize();
     }
 
+    /** Returns the compressed size of the store's data, as an estimate of the space that a member needs for it. */
+    long compressedDataBytes() {
+        return data.getCompressedSize();
+    }
+
     /**
      * Reads the store's data, and shows the progress. It is valid only if this returns normally.
      *

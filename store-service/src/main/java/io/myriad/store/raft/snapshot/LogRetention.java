@@ -58,6 +58,12 @@ public final class LogRetention {
         return peers.values().stream().anyMatch(peer -> peer.contact != Contact.ABANDONED && peer.appliedIndex < index);
     }
 
+    /** Whether all members that respond have applied an index. */
+    public synchronized boolean isAppliedByResponding(long index) {
+        return peers.values().stream()
+                .noneMatch(peer -> peer.contact == Contact.RESPONDING && peer.appliedIndex < index);
+    }
+
     /** Keeps nothing more for absent members that have not applied an index, until they respond. */
     synchronized void abandonBefore(long index) {
         peers.replaceAll((_, peer) -> peer.contact == Contact.ABSENT && peer.appliedIndex < index

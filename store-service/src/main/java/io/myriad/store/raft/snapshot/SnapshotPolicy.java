@@ -42,7 +42,8 @@ public final class SnapshotPolicy {
     private long logEntries;
     private long logBytes;
     private boolean running;
-    private boolean followed;
+    /** The index up to which the log is truncated even if other members need it; negative for none. */
+    private long forcedIndex = -1;
     private boolean wanted;
 
     /**
@@ -99,7 +100,7 @@ public final class SnapshotPolicy {
 
     /** Whether the log must keep its entries up to an index, because another member has not applied them. */
     public synchronized boolean keeps(long index) {
-        return isNeeded(index) && logBytes < retention.maxBytes();
+        return index > forcedIndex && isNeeded(index) && logBytes < retention.maxBytes();
     }
 
     private boolean isNeeded(long index) {
@@ -115,18 +116,20 @@ public final class SnapshotPolicy {
         // To continue a member's log, the leader needs the term of its last entry too.
         boolean needed = previousIndex > 0 && isNeeded(previousIndex + 1);
         boolean full = logBytes >= retention.maxBytes();
-        boolean releases = (wanted || !followed) && (full || (!needed && (wanted || logEntries >= keptEntries)));
+        boolean releases = previousIndex <= forcedIndex || full
+                || (!needed && (wanted || logEntries >= keptEntries));
         if (!needed && !retention.isNeeded(previousIndex + logEntries - keptEntries)) {
             afterTransfer = false;
         }
         if (releases && needed) {
-            log.warn("The log kept for other members has reached its limit with {} MiB: those before index {} will "
-                    + "need a snapshot", logBytes >> 20, previousIndex + 1);
+            log.warn("The log of {} MiB kept for other members {}: those before index {} will need a snapshot",
+                    logBytes >> 20, full ? "has reached its limit" : "is deleted by a defragmentation",
+                    previousIndex + 1);
             retention.abandonBefore(previousIndex + 1);
         }
-        followed = false;
         wanted = false;
         if (releases) {
+            forcedIndex = -1;
             loaded();
         }
         return releases;
@@ -137,12 +140,9 @@ public final class SnapshotPolicy {
         wanted = true;
     }
 
-    /**
-     * Records that the next snapshot will be followed by another, possibly without an entry in between. The first is
-     * then not reported to JRaft, which would otherwise skip the second.
-     */
-    public synchronized void follow() {
-        followed = true;
+    /** Lets the next snapshot truncate the log up to an index even if other members need it. */
+    public synchronized void forceUpTo(long index) {
+        forcedIndex = index;
     }
 
     /**

@@ -1,7 +1,9 @@
 package io.myriad.store.raft.snapshot;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
@@ -11,6 +13,7 @@ import java.util.function.Consumer;
 public final class SnapshotRequests {
     private final Consumer<Runnable> writer;
     private List<Runnable> waiting = new ArrayList<>();
+    private final Queue<Consumer<Runnable>> pauses = new ArrayDeque<>();
     private boolean writing;
 
     /** @param writer starts a snapshot and runs the given callback when it has ended */
@@ -30,6 +33,18 @@ public final class SnapshotRequests {
         write(List.of(done));
     }
 
+    /** @param paused is called when no snapshot is being written; none starts until it runs the given callback */
+    public void pause(Consumer<Runnable> paused) {
+        synchronized (this) {
+            if (writing) {
+                pauses.add(paused);
+                return;
+            }
+            writing = true;
+        }
+        paused.accept(this::writeNext);
+    }
+
     private void write(List<Runnable> requests) {
         writer.accept(() -> {
             try {
@@ -41,15 +56,17 @@ public final class SnapshotRequests {
     }
 
     private void writeNext() {
-        List<Runnable> next;
-        synchronized (this) {
-            if (waiting.isEmpty()) {
-                writing = false;
-                return;
-            }
-            next = waiting;
-            waiting = new ArrayList<>();
+        next().run();
+    }
+
+    private synchronized Runnable next() {
+        Consumer<Runnable> paused = pauses.poll();
+        if (paused != null) {
+            return () -> paused.accept(this::writeNext);
         }
-        write(next);
+        List<Runnable> requests = waiting;
+        waiting = new ArrayList<>();
+        writing = !requests.isEmpty();
+        return writing ? () -> write(requests) : () -> {};
     }
 }

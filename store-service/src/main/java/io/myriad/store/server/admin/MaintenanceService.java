@@ -143,11 +143,14 @@ public final class MaintenanceService {
     }
 
     private void defragment(byte[] request, Responder responder) {
-        // Compacted versions can be removed once a checkpoint contains them, and the next checkpoint frees their pages;
-        // then the file can shrink. As in etcd, the response has no header.
-        member.log().requestFirstSnapshot(() -> member.compactions().request(() -> member.log().requestSnapshot(
-                () -> member.defragmentation().request(
-                        () -> responder.answer(DefragmentResponse.getDefaultInstance())))));
+        var _ = member.defragmentation().request().whenComplete((_, failure) -> {
+            if (failure != null) {
+                responder.fail(Statuses.unknown("defragmentation is incomplete: " + failure.getMessage()));
+            } else {
+                // As in etcd, the response has no header.
+                responder.answer(DefragmentResponse.getDefaultInstance());
+            }
+        });
     }
 
     private void hash(byte[] request, Responder responder) {

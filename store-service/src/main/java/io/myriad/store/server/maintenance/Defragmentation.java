@@ -1,12 +1,12 @@
 package io.myriad.store.server.maintenance;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.LockSupport;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,14 +16,15 @@ import io.myriad.store.state.StateCheckpoint;
 
 /**
  * Defragments the page file online: moves the last pages of the file into free ones, a step at a time, at a limited
- * number of bytes per second. It starts when much of the file is free, or on a Defragment request, which returns when
- * there is nothing more to gain.
+ * number of bytes per second. It starts when much of the file is free, or on a Defragment request.
+ *
+ * <p>A request also removes every copy of the compacted versions: from the state, from compression dictionaries, from free
+ * pages and from the log. It fails if a copy may have remained.
  */
 public final class Defragmentation implements AutoCloseable {
 
     /**
-     * Number of pages moved per step. Each step is a page file transaction with fsyncs on the same disk as the Raft
-     * log.
+     * Number of pages moved or erased per step. Each step has fsyncs on the same disk as the Raft log.
      */
     static final int PAGES_PER_STEP = 128;
 
@@ -31,18 +32,27 @@ public final class Defragmentation implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Defragmentation.class);
 
     private final StateCheckpoint checkpoint;
+    private final Removal removal;
     private final long bytesPerSecond;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition asked = lock.newCondition();
+    private final Waiter waiter = new Waiter();
     private final Thread thread = Thread.ofPlatform().name("store-defragmentation").daemon().unstarted(this::run);
-    /** Callbacks of pending Defragment requests; guarded by the lock. */
-    private final List<Runnable> waiting = new ArrayList<>();
-    private volatile boolean closed;
+    /** The result for the requests that have arrived since the last one began; guarded by this. */
+    private @Nullable CompletableFuture<@Nullable Void> requested;
     private volatile long movedPages;
 
+    /** The steps of a request that involve other parts of the member. They block. */
+    public interface Removal {
+        /** Writes a checkpoint without the versions that have been compacted. */
+        void fromState(Waiter waiter) throws IOException;
+
+        /** Deletes the log files with all entries written so far. */
+        void fromLog(Waiter waiter) throws IOException;
+    }
+
     /** @param bytesPerSecond the rate limit; 0 to defragment only on request, without a limit */
-    public Defragmentation(StateCheckpoint checkpoint, long bytesPerSecond) {
+    public Defragmentation(StateCheckpoint checkpoint, Removal removal, long bytesPerSecond) {
         this.checkpoint = checkpoint;
+        this.removal = removal;
         this.bytesPerSecond = bytesPerSecond;
     }
 
@@ -50,19 +60,22 @@ public final class Defragmentation implements AutoCloseable {
         thread.start();
     }
 
-    /** Defragments the file as far as possible and then calls back. Thread-safe. */
-    public void request(Runnable done) {
-        lock.lock();
-        try {
-            if (!closed) {
-                waiting.add(done);
-                asked.signal();
-                return;
-            }
-        } finally {
-            lock.unlock();
+    /** Defragments the file as far as possible, and removes the compacted versions from the disk. Thread-safe. */
+    public synchronized CompletableFuture<@Nullable Void> request() {
+        if (waiter.isClosed()) {
+            return CompletableFuture.failedFuture(Waiter.stopping());
         }
-        done.run();
+        if (requested == null) {
+            requested = new CompletableFuture<>();
+            LockSupport.unpark(thread);
+        }
+        return requested;
+    }
+
+    private synchronized @Nullable CompletableFuture<@Nullable Void> takeRequests() {
+        CompletableFuture<@Nullable Void> taken = requested;
+        requested = null;
+        return taken;
     }
 
     /** Pages moved so far. */
@@ -71,70 +84,91 @@ public final class Defragmentation implements AutoCloseable {
     }
 
     private void run() {
-        long restNanos = POLL_NANOS;
-        while (!closed) {
-            List<Runnable> askers = await(restNanos);
-            restNanos = POLL_NANOS;
+        while (!waiter.isClosed()) {
+            CompletableFuture<@Nullable Void> result = takeRequests();
             try {
-                if (!askers.isEmpty() || bytesPerSecond > 0 && checkpoint.isSparse()) {
-                    Failpoint.DEFRAG_BEFORE_COPY.hit();
-                    int moved = checkpoint.moveTail(PAGES_PER_STEP);
-                    movedPages += moved;
-                    if (moved > 0) {
-                        restNanos = bytesPerSecond == 0
-                                ? 0
-                                : moved * (TimeUnit.SECONDS.toNanos(1) * PageFile.PAGE_BYTES / bytesPerSecond);
-                    } else {
-                        finish(askers);
-                    }
+                if (result != null) {
+                    serveRequest();
+                    result.complete(null);
+                } else if (bytesPerSecond == 0 || !checkpoint.isSparse() || !moveTail()) {
+                    idle();
                 }
             } catch (IOException | RuntimeException | Error e) {
-                if (!closed) {
+                if (!waiter.isClosed()) {
                     log.warn("Defragmentation failed: {}", e.toString());
                 }
-                finish(askers);
+                if (result != null) {
+                    result.completeExceptionally(e);
+                }
+                idle();
             }
         }
-        finish(await(0));
+        CompletableFuture<@Nullable Void> result = takeRequests();
+        if (result != null) {
+            result.completeExceptionally(Waiter.stopping());
+        }
     }
 
-    /** Sleeps for the given time, or until a request arrives if none was pending; returns the pending requests. */
-    private List<Runnable> await(long nanos) {
-        lock.lock();
-        try {
-            int known = waiting.size();
-            for (long left = nanos; left > 0 && !closed && (known > 0 || waiting.isEmpty());) {
-                left = asked.awaitNanos(left);
+    private void idle() {
+        synchronized (this) {
+            if (requested != null || waiter.isClosed()) {
+                return;
             }
-            return List.copyOf(waiting);
-        } catch (InterruptedException e) {
-            closed = true;
-            return List.copyOf(waiting);
-        } finally {
-            lock.unlock();
+        }
+        LockSupport.parkNanos(this, POLL_NANOS);
+    }
+
+    private void serveRequest() throws IOException {
+        shrink(); // on a full disk, this makes room for the checkpoints
+        removal.fromState(waiter);
+        checkpoint.findObsoleteDictionaries();
+        while (checkpoint.retireDictionaries()) {
+            rest(PAGES_PER_STEP);
+        }
+        shrink();
+        eraseFreePages();
+        removal.fromLog(waiter);
+    }
+
+    private void shrink() throws IOException {
+        while (moveTail()) {}
+    }
+
+    /** Runs one step, and returns whether it has moved anything. */
+    private boolean moveTail() throws IOException {
+        Failpoint.DEFRAG_BEFORE_COPY.hit();
+        int moved = checkpoint.moveTail(PAGES_PER_STEP);
+        movedPages += moved;
+        rest(moved);
+        return moved > 0;
+    }
+
+    private void eraseFreePages() throws IOException {
+        int[] next = {0};
+        while (next[0] != PageFile.ERASED) {
+            rest(next[0] == 0 ? 0 : PAGES_PER_STEP);
+            int from = next[0];
+            waiter.require(() -> {
+                next[0] = checkpoint.eraseFreePages(from, PAGES_PER_STEP);
+                return next[0] != from;
+            }, Waiter.POLL, "old pages are still being read, probably for another member");
         }
     }
 
-    private void finish(List<Runnable> askers) {
-        lock.lock();
-        try {
-            waiting.subList(0, askers.size()).clear();
-        } finally {
-            lock.unlock();
-        }
-        askers.forEach(Runnable::run);
+    private void rest(int pages) throws IOException {
+        waiter.pause(Duration.ofNanos(
+                bytesPerSecond == 0
+                        ? 0
+                        : pages * (TimeUnit.SECONDS.toNanos(1) * PageFile.PAGE_BYTES / bytesPerSecond)));
     }
 
-    /** Stops after the current step. */
+    /** Stops after the current step. The thread is not interrupted, since that would close the page file. */
     @Override
     public void close() {
-        lock.lock();
-        try {
-            closed = true;
-            asked.signal();
-        } finally {
-            lock.unlock();
+        synchronized (this) {
+            waiter.close();
         }
+        LockSupport.unpark(thread);
         boolean interrupted = false;
         while (thread.isAlive()) {
             try {

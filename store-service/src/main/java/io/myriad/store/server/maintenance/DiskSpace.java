@@ -137,12 +137,7 @@ public final class DiskSpace {
         require(bytes, REJECT_ALL_BYTES);
     }
 
-    /** Whether a file of about this size fits without using reserved space. */
-    public boolean hasRoomFor(long bytes) {
-        return isEnoughFor(bytes, RESERVED_BYTES, usableBytes.getAsLong());
-    }
-
-    /** Like {@link #hasRoomFor}, but throws an exception that says how much space is missing. */
+    /** Throws unless a file of about this size fits without using reserved space. */
     public void requireRoomFor(long bytes) throws IOException {
         require(bytes, RESERVED_BYTES);
     }

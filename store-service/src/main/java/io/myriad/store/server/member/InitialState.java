@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
+import io.myriad.store.disk.ByteSource;
 import io.myriad.store.disk.DurableFile;
+import io.myriad.store.disk.MappedFile;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.mvcc.ValueBudget;
 import io.myriad.store.operation.ResponseHeader;
@@ -39,8 +41,8 @@ public final class InitialState {
         if (!Files.isRegularFile(snapshot)) {
             throw new IOException("--initial-snapshot " + snapshot + ": no such file");
         }
-        try {
-            make(snapshot, 0, raftDirectory, members, usableBytes, DataFormat.LATEST);
+        try (MappedFile file = new MappedFile(snapshot)) {
+            make(file, 0, raftDirectory, members, usableBytes, DataFormat.LATEST);
         } catch (IOException e) {
             throw new IOException("--initial-snapshot " + snapshot + ": " + e.getMessage(), e);
         }
@@ -54,7 +56,7 @@ public final class InitialState {
      * @param revision the revision of the store and of its last compaction; 0 keeps those of the snapshot
      * @param format the format of the data directory
      */
-    public static void make(Path snapshot, long revision, Path raftDirectory, List<Member> members,
+    public static void make(ByteSource snapshot, long revision, Path raftDirectory, List<Member> members,
             LongSupplier usableBytes, int format) throws IOException {
         Files.createDirectories(raftDirectory);
         DiskSpace disk = new DiskSpace(raftDirectory, usableBytes);
@@ -62,7 +64,8 @@ public final class InitialState {
         try (StateCheckpoint checkpoint = new StateCheckpoint(raftDirectory.resolve(StoreMember.PAGE_FILE), machine,
                 NO_VALUES, null)) {
             checkpoint.compressIf(() -> format >= DataFormat.COMPRESSION);
-            checkpoint.restoreEtcd(snapshot, revision, InitialLog.INDEX, disk::requireRoomFor);
+            checkpoint.growWithin(disk::requireRoomFor);
+            checkpoint.restoreEtcd(snapshot, revision, InitialLog.INDEX);
             InitialLog.create(raftDirectory, members,
                     new MemberSnapshots(checkpoint, disk).capture(InitialLog.INDEX, InitialLog.TERM));
         }

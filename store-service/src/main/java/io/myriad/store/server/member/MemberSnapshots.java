@@ -15,16 +15,16 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.store.disk.DamagedDataException;
 import io.myriad.store.failpoint.Failpoint;
+import io.myriad.store.page.OutOfSpaceException;
 import io.myriad.store.raft.ReplicatedState;
 import io.myriad.store.raft.snapshot.FullState;
 import io.myriad.store.server.maintenance.DiskSpace;
-import io.myriad.store.state.DatabaseSize;
 import io.myriad.store.state.StateCheckpoint;
 
 /**
  * The content of Raft snapshots. The state itself is in the page file, so a snapshot contains only the applied index
  * of the page file at that time. The full state is streamed to the page file of a member that requests the snapshot.
- * Only snapshots that version 0.5.0 has received contain it as a file.
+ * Only snapshots that version 0.5.0 has stored contain it as a file.
  *
  * <p>Page file and snapshot are not written atomically, so the page file, or a full state exported later, may include
  * more entries than the snapshot says. Both store their own applied index.
@@ -37,20 +37,22 @@ final class MemberSnapshots {
 
     private final StateCheckpoint checkpoint;
     private final DiskSpace disk;
+    /** A lower bound of the disk space for each byte of an export, known from a transfer that did not fit. */
+    private double spacePerByte;
 
     MemberSnapshots(StateCheckpoint checkpoint, DiskSpace disk) {
         this.checkpoint = checkpoint;
         this.disk = disk;
+        checkpoint.growWithin(disk::requireRoomToSave);
     }
 
     /** Captures the state as of an applied index. Called by the apply thread. */
     ReplicatedState.Snapshot capture(long index, long term) {
-        StateCheckpoint.Captured captured = checkpoint.capture(index, term);
+        StateCheckpoint.Captured captured = captureState(index, term);
         return new ReplicatedState.Snapshot() {
             @Override
             public String[] write(Path directory) throws IOException {
-                disk.requireRoomToSave(captured.bytesToWrite());
-                captured.write();
+                MemberSnapshots.this.write(captured);
                 Failpoint.RAFT_BEFORE_WAL_SAVE_SNAPSHOT.hit();
                 Files.write(directory.resolve(MARK_FILE), ByteBuffer.allocate(Long.BYTES).putLong(index).array(),
                         StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE,
@@ -66,6 +68,17 @@ final class MemberSnapshots {
         };
     }
 
+    /** Captures the state for the page file alone. */
+    StateCheckpoint.Captured captureState(long index, long term) {
+        return checkpoint.capture(index, term);
+    }
+
+    /** Writes a captured state to the page file, if there is room. */
+    void write(StateCheckpoint.Captured captured) throws IOException {
+        disk.requireRoomToSave(captured.bytesToWrite());
+        captured.write();
+    }
+
     long exportBytes() {
         return checkpoint.size().keyValueBytes();
     }
@@ -79,14 +92,25 @@ final class MemberSnapshots {
         return index > 0 && checkpoint.appliedIndex() >= index;
     }
 
-    /** Replaces page file and state with an export of about the given length, and returns its applied index. */
+    /**
+     * Replaces page file and state with an export of about the given length, and returns its applied index. The space that it
+     * needs is known only afterwards, since it is compressed, and the page file may have part of it.
+     */
     long install(InputStream export, long bytes) throws IOException {
-        DatabaseSize size = checkpoint.size();
-        disk.requireRoomToSave(Math.max(0, bytes - (size.fileBytes() - size.usedBytes())));
+        disk.requireRoomToSave((long) (spacePerByte * bytes));
         Failpoint.RAFT_BEFORE_APPLY_SNAP.hit();
-        long applied = checkpoint.restore("the leader's snapshot", export, bytes);
-        Failpoint.RAFT_AFTER_APPLY_SNAP.hit();
-        return applied;
+        try {
+            long applied = checkpoint.restore("the leader's snapshot", export, bytes);
+            spacePerByte = 0;
+            Failpoint.RAFT_AFTER_APPLY_SNAP.hit();
+            return applied;
+        } catch (OutOfSpaceException e) {
+            spacePerByte = (double) e.neededBytes() / Math.max(1, bytes);
+            throw new IOException(
+                    e.getMessage() + " beside the member's old data; enlarge the disk, or replace this member"
+                            + " with an empty one",
+                    e);
+        }
     }
 
     /** Loads the state of a snapshot, or a newer one, into the state machine and returns its applied index. */

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -18,6 +19,7 @@ import io.myriad.store.raft.ProposalBatcher;
 import io.myriad.store.raft.ReplicatedState;
 import io.myriad.store.state.EtcdExport;
 import io.myriad.store.state.Membership;
+import io.myriad.store.state.StateCheckpoint;
 import io.myriad.store.state.StoreMachine;
 
 /**
@@ -34,6 +36,8 @@ final class MemberState implements ReplicatedState {
     private final Consumer<String> failed;
     /** Blocks the apply thread until {@link #open}, because the log may deliver entries earlier. */
     private final CountDownLatch opened = new CountDownLatch(1);
+    /** Taken during {@link #writeCheckpoint}, which JRaft does not keep apart from the loading of a snapshot. */
+    private final Semaphore writing = new Semaphore(1);
     private volatile ProposalBatcher.@Nullable Applier applier;
     /** Index of the last entry applied to the state machine.  */
     private long appliedIndex;
@@ -114,6 +118,31 @@ final class MemberState implements ReplicatedState {
         }
     }
 
+    /** See {@link StoreMachine#hasVersionsToRemove}. Any thread. */
+    synchronized boolean hasVersionsToRemove(long compaction) {
+        return machine.hasVersionsToRemove(compaction);
+    }
+
+    /** Writes a checkpoint of which the log does not learn. Any thread, but not during a snapshot. */
+    void writeCheckpoint() throws IOException {
+        StateCheckpoint.Captured captured;
+        synchronized (this) {
+            captured = snapshots.captureState(appliedIndex, appliedTerm);
+            writing.acquireUninterruptibly();
+        }
+        try (captured) {
+            snapshots.write(captured);
+        } finally {
+            writing.release();
+        }
+    }
+
+    /** The caller must hold this object's lock, which keeps the next checkpoint from starting. */
+    private void awaitCheckpoint() {
+        writing.acquireUninterruptibly();
+        writing.release();
+    }
+
     @Override
     public synchronized Snapshot snapshot() {
         return snapshots.capture(appliedIndex, appliedTerm);
@@ -132,6 +161,7 @@ final class MemberState implements ReplicatedState {
     /** Also replaces the state in memory, whose evicted values were in the old page file. */
     @Override
     public synchronized void install(Path directory, InputStream export, long bytes) throws IOException {
+        awaitCheckpoint();
         long needed = MemberSnapshots.markOf(directory);
         if (snapshots.includes(needed)) {
             return;
@@ -155,6 +185,7 @@ final class MemberState implements ReplicatedState {
     /** The state may include more entries than the snapshot says; they are not applied again. */
     @Override
     public synchronized void load(Path directory) throws IOException {
+        awaitCheckpoint();
         if (!installed) {
             replaced(snapshots.load(directory));
         }

@@ -149,7 +149,6 @@ public final class StoreMember implements AutoCloseable {
         checkpoint.onLoad(loadedBytes);
         checkpoint.compressIf(() -> bootstrap.format().current() >= DataFormat.COMPRESSION);
         MemberSnapshots snapshots = new MemberSnapshots(checkpoint, disk);
-        this.defragmentation = new Defragmentation(checkpoint, options.space().defragmentationBytesPerSecond());
         this.machine.keepHistoryAfter(() -> Math.min(watches.dispatchedRevision(), checkpoint.keptRevision()));
         this.nextLeaseId = new AtomicLong(
                 System.currentTimeMillis() << 20 & Long.MAX_VALUE ^ bootstrap.self().id() << 48 & Long.MAX_VALUE);
@@ -174,6 +173,9 @@ public final class StoreMember implements AutoCloseable {
         this.compactions = new CompactionBatches(
                 versions -> !disk.isTightFor(checkpoint.bytesToSave()) && state.removeCompacted(versions),
                 options.compaction().pace());
+        this.defragmentation = new Defragmentation(checkpoint,
+                new DeletedData(state, () -> view().compactedRevision(), compactions, log, policy, retention),
+                options.space().defragmentationBytesPerSecond());
         LeaderRequests leaderRequests = new LeaderRequests(log, requestTimeoutNanos, nanoTime);
         this.reads = new LinearizableReads(log, leaderRequests);
         this.internal = new InternalRequests(bootstrap, machine, reads, this::propose, this::isClosed);

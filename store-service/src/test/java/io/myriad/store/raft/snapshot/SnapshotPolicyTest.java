@@ -88,10 +88,12 @@ final class SnapshotPolicyTest {
     }
 
     @Test
-    void theFirstOfTwoIsNotTold() {
-        policy.follow();
-        assertThat(policy.releasesLog(1)).isFalse();
+    void aDefragmentationTruncatesTheLogThatAMemberNeeds() {
+        policy.transferStarted();
+        policy.forceUpTo(1);
+        assertThat(policy.keeps(1)).isFalse();
         assertThat(policy.releasesLog(1)).isTrue();
+        assertThat(policy.releasesLog(2)).isFalse();
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.google.protobuf.ByteString;
@@ -40,6 +41,8 @@ import io.myriad.store.state.Membership;
 import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A disk that fills up and is emptied again under a running member. */
 class DiskSpaceTest {
@@ -57,8 +60,8 @@ class DiskSpaceTest {
             assertThat(disk.low()).as("%s bytes", step[0]).isEqualTo(step[1] == 1);
         }
         usable.set(DiskSpace.RESERVED_BYTES + 100);
-        assertThat(disk.hasRoomFor(100)).isTrue();
-        assertThat(disk.hasRoomFor(101)).isFalse();
+        assertThatCode(() -> disk.requireRoomFor(100)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> disk.requireRoomFor(101)).hasMessageContaining("not enough disk space");
     }
 
     private static final DataFormat LATEST = new DataFormat() {
@@ -154,16 +157,20 @@ class DiskSpaceTest {
     @CsvSource({"2000, 2000", "200000, 200000", "20000, 5000"})
     void aDiskThatTheStoreHasFilledRecoversAfterDeletions(int valueBytes, int incompressibleBytes,
             @TempDir Path directory) throws Exception {
-        byte[] incompressible = new byte[incompressibleBytes];
-        new Random(1).nextBytes(incompressible);
-        ByteString value = ByteString.copyFrom(Arrays.copyOf(incompressible, valueBytes));
+        Random random = new Random(1);
+        // The values differ, or a dictionary would compress them to nothing.
+        Supplier<ByteString> values = () -> {
+            byte[] incompressible = new byte[incompressibleBytes];
+            random.nextBytes(incompressible);
+            return ByteString.copyFrom(Arrays.copyOf(incompressible, valueBytes));
+        };
         try (StoreMember member = member(directory, () -> Math.max(0, (64L << 20) - sizeOf(directory.toFile())))) {
             Await.until("there is a leader", () -> member.log().leadership().known());
             AtomicLong keys = new AtomicLong();
             Await.until("the data fills the disk", Duration.ofMinutes(2), () -> {
                 List<CompletableFuture<Reply>> replies = Stream.generate(() -> propose(member, Command.PUT,
                         PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k" + keys.incrementAndGet()))
-                                .setValue(value).build().toByteArray()))
+                                .setValue(values.get()).build().toByteArray()))
                         .limit(400_000 / valueBytes).toList();
                 return replies.stream().map(CompletableFuture::join).toList().contains(StoreError.DISK_FULL)
                         && member.databaseSize().fileBytes() > 15 << 20;

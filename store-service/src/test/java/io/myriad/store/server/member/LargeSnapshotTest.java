@@ -1,12 +1,11 @@
 package io.myriad.store.server.member;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.myriad.store.api.mvcc.KeyValue;
 import io.myriad.store.bolt.BoltReader;
 import io.myriad.store.bolt.BoltWriter;
+import io.myriad.store.disk.MappedFile;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.mvcc.RevisionHash;
 import io.myriad.store.mvcc.ValueBudget;
@@ -73,22 +73,21 @@ final class LargeSnapshotTest {
             RevisionHash hash = RevisionHash.of(machine::view, 0);
             System.out.println("checksum " + hash.hash() + " of revision " + hash.revision());
             try (EtcdExport export = new EtcdExport(machine, 1, 1, Membership.UNKNOWN);
-                    FileChannel file = FileChannel.open(Path.of(arguments[2]), StandardOpenOption.CREATE_NEW,
-                            StandardOpenOption.WRITE)) {
-                export.write(file);
+                    OutputStream file = Files.newOutputStream(Path.of(arguments[2]))) {
+                export.write(file, _ -> {});
             }
         }
     }
 
     /** Keys with their history, some of them deleted in between; returns etcd's checksum of them. */
     private static int write(Path path) throws IOException {
-        Random random = new Random(3);
         CRC32C crc = new CRC32C();
-        crc.update("key".getBytes(StandardCharsets.US_ASCII));
-        long[] created = new long[KEYS];
-        long[] versions = new long[KEYS];
-        try (FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            BoltWriter writer = new BoltWriter(file);
+        BoltWriter.write(writer -> {
+            Random random = new Random(3);
+            crc.reset();
+            crc.update("key".getBytes(StandardCharsets.US_ASCII));
+            long[] created = new long[KEYS];
+            long[] versions = new long[KEYS];
             writer.bucket("key");
             for (int revision = 2; revision < VERSIONS + 2; revision++) {
                 int key = random.nextInt(KEYS);
@@ -112,16 +111,15 @@ final class LargeSnapshotTest {
                 crc.update(place);
                 crc.update(bytes);
             }
-            writer.finish();
-        }
+        }, path);
         return (int) crc.getValue();
     }
 
     private static int checksum(Path database) throws IOException {
         CRC32C crc = new CRC32C();
         crc.update("key".getBytes(StandardCharsets.US_ASCII));
-        try (BoltReader reader = new BoltReader(database, Files.size(database))) {
-            reader.visit("key", (key, value) -> {
+        try (MappedFile file = new MappedFile(database)) {
+            new BoltReader(file, file.size()).visit("key", (key, value) -> {
                 crc.update(key);
                 crc.update(value);
             });
