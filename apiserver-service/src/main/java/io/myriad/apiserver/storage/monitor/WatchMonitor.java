@@ -97,7 +97,10 @@ public final class WatchMonitor {
     }
 
     private void repair() {
-        if (now - confirmedAt > 1 && watch.isMemberLost()) {
+        long unconfirmed = now - confirmedAt;
+        // The question probes the members. At first, a member may only seem lost because nothing was sent to it.
+        boolean lost = unconfirmed > 1 && watch.isMemberLost();
+        if (lost && unconfirmed > STANDSTILL_TICKS) {
             standstill = 0;
             watch.move("its member does not answer");
         } else if (standstill >= standstillLimit) {

@@ -103,11 +103,11 @@ class WatchMonitorTest {
     void leavesALostMemberEvenIfChangesStillTrickleIn() {
         watch.storeRevision = 1_000;
         watch.memberLost = true;
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < 2 * STANDSTILL_TICKS; i++) {
             watch.revision++;
             pass(1);
         }
-        assertThat(watch.moves).hasSize(1);
+        assertThat(watch.moves).containsExactly(STANDSTILL_TICKS + 1);
     }
 
     @Test
