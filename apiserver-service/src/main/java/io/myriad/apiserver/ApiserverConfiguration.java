@@ -57,7 +57,8 @@ public final class ApiserverConfiguration {
                     ? "connection not established yet"
                     : "initializing watch caches, " + loaded + " objects read";
             return (ready ? Health.up() : Health.outOfService()).withDetail("started", started)
-                    .withDetail("store", ready ? "reachable" : stale ? "no changes arrive, watch caches are stale" : problem)
+                    .withDetail("store",
+                            ready ? "reachable" : stale ? "no changes arrive, watch caches are stale" : problem)
                     .withDetails(Readiness.warnings(dependencies.warnings())).build();
         });
     }

@@ -264,7 +264,9 @@ public final class Storages implements AutoCloseable {
     }
 
     /** Whether the caches of the main store are {@linkplain ObjectStorage#isStale stale}. */
-    public boolean isMainStale() { return mainWatcher.isStale(); }
+    public boolean isMainStale() {
+        return mainWatcher.isStale();
+    }
 
     /** Whether the caches of any store are {@linkplain ObjectStorage#isStale stale}. */
     public boolean isAnyStale() {

@@ -117,7 +117,9 @@ public interface ObjectStorage {
     KeyValueStore.Removal removeUnreadable(String namespace, String name, boolean dryRun);
 
     /** Whether watches may have been missing changes for several seconds, because none arrive from the store. */
-    default boolean isStale() { return false; }
+    default boolean isStale() {
+        return false;
+    }
 
     /** Returns the current resource version, read from a quorum of the store. */
     long currentResourceVersion();

@@ -127,7 +127,8 @@ public final class WatchMonitor {
                     (now - advancedAt) * TICK_MILLIS);
         } else if (!stale && !lagging && unconfirmed >= LAG_TICKS) {
             lagging = true;
-            log.warn("The watch on the store advances, but is over {} ms behind: this server or the store is overloaded",
+            log.warn(
+                    "The watch on the store advances, but is over {} ms behind: this server or the store is overloaded",
                     LAG_TICKS * TICK_MILLIS);
         }
     }

@@ -318,6 +318,11 @@ final class Transport implements AutoCloseable {
         }
 
         @Override
+        public boolean ping() {
+            return connection.http.ping();
+        }
+
+        @Override
         public void abandon(Set<URI> live) {
             log.warn(LogMarkers.MAY_FLOOD, "Closing a connection to {}, which is silent and fails {} while {} pass",
                     connection.server.getAuthority(), PROBE.path(), live);

@@ -146,6 +146,11 @@ public final class BatchingConnection implements ServerConnection {
     public boolean isRemote() { return connection.isRemote(); }
 
     @Override
+    public boolean ping() {
+        return connection.ping();
+    }
+
+    @Override
     public int capacity() {
         return connection.capacity();
     }

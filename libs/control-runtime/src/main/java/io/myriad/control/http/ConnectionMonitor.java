@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A connection that has been silent for two seconds is probed. If it stays silent, all servers are probed on new
  * connections. The connection is abandoned only if one of these <em>witnesses</em> is live and the silence then
- * continues. So overload or an outage of the store, which affect all servers alike, move no watch. Time is counted in
+ * continues, so an outage of the store moves no watch. A server that still answers pings gets much longer: it may only be
+ * busier than the witness, and Myriad's API server ends its watches itself when it loses the store. Time is counted in
  * ticks, so that a pause of this process counts as one.
  */
 public final class ConnectionMonitor implements AutoCloseable {
@@ -27,6 +28,10 @@ public final class ConnectionMonitor implements AutoCloseable {
     static final int WITNESS_TICKS = 8;
     /** How much later than a witness the suspected connection may answer. */
     static final int GRACE_TICKS = 5;
+    /** The time without any frame after which a server is paused or unreachable. */
+    static final int MUTE_TICKS = 10;
+    /** The silence after which a server is left although it answers pings. */
+    static final int BUSY_TICKS = 60;
 
     /** A connection with requests or watches in progress. No method blocks. */
     public interface Monitored {
@@ -35,6 +40,9 @@ public final class ConnectionMonitor implements AutoCloseable {
 
         /** Sends a health check on this connection. Its success counts as activity. */
         Future<?> probe();
+
+        /** Sends a ping, and returns whether any frame has arrived since the last call. */
+        boolean ping();
 
         /** Closes the connection, so that its requests and watches continue on one of the given servers. */
         void abandon(Set<URI> live);
@@ -45,6 +53,7 @@ public final class ConnectionMonitor implements AutoCloseable {
         private @Nullable Future<?> probe;
         private final Set<URI> live = new HashSet<>();
         private int ticksSinceWitness;
+        private int muteTicks;
     }
 
     private final List<URI> servers;
@@ -90,14 +99,19 @@ public final class ConnectionMonitor implements AutoCloseable {
         if (connection.takeActivity()) {
             silence.ticks = 0;
             silence.ticksSinceWitness = 0;
+            silence.muteTicks = 0;
             silence.live.clear();
             return false;
         }
         silence.ticks++;
+        if (silence.ticks >= PROBE_TICKS) {
+            silence.muteTicks = connection.ping() ? 0 : silence.muteTicks + 1;
+        }
         if (silence.ticks > WITNESS_TICKS) {
             silence.live.addAll(live);
         }
-        if (!silence.live.isEmpty() && silence.ticksSinceWitness++ == GRACE_TICKS) {
+        if (!silence.live.isEmpty() && silence.ticksSinceWitness++ >= GRACE_TICKS
+                && (silence.muteTicks >= MUTE_TICKS || silence.ticks >= BUSY_TICKS)) {
             connection.abandon(Set.copyOf(silence.live));
         } else if (silence.ticks >= PROBE_TICKS && (silence.probe == null || silence.probe.isDone())) {
             silence.probe = connection.probe();

@@ -293,6 +293,7 @@ final class Http2ClientHandler extends Http2ConnectionHandler {
     @Override
     public void channelRead(ChannelHandlerContext read, Object data) throws Exception {
         pinged = false;
+        owner.heard();
         super.channelRead(read, data);
     }
 
@@ -309,9 +310,13 @@ final class Http2ClientHandler extends Http2ConnectionHandler {
             idle.close();
         } else {
             pinged = true;
-            encoder().writePing(idle, false, PING, idle.newPromise());
-            flushSoon();
+            ping();
         }
+    }
+
+    void ping() {
+        encoder().writePing(context, false, PING, context.newPromise());
+        flushSoon();
     }
 
     private final class Frames extends Http2FrameAdapter {

@@ -50,6 +50,7 @@ final class NetworkConnection implements ServerConnection {
     /** Whether the connection counts toward the {@link HandshakeLimit}. */
     private boolean handshaking;
     private volatile int capacity = Integer.MAX_VALUE;
+    private volatile boolean heard;
 
     /**
      * Starts connecting.
@@ -109,6 +110,18 @@ final class NetworkConnection implements ServerConnection {
 
     @Override
     public boolean isRemote() { return true; }
+
+    @Override
+    public boolean ping() {
+        boolean answered = heard;
+        heard = false;
+        loop.execute(() -> {
+            if (streams != null) {
+                streams.ping();
+            }
+        });
+        return answered;
+    }
 
     @Override
     public int capacity() {
@@ -233,6 +246,13 @@ final class NetworkConnection implements ServerConnection {
     }
 
     // ---- callbacks from the protocol handlers
+
+    /** Called when HTTP/2 frames arrive. */
+    void heard() {
+        if (!heard) {
+            heard = true;
+        }
+    }
 
     /** Called once the server has announced its maximum number of concurrent streams. */
     void established(Http2ClientHandler carrier, int maxStreams) {

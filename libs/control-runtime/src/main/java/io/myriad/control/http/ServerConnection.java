@@ -18,6 +18,11 @@ public interface ServerConnection extends AutoCloseable {
         return false;
     }
 
+    /** Sends an HTTP/2 ping, and returns whether any frame has arrived since the last call. */
+    default boolean ping() {
+        return false;
+    }
+
     /** Closes the connection immediately. In-flight requests fail. */
     @Override
     void close();

@@ -33,6 +33,7 @@ class ConnectionMonitorTest {
         final List<Set<URI>> abandonedFor = new ArrayList<>();
         boolean active;
         boolean passesProbes;
+        boolean answersPings;
         int probes;
 
         @Override
@@ -47,6 +48,11 @@ class ConnectionMonitorTest {
             probes++;
             active = passesProbes;
             return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public boolean ping() {
+            return answersPings;
         }
 
         @Override
@@ -77,6 +83,15 @@ class ConnectionMonitorTest {
     @Test
     void aSilentConnectionIsAbandonedForALiveServer() {
         pass(WITNESS_TICKS + GRACE_TICKS);
+        assertThat(connection.abandonedFor).isEmpty();
+        pass(1);
+        assertThat(connection.abandonedFor).containsExactly(Set.of(OTHER));
+    }
+
+    @Test
+    void aServerThatAnswersPingsMayOnlyBeBusyAndIsLeftMuchLater() {
+        connection.answersPings = true;
+        pass(ConnectionMonitor.BUSY_TICKS - 1);
         assertThat(connection.abandonedFor).isEmpty();
         pass(1);
         assertThat(connection.abandonedFor).containsExactly(Set.of(OTHER));
