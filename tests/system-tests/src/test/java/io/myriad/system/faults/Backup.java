@@ -7,6 +7,8 @@ import java.util.zip.ZipFile;
 
 import tools.jackson.databind.json.JsonMapper;
 
+import io.myriad.system.MyriadCommand;
+
 /** A snapshot of the cluster, with its revision. */
 record Backup(FaultyCluster cluster, Path file, long revision) {
     static Backup save(FaultyCluster cluster) throws IOException, InterruptedException {
@@ -19,13 +21,8 @@ record Backup(FaultyCluster cluster, Path file, long revision) {
         }
     }
 
-    /** Restores it, with a limit for each of the command's waits. Returns the command's output if it fails. */
-    String tryRestore(String wait) throws IOException, InterruptedException {
-        var result = cluster.myriad().call("snapshot", "restore", file.toString(), "--wait", wait);
-        return result.exitCode() == 0 ? "" : "exit code " + result.exitCode() + ": " + result.output();
-    }
-
-    void restore() throws IOException, InterruptedException {
-        cluster.myriad().run("snapshot", "restore", file.toString(), "--wait", "4m");
+    /** Restores it, with a limit for each of the command's waits. */
+    MyriadCommand.Result restore(String wait) throws IOException, InterruptedException {
+        return cluster.myriad().call("snapshot", "restore", file.toString(), "--wait", wait);
     }
 }

@@ -3,7 +3,6 @@ package io.myriad.system.faults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +11,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
+
+import io.myriad.system.MyriadCommand;
 
 import static io.myriad.system.faults.Waits.require;
 
@@ -36,8 +38,10 @@ final class Injector {
     private final Workload workload;
     private final Optional<Backup> backup;
     private final RandomGenerator random;
-    /** The operator's commands, which go on while the other faults are healed. */
-    private final List<FutureTask<Boolean>> operations = new ArrayList<>();
+    private final AtomicInteger rolled = new AtomicInteger();
+    /** The operator's commands, which go on while the other faults begin and end. */
+    private Optional<FutureTask<Integer>> rollingRestart = Optional.empty();
+    private Optional<FutureTask<Boolean>> restore = Optional.empty();
 
     Injector(FaultyCluster cluster, History history, Waits waits, Workload workload, Optional<Backup> backup,
             long seed) {
@@ -68,10 +72,10 @@ final class Injector {
                 }
             }
             case Fault.FileLoss loss -> lose(loss);
-            case Fault.RollingRestart restart -> operate(() -> roll(restart.order()));
+            case Fault.RollingRestart restart -> rollingRestart = inBackground(() -> roll(restart.order()));
             case Fault.Restore _ -> {
                 waits.beginReset();
-                operate(this::tryRestore);
+                restore = inBackground(() -> tryRestore("1m"));
             }
             case Fault.Encryption encryption -> {
                 for (Instance server : Instance.SERVERS) {
@@ -173,15 +177,16 @@ final class Injector {
         }
     }
 
-    private boolean roll(List<Instance> order) throws IOException, InterruptedException {
+    private int roll(List<Instance> order) throws IOException, InterruptedException {
         for (Instance instance : order) {
             history.note("terminating: " + instance);
             Optional<ProcessHandle> old = processes.terminate(instance);
             while (old.filter(ProcessHandle::isAlive).isPresent() || !isReady(instance)) {
-                LoadClock.pass(300);
+                history.pace(300);
             }
+            rolled.incrementAndGet();
         }
-        return true;
+        return rolled.get();
     }
 
     private boolean isReady(Instance instance) throws InterruptedException {
@@ -193,33 +198,41 @@ final class Injector {
         }
     }
 
-    private boolean tryRestore() throws IOException, InterruptedException {
-        String failure = backup.orElseThrow().tryRestore("1m");
-        history.note("restore: " + (failure.isEmpty() ? "done" : failure));
-        return failure.isEmpty();
+    private boolean tryRestore(String wait) throws IOException, InterruptedException {
+        MyriadCommand.Result result = backup.orElseThrow().restore(wait);
+        history.note("restore: " + result);
+        return result.exitCode() == 0;
     }
 
-    private void operate(Callable<Boolean> operation) {
-        operations.add(new FutureTask<>(operation));
-        Thread.ofVirtual().start(operations.getLast());
+    private static <T> Optional<FutureTask<T>> inBackground(Callable<T> operation) {
+        FutureTask<T> task = new FutureTask<>(operation);
+        Thread.ofVirtual().start(task);
+        return Optional.of(task);
     }
 
-    /** Waits for the operator's commands, and returns whether all have succeeded. */
-    boolean awaitOperations() throws InterruptedException, ExecutionException {
-        boolean succeeded = true;
-        for (FutureTask<Boolean> operation : operations) {
-            // A command may itself wait for a minute, and a rolling restart has three steps.
-            waits.until("the operator's command has ended", history.now() + 3 * Waits.RECOVERY.toNanos(),
-                    () -> require(operation.isDone(), "it still waits"));
-            succeeded &= operation.get();
+    /** Waits for the end of a rolling restart, with a minute for each process. */
+    void finishRollingRestart() throws InterruptedException, ExecutionException {
+        if (rollingRestart.isPresent()) {
+            FutureTask<Integer> task = rollingRestart.get();
+            while (!task.isDone()) {
+                int before = rolled.get();
+                waits.until("the rolling restart proceeds",
+                        () -> require(task.isDone() || rolled.get() > before, "step " + (before + 1) + " still waits"));
+            }
+            task.get();
         }
-        return succeeded;
     }
 
     /** Ends a rolling restart that cannot finish. */
-    void cancelOperations() {
-        operations.forEach(operation -> operation.cancel(true));
-        operations.clear();
+    void cancelRollingRestart() {
+        rollingRestart.ifPresent(task -> task.cancel(true));
+    }
+
+    /** Waits for the end of a restore, and repeats it if another fault has made it fail. */
+    void finishRestore() throws InterruptedException, ExecutionException {
+        if (restore.isPresent() && !restore.get().get()) {
+            waits.until("the snapshot is restored", () -> require(tryRestore("4m"), "the command fails"));
+        }
     }
 
     /** Empties all members, as a new installation does. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.myriad.system.MyriadCommand;
 import io.myriad.system.faults.Event.Write;
 
 import static io.myriad.system.faults.Waits.require;
@@ -84,14 +85,11 @@ final class SeedRun {
             injector.endSyncDelay(slowDisk.get());
         }
         if (quorumLoss.isPresent()) {
-            injector.cancelOperations();
+            injector.cancelRollingRestart();
             recover(quorumLoss.get(), injector, before, backup, logged);
-        } else if (!injector.awaitOperations()) {
-            // A restore that another fault has interrupted is repeated, as its message says.
-            waits.until("the snapshot is restored", () -> {
-                String failure = backup.orElseThrow().tryRestore("4m");
-                require(failure.isEmpty(), failure);
-            });
+        } else {
+            injector.finishRollingRestart();
+            injector.finishRestore();
         }
         if (backup.isPresent()) {
             waits.endReset(backup.get().revision(), true);
@@ -155,7 +153,10 @@ final class SeedRun {
         if (awaitMembers(waits.deadline()).clusterId().equals(before.clusterId())) {
             throw new AssertionError("old identity: a new cluster has the ID of the lost one");
         }
-        backup.get().restore();
+        MyriadCommand.Result restored = backup.get().restore("4m");
+        if (restored.exitCode() != 0) {
+            throw new AssertionError("the restore into a new cluster fails: " + restored.output());
+        }
     }
 
     /** Within a minute, all processes are ready, each server is current, and the workload has rolled out. */
