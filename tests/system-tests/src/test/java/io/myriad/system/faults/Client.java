@@ -67,9 +67,11 @@ final class Client {
      */
     JsonNode create(String resource, String name, @Nullable JsonNode owner, @Nullable String spec)
             throws IOException, InterruptedException {
-        String references = owner == null ? "" : """
-                {"apiVersion": %s, "kind": %s, "name": %s, "uid": %s}""".formatted(owner.path("apiVersion"),
-                owner.path("kind"), owner.at("/metadata/name"), owner.at("/metadata/uid"));
+        String references = owner == null
+                ? ""
+                : """
+                        {"apiVersion": %s, "kind": %s, "name": %s, "uid": %s}""".formatted(owner.path("apiVersion"),
+                        owner.path("kind"), owner.at("/metadata/name"), owner.at("/metadata/uid"));
         return write("POST", resource, resource + "/" + name, """
                 {"metadata": {"name": "%s", "labels": {"number": "1"}, "ownerReferences": [%s]}%s}"""
                 .formatted(name, references, spec == null ? "" : ", \"spec\": " + spec));
@@ -173,9 +175,7 @@ final class Client {
         watchedVersion = cacheVersion;
     }
 
-    boolean isWatching() {
-        return watching;
-    }
+    boolean isWatching() { return watching; }
 
     /** Returns the version that the watcher has reached. */
     long watchedVersion() {
@@ -184,7 +184,8 @@ final class Client {
 
     private static Map<String, Value> values(String resource, JsonNode list) {
         Map<String, Value> values = new TreeMap<>();
-        list.path("items").forEach(item -> values.put(resource + "/" + item.at("/metadata/name").asString(), value(item)));
+        list.path("items")
+                .forEach(item -> values.put(resource + "/" + item.at("/metadata/name").asString(), value(item)));
         return values;
     }
 

@@ -32,7 +32,8 @@ final class Disks {
         for (int attempt = 1;; attempt++) {
             try {
                 // A size of zero would mean no limit.
-                resize(member, Math.max(1, disk.getTotalSpace() - disk.getUsableSpace() + ((long) freeMebibytes << 20)));
+                resize(member,
+                        Math.max(1, disk.getTotalSpace() - disk.getUsableSpace() + ((long) freeMebibytes << 20)));
                 return;
             } catch (AssertionError e) {
                 if (attempt == SHRINK_ATTEMPTS) {

@@ -51,7 +51,8 @@ record Endpoint(HttpClient http, String url) {
                 HttpResponse.BodyHandlers.ofInputStream());
         if (response.statusCode() != 200) {
             try (InputStream body = response.body()) {
-                throw new Refusal(response.statusCode(), "GET " + url + path + ": " + new String(body.readAllBytes(), UTF_8));
+                throw new Refusal(response.statusCode(),
+                        "GET " + url + path + ": " + new String(body.readAllBytes(), UTF_8));
             }
         }
         return response.body();

@@ -43,7 +43,8 @@ final class FaultyCluster {
         admin = client(Config.fromKubeconfig(pki.resolve("admin.conf").toFile()));
         storeClient = client(new ConfigBuilder(Config.empty()).withCaCertFile(pki.resolve("etcd/ca.crt").toString())
                 .withClientCertFile(pki.resolve("apiserver-etcd-client.crt").toString())
-                .withClientKeyFile(pki.resolve("apiserver-etcd-client.key").toString()).withClientKeyAlgo("EC").build());
+                .withClientKeyFile(pki.resolve("apiserver-etcd-client.key").toString()).withClientKeyAlgo("EC")
+                .build());
     }
 
     private static HttpClient client(Config config) throws IOException, GeneralSecurityException {
@@ -124,6 +125,7 @@ final class FaultyCluster {
     boolean listens(Instance instance) throws IOException {
         String sockets = Files.readString(Path.of("/proc/net/tcp")) + Files.readString(Path.of("/proc/net/tcp6"));
         return portsOf(instance).properties().stream().filter(port -> !port.getKey().equals("management"))
-                .anyMatch(port -> Pattern.compile(":%04X 0+:0000 0A".formatted(port.getValue().intValue())).matcher(sockets).find());
+                .anyMatch(port -> Pattern.compile(":%04X 0+:0000 0A".formatted(port.getValue().intValue()))
+                        .matcher(sockets).find());
     }
 }

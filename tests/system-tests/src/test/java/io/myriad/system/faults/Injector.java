@@ -106,7 +106,7 @@ final class Injector {
                     setEncryption(server, true);
                 }
             }
-            case Fault.FileLoss _, Fault.RollingRestart _, Fault.Restore _, Fault.OldEncoding _ -> {
+            case Fault.FileLoss _,Fault.RollingRestart _,Fault.Restore _,Fault.OldEncoding _ -> {
                 // The cluster has to cope with these by itself.
             }
         }

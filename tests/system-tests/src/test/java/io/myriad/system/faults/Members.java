@@ -40,7 +40,8 @@ record Members(String clusterId, long revision, Map<Instance, String> ids, Map<I
         Map<Instance, String> hashes = new EnumMap<>(Instance.class);
         List<JsonNode> answers = new ArrayList<>();
         for (Instance member : Instance.STORES) {
-            answers.add(cluster.gateway(member).send("POST", "/maintenance/hashkv", "{\"revision\": " + revision + "}"));
+            answers.add(
+                    cluster.gateway(member).send("POST", "/maintenance/hashkv", "{\"revision\": " + revision + "}"));
             hashes.put(member, answers.getLast().path("hash").asString());
         }
         require(distinct(answers, "/compact_revision").size() == 1, "different compactions: " + answers);

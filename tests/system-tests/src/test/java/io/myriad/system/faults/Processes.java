@@ -34,7 +34,8 @@ final class Processes {
             sed -i 's| --encryption-provider-config=[^ ]*||' "$2/$5.command"
             [ ! -e "$controls.encryption" ] || sed -i "\\$s|\\$| --encryption-provider-config=$controls.encryption|" "$2/$5.command"
             exec setpriv --regid "$group" --clear-groups /bin/sh "$@"
-            """.replace("DISK", Long.toString(Disks.SIZE_BYTES));
+            """
+            .replace("DISK", Long.toString(Disks.SIZE_BYTES));
 
     private final Path controls;
     private final Path run;

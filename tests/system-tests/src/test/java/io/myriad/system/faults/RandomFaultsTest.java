@@ -85,7 +85,8 @@ final class RandomFaultsTest {
         Process process = new ProcessBuilder("unshare", "--net", "--pid", "--mount-proc", "--kill-child", "sh", "-c",
                 "\"$@\"; exit $?", "sh", Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xmx512m",
-                "-Dslf4j.internal.verbosity=ERROR", "-Dmyriad.checkout=" + MyriadCommand.checkout(), "-cp", System.getProperty("java.class.path"),
+                "-Dslf4j.internal.verbosity=ERROR", "-Dmyriad.checkout=" + MyriadCommand.checkout(), "-cp",
+                System.getProperty("java.class.path"),
                 SeedRunner.class.getName(), home.toString()).redirectError(errors.toFile()).start();
         try (BufferedReader answers = process.inputReader(UTF_8); Writer requests = process.outputWriter(UTF_8)) {
             for (Long seed = first; seed != null; seed = further.poll()) {

@@ -47,7 +47,7 @@ final class Schedule {
     /** Whether two faults undo each other, or have no single correct outcome together. */
     private static boolean excludes(Fault fault, Fault other) {
         return switch (fault) {
-            case Fault.Kill _, Fault.Partition _, Fault.Pause _ -> fault.equals(other);
+            case Fault.Kill _,Fault.Partition _,Fault.Pause _ -> fault.equals(other);
             case Fault.Restore _ -> other instanceof Fault.Restore || other instanceof Fault.FileLoss;
             default -> fault.getClass().equals(other.getClass());
         };

@@ -3,7 +3,6 @@ package io.myriad.system.faults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;

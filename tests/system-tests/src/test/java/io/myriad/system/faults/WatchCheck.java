@@ -60,7 +60,8 @@ final class WatchCheck {
         } else if (event instanceof Event.Delivery delivery && delivery.server() == server) {
             deliver(delivery);
         }
-        undelivered.removeIf(write -> known.getOrDefault(write.key(), new Value(0, 0)).number() >= write.value().number());
+        undelivered
+                .removeIf(write -> known.getOrDefault(write.key(), new Value(0, 0)).number() >= write.value().number());
     }
 
     private void deliver(Event.Delivery delivery) {

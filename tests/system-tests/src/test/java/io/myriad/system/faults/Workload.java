@@ -62,7 +62,8 @@ final class Workload implements AutoCloseable {
 
     /** Creates the namespace and the Deployment, unless they exist. */
     void install() throws IOException, InterruptedException {
-        ensure(() -> firstServer.send("POST", "/api/v1/namespaces", "{\"metadata\": {\"name\": \"" + namespace + "\"}}"));
+        ensure(() -> firstServer.send("POST", "/api/v1/namespaces",
+                "{\"metadata\": {\"name\": \"" + namespace + "\"}}"));
         ensure(() -> clients.getFirst().send("POST", "deployments", DEPLOYMENT));
     }
 
