@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class LoadClock {
     /** The clock must not stop, or a process that spins would never be found. */
-    private static final int SLOWDOWN_MAX = 4;
+    private static final int SLOWDOWN_MAX = 16;
     private static final long SAMPLE_NANOS = Duration.ofMillis(100).toNanos();
 
     private long wallNanos = System.nanoTime();

@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  */
 @Tag("faults")
 final class RandomFaultsTest {
-    /** One seed, or {@code FIRST..LAST}. */
+    /** Seeds and ranges, such as {@code 7,11..70}. */
     private static final String SEEDS = System.getProperty("faults.seeds", "3..10");
     /** The number of clusters that run side by side. */
     private static final int PARALLEL = Integer.getInteger("faults.parallel", 1);
@@ -43,22 +44,27 @@ final class RandomFaultsTest {
     @Test
     @Tag("ci")
     void firstSeeds() throws Exception {
-        assertThat(failures(1, 2)).isEmpty();
+        assertThat(failures("1..2")).isEmpty();
     }
 
     @Test
     void furtherSeeds() throws Exception {
-        String[] range = SEEDS.split("\\.\\.", -1);
-        assertThat(failures(Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]))).isEmpty();
+        assertThat(failures(SEEDS)).isEmpty();
     }
 
-    private static List<String> failures(long first, long last) throws Exception {
+    private static Stream<Long> range(String text) {
+        String[] ends = text.split("\\.\\.", -1);
+        return LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1])).boxed();
+    }
+
+    private static List<String> failures(String ranges) throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "namespaces and firewall rules take root");
         // The namespaces have no network, which a build may need.
         Path build = Files.createTempDirectory(Files.createDirectories(RESULTS), "build-");
         new MyriadCommand(build).run("version");
         Directories.delete(build);
-        Queue<Long> seeds = new ConcurrentLinkedQueue<>(LongStream.rangeClosed(first, last).boxed().toList());
+        Queue<Long> seeds = new ConcurrentLinkedQueue<>(
+                Stream.of(ranges.split(",", -1)).flatMap(RandomFaultsTest::range).toList());
         assertThat(seeds).as("seeds").isNotEmpty();
         Callable<List<String>> runner = () -> {
             List<String> failures = new ArrayList<>();
