@@ -41,8 +41,10 @@ public final class InitialLog {
     static void saveSnapshot(Path directory, List<Long> voters, long index, long term, ReplicatedState.Snapshot state)
             throws IOException {
         List<String> peers = voters.stream().map(id -> RaftGroup.peerOf(id).toString()).toList();
+        RaftOptions options = new RaftOptions();
+        options.setSyncMeta(true);
         LocalSnapshotStorage storage = new LocalSnapshotStorage(
-                directory.resolve(JRaftLog.SNAPSHOT_DIRECTORY).toString(), null, new RaftOptions());
+                directory.resolve(JRaftLog.SNAPSHOT_DIRECTORY).toString(), null, options);
         SnapshotWriter writer = storage.init(null) ? storage.create() : null;
         if (writer == null) {
             throw new IOException("failed to create a snapshot in " + directory);

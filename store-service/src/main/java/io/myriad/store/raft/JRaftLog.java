@@ -127,7 +127,7 @@ public final class JRaftLog implements ReplicatedLog {
         if (transport != null) {
             transport.onCall(this::answer);
             List.of(new AppendEntriesProcessor(this::cannotLead, this::isBusy), new PingRequestProcessor(null),
-                    new VoteProcessor(),
+                    new VoteProcessor(() -> problem != null),
                     new TimeoutNowRequestProcessor(null), new ReadIndexRequestProcessor(null),
                     new InstallSnapshotRequestProcessor(null), new GetFileRequestProcessor(null))
                     .forEach(transport::register);

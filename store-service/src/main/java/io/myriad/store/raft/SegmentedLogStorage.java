@@ -46,7 +46,7 @@ import io.myriad.store.failpoint.Failpoint;
  * <p><b>Memory.</b> Eight bytes per entry: file and offset. Entries are read from the files, and verified, when a slow
  * follower needs them.
  *
- * <p><b>Failure.</b> After a failed write or fsync nothing more is written: what reached the disk is unknown until a
+ * <p><b>Failure.</b> After a failed read, write or fsync nothing more is written: what reached the disk is unknown until a
  * restart.
  */
 final class SegmentedLogStorage implements LogStorage {
@@ -79,7 +79,7 @@ final class SegmentedLogStorage implements LogStorage {
     /** Indexes of the configuration entries found while the log is opened. */
     private final List<Long> configurationIndexes = new ArrayList<>();
     private ByteBuffer buffer = ByteBuffer.allocateDirect(INITIAL_BUFFER_BYTES);
-    private boolean broken;
+    private volatile boolean broken;
     private final AtomicLong writtenBytes = new AtomicLong();
 
     private SegmentedLogStorage(Path directory, boolean sync, LongConsumer forceNanos, Consumer<String> onProblem) {
@@ -337,7 +337,10 @@ final class SegmentedLogStorage implements LogStorage {
         try {
             return index < firstIndex || index >= firstIndex + count ? null : read(index);
         } catch (IOException e) {
-            log.error("{}", e.getMessage());
+            // JRaft takes this for an entry of term 0, so the log must accept nothing more.
+            broken = true;
+            log.error("Failed to read log in {}: {}", directory, e.getMessage());
+            onProblem.accept("failed to read log in " + directory + ": " + e.getMessage());
             return null;
         } finally {
             lock.readLock().unlock();

@@ -1,5 +1,6 @@
 package io.myriad.store.raft;
 
+import java.util.function.BooleanSupplier;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.rpc.RaftServerService;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
@@ -14,14 +15,19 @@ import com.google.protobuf.Message;
  */
 final class VoteProcessor extends RequestVoteRequestProcessor {
 
-    VoteProcessor() {
+    private final BooleanSupplier failed;
+
+    /** @param failed whether the log could not be read or written, so that any candidate may have seemed up to date */
+    VoteProcessor(BooleanSupplier failed) {
         super(null);
+        this.failed = failed;
     }
 
     @Override
     public Message processRequest0(RaftServerService node, RequestVoteRequest request, RpcRequestClosure done) {
         Message response = super.processRequest0(node, request, done);
-        return request.getPreVote() && response instanceof RequestVoteResponse vote && ((Node) node).isLeader()
+        return response instanceof RequestVoteResponse vote
+                && (failed.getAsBoolean() || (request.getPreVote() && ((Node) node).isLeader()))
                 ? vote.toBuilder().setGranted(false).build()
                 : response;
     }

@@ -313,6 +313,20 @@ final class SegmentedLogStorageTest {
     }
 
     @Test
+    void anUnreadableEntryIsReportedAndEndsWriting() throws IOException {
+        Path file = write(3);
+        List<String> problems = new ArrayList<>();
+        SegmentedLogStorage storage = SegmentedLogStorage.open(directory, false, nanos -> {}, problems::add);
+        flip(file, LogSegment.HEADER_BYTES + 2 * FRAME + 60);
+
+        assertThat(storage.getEntry(3)).isNull();
+
+        assertThat(problems).singleElement().asString().contains("log entry 3 is corrupt");
+        assertThat(storage.truncateSuffix(2)).isFalse();
+        storage.shutdown();
+    }
+
+    @Test
     void aMissingLastSegmentIsRefused() throws IOException {
         write(3);
         SegmentedLogStorage storage = open();

@@ -34,7 +34,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Tag("peers")
 final class ChartLifeTest {
     private static final Duration LIMIT = Duration.ofMinutes(20);
-    private static final String PREVIOUS_RELEASE = System.getenv().getOrDefault("PREVIOUS_RELEASE", "ce4306d3");
+    private static final String PREVIOUS_RELEASE = System.getenv().getOrDefault("PREVIOUS_RELEASE", "166ffda6");
     private static final String DASHBOARD = "deployment/myriad-dashboard";
     /** The node's address, and a node port. */
     private static final String ENDPOINT = "10.77.0.1:30443";
@@ -88,11 +88,15 @@ final class ChartLifeTest {
     void losesNoWriteAndLeavesOnlyClaims() throws Exception {
         helm.run("install", "myriad", loadImages(PREVIOUS_RELEASE), "--set", values());
         awaitRollout();
+        List<String> released = images();
         chart = loadImages("HEAD");
         Config administrator = administrator();
         AcknowledgedWrites writes = new AcknowledgedWrites(1, List.of(client(administrator)));
         try (writes) {
             step("upgrade", writes, this::upgrade);
+            step("rollback to the previous release", writes, () -> rollBackTo(released));
+            step("upgrade again", writes, this::upgrade);
+            step("finalize", writes, () -> assertThat(myriad("finalize-upgrade")).contains("data format"));
             step("test", writes, () -> assertThat(helm.run("test", "myriad", "--logs"))
                     .contains("✓ A Deployment becomes available"));
             step("wrong values and rollback", writes, this::rollBackWrongValues);
@@ -155,6 +159,12 @@ final class ChartLifeTest {
         awaitRollout();
         assertThat(images()).doesNotContainAnyElementsOf(previous);
         awaitDashboard(NODES);
+    }
+
+    private void rollBackTo(List<String> released) {
+        helm.run("rollback", "myriad");
+        awaitRollout();
+        assertThat(images()).isEqualTo(released);
     }
 
     private void rollBackWrongValues() {

@@ -81,7 +81,9 @@ public final class BootstrapRules {
         if (!running.isEmpty()) {
             return new Replace(running);
         }
-        if (self.id() == 0 || !silent.isEmpty()) {
+        // A stale DNS record can lead to another member, or to this one.
+        boolean distinct = empty.stream().map(Member::id).distinct().count() == empty.size();
+        if (self.id() == 0 || !silent.isEmpty() || !distinct) {
             return new Wait(0, silent);
         }
         long clusterId = Member.clusterId(empty);
