@@ -1,5 +1,6 @@
 package io.myriad.store;
 
+import io.myriad.store.server.member.StoreMember;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -166,7 +167,7 @@ final class DataDirectory implements DataFormat, AutoCloseable {
      * Reads the identity, and creates the log of a member that has never run.
      *
      * @param logDirectory the value of {@code --wal-dir}, or null
-     * @throws DamagedDataException if the identity or the Raft directory is lost
+     * @throws DamagedDataException if the identity, the Raft directory or the page file is lost
      */
     Identity load(@Nullable Path logDirectory) throws IOException {
         Path file = directory.resolve(IDENTITY_FILE);
@@ -196,6 +197,10 @@ final class DataDirectory implements DataFormat, AutoCloseable {
             RaftFiles.create(raft());
             DurableFile.force(raft());
             deleteDurably(raft().resolve(UNSTARTED));
+        }
+        // Opening would create an empty page file, and clear the value store that the missing one refers to.
+        if (Files.notExists(raft().resolve(StoreMember.PAGE_FILE)) && RaftFiles.hasSnapshot(raft())) {
+            throw new DamagedDataException("the state is missing: there is no " + raft().resolve(StoreMember.PAGE_FILE));
         }
         return found;
     }

@@ -17,7 +17,7 @@ enum FileDamage {
     TERM_DELETED("the term and the vote are missing"),
     TERM_TRUNCATED("raft_meta is corrupt"),
     MEMBERS_DELETED("the list of members is missing"),
-    PAGE_FILE_DELETED("lacks the last checkpoint"),
+    PAGE_FILE_DELETED("the state is missing"),
     PAGE_FILE_TRUNCATED("is corrupt at page"),
     SNAPSHOT_METADATA_TRUNCATED("the newest snapshot in"),
     RAFT_DIRECTORY_DELETED("the Raft log and the state are missing"),

@@ -71,6 +71,11 @@ public final class RaftFiles {
                         + directory);
     }
 
+    /** Whether the log has a snapshot, whose state is in the page file. */
+    public static boolean hasSnapshot(Path directory) throws IOException {
+        return newestSnapshot(directory).directory() != null;
+    }
+
     /** Returns the term of an entry; 0 if the log does not have it. */
     static long termAt(SegmentedLogStorage log, long index) {
         LogEntry entry = log.getEntry(index);
@@ -88,8 +93,8 @@ public final class RaftFiles {
             return new Snapshot(new LogId(), null);
         }
         try (SnapshotReader reader = storage.open()) {
-            if (reader != null && reader.load() instanceof SnapshotMeta meta
-                    && meta.getLastIncludedIndex() == storage.getLastSnapshotIndex()) {
+            SnapshotMeta meta = reader == null ? null : reader.load();
+            if (reader != null && meta != null && meta.getLastIncludedIndex() == storage.getLastSnapshotIndex()) {
                 return new Snapshot(new LogId(meta.getLastIncludedIndex(), meta.getLastIncludedTerm()),
                         Path.of(reader.getPath()));
             }
