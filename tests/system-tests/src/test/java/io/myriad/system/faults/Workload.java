@@ -192,7 +192,8 @@ final class Workload implements AutoCloseable {
                         .anyMatch(field -> status.path(field).asInt(0) != REPLICAS)) {
             throw new IOException("generation " + web.at("/metadata/generation") + " has the status " + status);
         }
-        int pods = client.send("GET", "pods", "").path("items").size();
+        // A binding that took effect after its timeout may make a node reject a pod, which then stays, as upstream.
+        int pods = client.send("GET", "pods?fieldSelector=status.phase!=Failed", "").path("items").size();
         if (pods != REPLICAS) {
             throw new IOException("there are " + pods + " pods");
         }
