@@ -193,7 +193,8 @@ final class Workload implements AutoCloseable {
             throw new IOException("generation " + web.at("/metadata/generation") + " has the status " + status);
         }
         // A binding that took effect after its timeout may make a node reject a pod, which then stays, as upstream.
-        int pods = client.send("GET", "pods?fieldSelector=status.phase!=Failed", "").path("items").size();
+        long pods = client.send("GET", "pods", "").path("items").valueStream()
+                .filter(pod -> !pod.at("/status/phase").asString("").equals("Failed")).count();
         if (pods != REPLICAS) {
             throw new IOException("there are " + pods + " pods");
         }
