@@ -1,6 +1,5 @@
 package io.myriad.store;
 
-import io.myriad.store.server.member.StoreMember;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -26,6 +25,7 @@ import io.myriad.store.disk.OwnerOnly;
 import io.myriad.store.raft.JRaftLog;
 import io.myriad.store.raft.RaftFiles;
 import io.myriad.store.server.cluster.MembersFile;
+import io.myriad.store.server.member.StoreMember;
 import io.myriad.store.state.DataFormat;
 
 /** A member's data directory, locked by one process at a time. */
@@ -200,7 +200,8 @@ final class DataDirectory implements DataFormat, AutoCloseable {
         }
         // Opening would create an empty page file, and clear the value store that the missing one refers to.
         if (Files.notExists(raft().resolve(StoreMember.PAGE_FILE)) && RaftFiles.hasSnapshot(raft())) {
-            throw new DamagedDataException("the state is missing: there is no " + raft().resolve(StoreMember.PAGE_FILE));
+            throw new DamagedDataException(
+                    "the state is missing: there is no " + raft().resolve(StoreMember.PAGE_FILE));
         }
         return found;
     }

@@ -1,6 +1,7 @@
 package io.myriad.store.raft;
 
 import java.util.function.BooleanSupplier;
+
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.rpc.RaftServerService;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
@@ -28,7 +29,7 @@ final class VoteProcessor extends RequestVoteRequestProcessor {
         Message response = super.processRequest0(node, request, done);
         return response instanceof RequestVoteResponse vote
                 && (failed.getAsBoolean() || (request.getPreVote() && ((Node) node).isLeader()))
-                ? vote.toBuilder().setGranted(false).build()
-                : response;
+                        ? vote.toBuilder().setGranted(false).build()
+                        : response;
     }
 }
