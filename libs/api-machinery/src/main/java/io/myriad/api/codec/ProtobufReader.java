@@ -241,14 +241,14 @@ public final class ProtobufReader {
                 : NODES.nullNode();
     }
 
-    static int wireType(Slot slot) {
+    public static int wireType(Slot slot) {
         return switch (slot.cardinality()) {
             case INLINE, MAP -> WireReader.LENGTH_DELIMITED;
             case SINGLE, LIST -> valueWireType(slot);
         };
     }
 
-    static int valueWireType(Slot slot) {
+    public static int valueWireType(Slot slot) {
         return switch (slot.value()) {
             case STRING, BYTES, MESSAGE -> WireReader.LENGTH_DELIMITED;
             case INT32, INT64, UINT32, UINT64, BOOL -> WireReader.VARINT;

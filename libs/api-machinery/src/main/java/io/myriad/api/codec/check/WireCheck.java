@@ -1,5 +1,9 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.check;
 
+import io.myriad.api.codec.CodecLimits;
+import io.myriad.api.codec.MalformedException;
+import io.myriad.api.codec.ProtobufReader;
+import io.myriad.api.codec.WireReader;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.WireLayout;

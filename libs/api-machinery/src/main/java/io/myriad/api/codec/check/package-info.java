@@ -1,0 +1,5 @@
+/** Checks encoded objects without decoding them. */
+@NullMarked
+package io.myriad.api.codec.check;
+
+import org.jspecify.annotations.NullMarked;
