@@ -1,6 +1,7 @@
 package io.myriad.store.server.cluster;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -35,14 +36,21 @@ public final class MembersFile {
         byte[] content = Files.readAllBytes(file);
         try {
             Membership members = Membership.read(content);
-            if (members.known() && members.list().stream()
-                    .allMatch(member -> MembershipRules.urls(member.getPeerURLsList()) != null)) {
+            members.list().forEach(member -> member.getPeerURLsList().forEach(MembersFile::requireAddress));
+            if (members.known()) {
                 return members;
             }
-        } catch (IOException e) {
+        } catch (IOException | IllegalArgumentException e) {
             throw new DamagedDataException(file + " is corrupt: " + e);
         }
-        throw new DamagedDataException(file + " is corrupt: it has no valid list of members");
+        throw new DamagedDataException(file + " is corrupt: it has no list of members");
+    }
+
+    private static void requireAddress(String url) {
+        URI parsed = URI.create(url);
+        if (parsed.getHost() == null || parsed.getPort() < 0) {
+            throw new IllegalArgumentException("invalid peer URL " + url);
+        }
     }
 
     /** Writes the membership and syncs it to disk. */

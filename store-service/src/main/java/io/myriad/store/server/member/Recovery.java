@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.store.api.MemberListResponse;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.operation.Command;
 import io.myriad.store.operation.Operation;
@@ -79,6 +80,9 @@ public final class Recovery implements LogRecovery.State {
 
     @Override
     public ReplicatedState.Snapshot finish(long index, long term) {
+        // The log may end before the initial members, and have only a name for this one.
+        var _ = apply(Command.MEMBERS_INITIAL,
+                MemberListResponse.newBuilder().addMembers(self.unstarted()).build().toByteArray(), null, term, false);
         var _ = apply(Command.FORCE_NEW_CLUSTER, self.unstarted().toByteArray(), null, term, false);
         machine.publish();
         return snapshots.capture(index, term);
