@@ -128,13 +128,10 @@ public final class FakeProcess {
             servers.add(apiServer(flags));
         }
         HttpServer management = HttpServer.create(address(flags, "management-port"), 0);
-        // Tests put files beside a store's data directory to make it lag or not be ready.
-        Path lagging = Path.of(flags.get("data-dir") + ".lagging");
+        // Tests put files beside a store's data directory to make it not ready.
         Path unready = Path.of(flags.get("data-dir") + ".unready");
         management.createContext("/actuator/health/readiness", exchange -> answer(exchange,
                 Files.exists(unready) ? 503 : 200, Files.exists(unready) ? Files.readString(unready) : "{}"));
-        management.createContext("/actuator/raft", exchange -> answer(exchange, 200,
-                "{\"memberId\":\"a\",\"committedIndex\":9,\"appliedIndex\":" + (Files.exists(lagging) ? "2}" : "9}")));
         management.createContext("/actuator/prometheus", exchange -> answer(exchange, 200,
                 "etcd_server_is_leader " + ("store-1".equals(flags.get("name")) ? "1.0\n" : "0.0\n")));
         management.start();

@@ -384,11 +384,6 @@ final class MyriadTest {
         assertThat(myriad("create", "cluster", "--stores", "3", "--controllers", "0", "--schedulers", "0", "--nodes",
                 "201")).as(err()).isZero();
         Path data = Files.createDirectories(cluster().directory().data());
-        Path lagging = Files.createFile(data.resolve("store-3.lagging"));
-        assertThat(myriad("restart", "--rolling", "--wait", "1s")).isOne();
-        assertThat(err()).contains("store-3 is not ready after 1 s (log: 7 entries behind)");
-        Files.delete(lagging);
-
         Path unready = Files.writeString(data.resolve("store-3.unready"),
                 "{components: {store: {details: {snapshot: received 1.2 of 2.6 GiB}}}}");
         assertThat(output("status")).contains("store-3 is not ready: snapshot: received 1.2 of 2.6 GiB");

@@ -1,4 +1,4 @@
-package io.myriad.cli.snapshot;
+package io.myriad.cli.installation;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -19,7 +19,6 @@ import io.netty.channel.ChannelOption;
 import io.myriad.certificates.CredentialChain;
 import io.myriad.certificates.SingleKeyManager;
 import io.myriad.certificates.TrustedAuthorities;
-import io.myriad.cli.installation.Installation;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.store.api.DeleteRangeRequest;
@@ -52,7 +51,7 @@ public final class StoreClient implements AutoCloseable {
     private final ManagedChannel channel;
 
     /** Receives the parts of an etcd snapshot in order. */
-    interface Download {
+    public interface Download {
         void accept(byte[] part, long remainingBytes);
     }
 
@@ -89,12 +88,12 @@ public final class StoreClient implements AutoCloseable {
     }
 
     /** Returns what the user can do about a failure of this class. */
-    static String remedy(IOException failure) {
+    public static String remedy(IOException failure) {
         return (String.valueOf(failure.getMessage()).contains("disk") ? "free some disk space there" : "see its log")
                 + ", and repeat the command";
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
@@ -108,18 +107,18 @@ public final class StoreClient implements AutoCloseable {
      *
      * @param linearizable whether the member must first apply all acknowledged writes, which needs a quorum
      */
-    RangeResponse count(boolean linearizable) throws IOException {
+    public RangeResponse count(boolean linearizable) throws IOException {
         return call(() -> KVGrpc.newBlockingStub(channel).withDeadlineAfter(REQUEST_LIMIT)
                 .range(RangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS).setCountOnly(true)
                         .setSerializable(!linearizable).build()));
     }
 
-    void delete(String key) throws IOException {
+    public void delete(String key) throws IOException {
         call(() -> KVGrpc.newBlockingStub(channel).withDeadlineAfter(REQUEST_LIMIT)
                 .deleteRange(DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build()));
     }
 
-    void download(Download download) throws IOException {
+    public void download(Download download) throws IOException {
         call(() -> {
             Iterator<SnapshotResponse> parts = MaintenanceGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(TRANSFER_LIMIT).snapshot(SnapshotRequest.getDefaultInstance());
@@ -128,21 +127,21 @@ public final class StoreClient implements AutoCloseable {
         });
     }
 
-    void upload(long clusterId, long size, long offset, byte[] chunk) throws IOException {
+    public void upload(long clusterId, long size, long offset, byte[] chunk) throws IOException {
         call(() -> restore(REQUEST_LIMIT).upload(UploadRequest.newBuilder().setClusterId(clusterId).setSize(size)
                 .setOffset(offset).setBlob(ByteString.copyFrom(chunk)).build()));
     }
 
-    void prepare(long clusterId, long revision, int members) throws IOException {
+    public void prepare(long clusterId, long revision, int members) throws IOException {
         call(() -> restore(TRANSFER_LIMIT).prepare(
                 PrepareRequest.newBuilder().setClusterId(clusterId).setRevision(revision).setMembers(members).build()));
     }
 
-    void commit(long clusterId) throws IOException {
+    public void commit(long clusterId) throws IOException {
         call(() -> restore(REQUEST_LIMIT).commit(RestoreRequest.newBuilder().setClusterId(clusterId).build()));
     }
 
-    void abort(long clusterId) throws IOException {
+    public void abort(long clusterId) throws IOException {
         call(() -> restore(REQUEST_LIMIT).abort(RestoreRequest.newBuilder().setClusterId(clusterId).build()));
     }
 

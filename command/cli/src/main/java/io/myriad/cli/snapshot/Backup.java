@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.myriad.cli.archive.ScratchDirectory;
 import io.myriad.cli.archive.ZipArchive;
 import io.myriad.cli.installation.Installation;
+import io.myriad.cli.installation.StoreClient;
 import io.myriad.files.FileErrors;
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.Pki;

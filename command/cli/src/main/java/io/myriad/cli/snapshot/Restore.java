@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import io.myriad.cli.archive.ScratchDirectory;
 import io.myriad.cli.installation.Installation;
 import io.myriad.cli.installation.Installation.Instance;
+import io.myriad.cli.installation.StoreClient;
 import io.myriad.files.FileErrors;
 import io.myriad.files.TextFile;
 import io.myriad.local.client.Polling;

@@ -13,7 +13,7 @@ import io.myriad.cli.command.Arguments;
 import io.myriad.cli.installation.Installation;
 import io.myriad.cli.installation.Installation.Instance;
 import io.myriad.cli.installation.InstallationOptions;
-import io.myriad.cli.snapshot.StoreClient;
+import io.myriad.cli.installation.StoreClient;
 import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;
 import io.myriad.local.cluster.Pki;

@@ -15,7 +15,7 @@ import io.myriad.cli.command.Arguments;
 import io.myriad.cli.installation.Installation;
 import io.myriad.cli.installation.Installation.Instance;
 import io.myriad.cli.installation.InstallationOptions;
-import io.myriad.cli.snapshot.StoreClient;
+import io.myriad.cli.installation.StoreClient;
 import io.myriad.files.FileErrors;
 import io.myriad.local.client.Polling;
 import io.myriad.local.cluster.Clusters;
