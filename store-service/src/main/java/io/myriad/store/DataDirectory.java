@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.store.disk.DamagedDataException;
 import io.myriad.store.disk.DurableFile;
 import io.myriad.store.disk.OwnerOnly;
+import io.myriad.store.page.PageFile;
 import io.myriad.store.raft.JRaftLog;
 import io.myriad.store.raft.RaftFiles;
 import io.myriad.store.server.cluster.MembersFile;
@@ -193,15 +194,18 @@ final class DataDirectory implements DataFormat, AutoCloseable {
         if (logDirectory != null) {
             keepLogIn(logDirectory);
         }
+        Path pages = raft().resolve(StoreMember.PAGE_FILE);
         if (Files.exists(raft().resolve(UNSTARTED))) {
             RaftFiles.create(raft());
+            PageFile.open(pages).close();
             DurableFile.force(raft());
             deleteDurably(raft().resolve(UNSTARTED));
         }
-        // Opening would create an empty page file, and clear the value store that the missing one refers to.
-        if (Files.notExists(raft().resolve(StoreMember.PAGE_FILE)) && RaftFiles.hasSnapshot(raft())) {
-            throw new DamagedDataException(
-                    "the state is missing: there is no " + raft().resolve(StoreMember.PAGE_FILE));
+        // Opening would create an empty page file, and clear the value store that the missing one refers to. Only a
+        // recovery can do without it, if the log is complete.
+        boolean missing = Files.notExists(pages) || Files.size(pages) == 0;
+        if (missing && (!isRecoveryRequested() || RaftFiles.hasSnapshot(raft()))) {
+            throw new DamagedDataException("the state is missing: " + pages + " is absent or empty");
         }
         return found;
     }

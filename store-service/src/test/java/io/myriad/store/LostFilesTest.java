@@ -70,6 +70,20 @@ final class LostFilesTest {
     }
 
     @Test
+    void aCompleteLogReplacesThePageFileOnlyOnRequest(@TempDir Path young) throws IOException {
+        try (TestStore store = TestStore.start(young)) {
+            store.kv().put(put("in log", "1"));
+        }
+        FileDamage.PAGE_FILE_DELETED.apply(young);
+        assertThatThrownBy(() -> TestStore.start(young)).hasMessageContaining("the state is missing");
+
+        Files.createFile(young.resolve("recover"));
+        try (TestStore store = TestStore.start(young)) {
+            assertThat(store.kv().range(get("in log")).getCount()).isEqualTo(1);
+        }
+    }
+
+    @Test
     void aRecoveryWithoutAnyDataIsRefused() throws IOException {
         FileDamage.LOG_FILES_DELETED.apply(data);
         FileDamage.PAGE_FILE_DELETED.apply(data);
