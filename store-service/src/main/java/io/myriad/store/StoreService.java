@@ -182,21 +182,22 @@ public final class StoreService implements Service {
     private Loaded loadOrReplace(DataDirectory directory, @Nullable SslContext peerTls) throws IOException {
         DirectoryPreparation preparing = new DirectoryPreparation(options, directory, peerTls, this::listenForPeers);
         preparation = preparing;
-        if (directory.isEmpty()) {
+        boolean empty = directory.isEmpty();
+        if (empty) {
             preparing.begin();
         }
         int before = opened.size();
         try {
-            return load(directory, peerTls);
+            return load(directory, peerTls, options.cluster().forceNew() && !empty);
         } catch (DamagedDataException e) {
             closeAll(opened.subList(before, opened.size()));
             preparing.replace(e);
-            return load(directory, peerTls);
+            return load(directory, peerTls, false);
         }
     }
 
     /** @throws DamagedDataException if a part of the member's state is lost */
-    private Loaded load(DataDirectory directory, @Nullable SslContext peerTls) throws IOException {
+    private Loaded load(DataDirectory directory, @Nullable SslContext peerTls, boolean forceNew) throws IOException {
         Identity identity = directory.load(options.logDirectory());
         Path raft = directory.raft();
         Member self = new Member(identity.memberId(), options.name(), options.cluster().self().peerUrls());
@@ -205,7 +206,7 @@ public final class StoreService implements Service {
             Recovery.run(raft, self, directory, values, DamagedFiles::moveAside);
             directory.endRecovery();
         }
-        Membership known = readMembers(raft, self);
+        Membership known = readMembers(raft, self, forceNew);
         PeerTransport transport = openTransport(identity, peerTls);
         StoreMember opening = new StoreMember(bootstrap(directory, identity, self, known, transport != null),
                 options.member(), transport, values, metrics.forceNanos(), loadedBytes::add);
@@ -219,13 +220,13 @@ public final class StoreService implements Service {
     }
 
     /** Returns the last known membership. With --force-new-cluster, removes all other members first. */
-    private Membership readMembers(Path raft, Member self) throws IOException {
+    private Membership readMembers(Path raft, Member self, boolean forceNew) throws IOException {
         Membership known = new MembersFile(raft).read();
         if (known.removed().contains(self.id())) {
             throw new IOException("the member has been permanently removed from the cluster; remove its data directory "
                     + options.dataDirectory() + " before adding it again");
         }
-        if (options.cluster().forceNew()) {
+        if (forceNew) {
             ForceNewCluster.apply(raft, self);
         }
         return known;
