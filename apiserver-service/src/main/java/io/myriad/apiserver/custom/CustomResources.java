@@ -118,8 +118,7 @@ public final class CustomResources implements AutoCloseable {
             // A CRD that cannot be served can still be deleted.
             if (definition.isDeleting() && definition.hasCleanupFinalizer()) {
                 ServedDefinition now = served.get(definition.name());
-                cleanup.start(definition, now == null || now.resources().isEmpty() ? null : now.resources().getFirst(),
-                        source);
+                cleanup.start(definition, now == null ? null : now.stored(), source);
             }
         }
     }

@@ -59,7 +59,7 @@ public final class InstanceCleanup implements AutoCloseable {
     /**
      * Starts the cleanup unless it is already running.
      *
-     * @param resource any served version of the CRD's resource, or null if none is served
+     * @param resource the CRD's resource in its storage version, or null if the CRD is not established
      * @param definitions the customresourcedefinitions resource
      */
     void start(Definition definition, @Nullable ServedResource resource, ServedResource definitions) {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -34,9 +35,10 @@ import io.myriad.cel.validation.RuleEvaluator;
  *
  * @param definition the CRD
  * @param resources one resource per served version
+ * @param stored the resource in the storage version, which need not be served
  * @param columns the printer columns of each version
  */
-record ServedDefinition(Definition definition, List<ServedResource> resources,
+record ServedDefinition(Definition definition, List<ServedResource> resources, ServedResource stored,
         Map<GroupVersionKind, Columns<?>> columns) {
     /** The verbs in the order in which upstream lists them. */
     private static final Set<String> VERBS = ordered("delete", "deletecollection", "get", "list", "patch", "create",
@@ -77,7 +79,7 @@ record ServedDefinition(Definition definition, List<ServedResource> resources,
         List<ServedVersion> versions = new ArrayList<>();
         Map<String, ConvertedField> convertedFields = new HashMap<>();
         for (Definition.Version version : definition.versions()) {
-            if (!version.served()) {
+            if (!version.served() && !version.storage()) {
                 continue;
             }
             CustomSchema schema = version.storage() ? storedSchema : schema(definition, version, engine.features());
@@ -87,7 +89,7 @@ record ServedDefinition(Definition definition, List<ServedResource> resources,
                             ? new WebhookConversion(webhook, storedKind, storedSchema, kind, schema)
                             : version.storage() ? null : new SameFields(storedSchema, schema));
             versions.add(new ServedVersion(version, schema, form));
-            if (webhook != null) {
+            if (webhook != null && version.served()) {
                 version.selectableFields().forEach(field -> convertedFields.put(
                         ConvertedField.name(version.name(), field),
                         new ConvertedField(form, CustomStrategy.steps(field))));
@@ -97,6 +99,7 @@ record ServedDefinition(Definition definition, List<ServedResource> resources,
                 webhook != null ? Map.of() : selectableFields(definition, storage), convertedFields, webhook != null),
                 storedKind);
         List<ServedResource> resources = new ArrayList<>();
+        ServedResource stored = null;
         Map<GroupVersionKind, Columns<?>> columns = new LinkedHashMap<>();
         for (ServedVersion served : versions) {
             Definition.Version version = served.version();
@@ -104,12 +107,19 @@ record ServedDefinition(Definition definition, List<ServedResource> resources,
             RuleEvaluator rules = schema.structural().hasRules()
                     ? engine.evaluator(schema.structural())
                     : RuleEvaluator.NONE;
-            resources.add(new ServedResource(describe(definition, version, schema),
+            ServedResource resource = new ServedResource(describe(definition, version, schema),
                     new CustomStrategy(version, schema, rules), objects, served.form(),
-                    new CustomVersion(definition, version, schema)));
-            columns.put(served.form().servedKind(), CustomColumns.of(version.printerColumns()));
+                    new CustomVersion(definition, version, schema));
+            if (version.storage()) {
+                stored = resource;
+            }
+            if (version.served()) {
+                resources.add(resource);
+                columns.put(served.form().servedKind(), CustomColumns.of(version.printerColumns()));
+            }
         }
-        return new ServedDefinition(definition, List.copyOf(resources), Map.copyOf(columns));
+        return new ServedDefinition(definition, List.copyOf(resources), Objects.requireNonNull(stored),
+                Map.copyOf(columns));
     }
 
     private static CustomSchema schema(Definition definition, Definition.Version version, Features features) {

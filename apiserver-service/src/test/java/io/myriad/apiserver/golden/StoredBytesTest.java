@@ -222,4 +222,23 @@ final class StoredBytesTest {
         assertThat(send("PATCH", "/apis/example.com/v2/taps/t", "{}")).startsWith("200");
         assertThat(stored(key).revision()).isEqualTo(rewritten);
     }
+
+    @Test
+    void aDefinitionWithoutAServedVersionIsDeletedWithItsObjects() throws IOException {
+        String versions = "'versions':[{'name':'v1','served':%s,'storage':true,"
+                + "'schema':{'openAPIV3Schema':{'type':'object'}}}]";
+        String definition = DEFINITIONS + "/valves.example.com";
+        String valves = "/apis/example.com/v1/valves";
+        assertThat(send("POST", DEFINITIONS, "{'metadata':{'name':'valves.example.com'},'spec':{'group':'example.com',"
+                + "'scope':'Cluster','names':{'kind':'Valve','plural':'valves'}," + versions.formatted(true) + "}}"))
+                .startsWith("201");
+        awaitCode(201, "POST", valves, "{'kind':'Valve','apiVersion':'example.com/v1','metadata':{'name':'v'}}");
+        assertThat(send("PATCH", definition, "{'spec':{" + versions.formatted(false) + "}}")).startsWith("200");
+        awaitCode(404, "GET", valves, "");
+        assertThat(store.get("/registry/example.com/valves/v")).isNotNull();
+
+        assertThat(send("DELETE", definition, "")).startsWith("200");
+        awaitCode(404, "GET", definition, "");
+        assertThat(store.get("/registry/example.com/valves/v")).isNull();
+    }
 }
