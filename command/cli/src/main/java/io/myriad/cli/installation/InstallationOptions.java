@@ -2,19 +2,23 @@ package io.myriad.cli.installation;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.command.Arguments;
 import io.myriad.local.cluster.ClusterState;
+import io.myriad.local.cluster.Clusters;
 import io.myriad.local.kubeconfig.KubeconfigFile;
 import io.myriad.local.lifecycle.Lifecycle;
 import io.myriad.local.lifecycle.Session;
+import io.myriad.local.settings.Setting;
 import io.myriad.terminal.UserError;
 
 import static io.myriad.cli.command.CommandSpecs.flag;
@@ -28,6 +32,8 @@ public final class InstallationOptions {
     private static final String RELEASE = "--release";
     private static final String NAMESPACE = "--namespace";
     private static final String CONTEXT = "--context";
+    /** Longer than for a start: pods may have to be replaced, and all informers list again. */
+    private static final String DEFAULT_WAIT = "10m";
     /** The flag that each of these flags needs. */
     private static final Map<String, String> NEEDS = Map.of(PROJECT, COMPOSE, NAMESPACE, RELEASE, CONTEXT, RELEASE,
             Arguments.KUBECONFIG, RELEASE);
@@ -49,6 +55,21 @@ public final class InstallationOptions {
     /** Whether the flags choose a cluster of {@code create cluster}. */
     public static boolean isLocal(ParseResult arguments) {
         return !arguments.hasMatchedOption(COMPOSE) && !arguments.hasMatchedOption(RELEASE);
+    }
+
+    /** Returns {@code --wait} for a command that restarts the store. */
+    public static OptionSpec waitOption() {
+        return text(Setting.WAIT.flag(), Setting.WAIT.placeholder(),
+                "how long to wait for each service afterwards (" + DEFAULT_WAIT + ")");
+    }
+
+    public static Duration waitLimit(ParseResult arguments) {
+        return Arguments.waitLimit(arguments, DEFAULT_WAIT);
+    }
+
+    /** Keeps other commands from changing a local cluster; null for Compose and Helm, which have no lock. */
+    public static Clusters.@Nullable Lock lock(ParseResult arguments, Session session) throws IOException {
+        return isLocal(arguments) ? session.clusters().lock(Arguments.clusterNameQuietly(arguments, session)) : null;
     }
 
     /** Opens the installation that the flags choose. */

@@ -17,7 +17,6 @@ import io.myriad.cli.installation.InstallationOptions;
 import io.myriad.files.ControlCharacters;
 import io.myriad.local.cluster.Clusters;
 import io.myriad.local.lifecycle.Session;
-import io.myriad.local.settings.Setting;
 import io.myriad.terminal.Json;
 import io.myriad.terminal.TextTable;
 
@@ -25,13 +24,9 @@ import static io.myriad.cli.command.CommandSpecs.command;
 import static io.myriad.cli.command.CommandSpecs.group;
 import static io.myriad.cli.command.CommandSpecs.outputOption;
 import static io.myriad.cli.command.CommandSpecs.positional;
-import static io.myriad.cli.command.CommandSpecs.text;
 
 /** {@code snapshot save}, {@code snapshot restore} and {@code snapshot status}. */
 public final class SnapshotCommands {
-    /** Longer than for a start: pods may have to be replaced, and all informers list again. */
-    private static final String DEFAULT_WAIT = "10m";
-
     private SnapshotCommands() {}
 
     public static CommandSpec spec() {
@@ -44,8 +39,7 @@ public final class SnapshotCommands {
                         .addTo(command(SnapshotCommands::restore,
                                 "Replace the data of a running cluster with a snapshot. Later changes are lost."))
                         .addPositional(positional("FILE", "the snapshot"))
-                        .addOption(text(Setting.WAIT.flag(), Setting.WAIT.placeholder(),
-                                "how long to wait for each service afterwards (" + DEFAULT_WAIT + ")")))
+                        .addOption(InstallationOptions.waitOption()))
                 .addSubcommand("status", command(SnapshotCommands::status, "Verify a snapshot and describe it.")
                         .addPositional(positional("FILE", "the snapshot")).addOption(outputOption()));
     }
@@ -59,11 +53,9 @@ public final class SnapshotCommands {
     }
 
     private static void restore(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        Duration limit = Arguments.waitLimit(arguments, DEFAULT_WAIT);
+        Duration limit = InstallationOptions.waitLimit(arguments);
         try (SnapshotFile snapshot = SnapshotFile.open(Path.of(Arguments.argument(arguments)), Version.number());
-                Clusters.Lock _ = InstallationOptions.isLocal(arguments)
-                        ? session.clusters().lock(Arguments.clusterNameQuietly(arguments, session))
-                        : null;
+                Clusters.Lock _ = InstallationOptions.lock(arguments, session);
                 Installation installation = InstallationOptions.open(arguments, session)) {
             boolean newKeys = new Restore(installation, snapshot, session.progress(), session.random().nextLong() | 1,
                     limit, session.clusters().home().resolve("replaced-keys")).run();

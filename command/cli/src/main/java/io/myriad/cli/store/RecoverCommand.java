@@ -11,7 +11,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.cli.archive.ScratchDirectory;
-import io.myriad.cli.command.Arguments;
 import io.myriad.cli.installation.Installation;
 import io.myriad.cli.installation.Installation.Instance;
 import io.myriad.cli.installation.InstallationOptions;
@@ -21,7 +20,6 @@ import io.myriad.local.client.Polling;
 import io.myriad.local.cluster.Clusters;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.lifecycle.Session;
-import io.myriad.local.settings.Setting;
 import io.myriad.store.api.StatusResponse;
 import io.myriad.terminal.Progress;
 
@@ -31,7 +29,6 @@ import static io.myriad.cli.command.CommandSpecs.text;
 /** {@code recover}: continues from one store member when the others have lost their data. */
 public final class RecoverCommand {
     private static final String MEMBER = "--member";
-    private static final String DEFAULT_WAIT = "10m";
     /** A member without a leader accepts clients after ten seconds. */
     private static final Duration SURVEY_LIMIT = Duration.ofSeconds(30);
 
@@ -51,15 +48,12 @@ public final class RecoverCommand {
                         + " Writes that only the others had are lost."))
                 .addOption(text(MEMBER, "NAME",
                         "the member to continue from, even if others may still have data (the only one with data)"))
-                .addOption(text(Setting.WAIT.flag(), Setting.WAIT.placeholder(),
-                        "how long to wait for each service afterwards (" + DEFAULT_WAIT + ")"));
+                .addOption(InstallationOptions.waitOption());
     }
 
     private static void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        Duration limit = Arguments.waitLimit(arguments, DEFAULT_WAIT);
-        try (Clusters.Lock _ = InstallationOptions.isLocal(arguments)
-                ? session.clusters().lock(Arguments.clusterNameQuietly(arguments, session))
-                : null;
+        Duration limit = InstallationOptions.waitLimit(arguments);
+        try (Clusters.Lock _ = InstallationOptions.lock(arguments, session);
                 Installation installation = InstallationOptions.open(arguments, session);
                 ScratchDirectory scratch = ScratchDirectory.create()) {
             new RecoverCommand(installation, installation.pki(scratch.directory("pki")))
