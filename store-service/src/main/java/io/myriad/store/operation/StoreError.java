@@ -26,6 +26,8 @@ public enum StoreError implements Reply {
             "etcdserver: response is too large for memory: ask for fewer keys at once (limit), or with RangeStream"),
     /** Not an etcd error: etcd has no external value store. */
     VALUES_UNAVAILABLE(Code.UNAVAILABLE, "etcdserver: the value store is unavailable"),
+    /** Not an etcd error: etcd exits when a compaction fails. */
+    COMPACTION_FAILED(Code.UNKNOWN, "etcdserver: compacted versions could not be removed; see the member's log"),
     NO_LEADER(Code.UNAVAILABLE, "etcdserver: no leader"),
     NOT_LEADER(Code.FAILED_PRECONDITION, "etcdserver: not leader"),
     BAD_LEADER_TRANSFEREE(Code.FAILED_PRECONDITION, "etcdserver: bad leader transferee"),

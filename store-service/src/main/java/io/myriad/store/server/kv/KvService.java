@@ -269,7 +269,8 @@ public final class KvService {
             if (reply instanceof StoreError) {
                 responder.answer(reply);
             } else {
-                member.compactions().request(() -> responder.answer(reply));
+                member.compactions().request()
+                        .thenAccept(removed -> responder.answer(removed ? reply : StoreError.COMPACTION_FAILED));
             }
         });
     }

@@ -1,6 +1,7 @@
 package io.myriad.store.server.maintenance;
 
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -22,7 +23,7 @@ public final class CompactionBatches implements AutoCloseable {
 
     private final IntPredicate removal;
     private final CompactionPace pace;
-    private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+    private final Queue<CompletableFuture<Boolean>> waiting = new ConcurrentLinkedQueue<>();
     private final Thread thread = Thread.ofPlatform().name("store-compaction").daemon().unstarted(this::run);
     private volatile boolean closed;
 
@@ -38,10 +39,15 @@ public final class CompactionBatches implements AutoCloseable {
         thread.start();
     }
 
-    /** Calls back when all versions that can be removed now have been removed. Thread-safe. */
-    public void request(Runnable done) {
-        waiting.add(done);
+    /**
+     * Returns a future that is true when all versions that can be removed now have been removed, and false if a batch
+     * has failed. Thread-safe.
+     */
+    public CompletableFuture<Boolean> request() {
+        CompletableFuture<Boolean> removed = new CompletableFuture<>();
+        waiting.add(removed);
         LockSupport.unpark(thread);
+        return removed;
     }
 
     private void run() {
@@ -49,13 +55,15 @@ public final class CompactionBatches implements AutoCloseable {
             // Complete only the requests made before this batch; later ones may be for newer compactions.
             int asked = waiting.size();
             boolean more = false;
+            boolean failed = false;
             try {
                 more = removal.test(pace.batchVersions());
             } catch (RuntimeException | Error e) {
                 log.error("Failed to remove compacted versions", e);
+                failed = true;
             }
             for (; !more && asked > 0; asked--) {
-                waiting.remove().run();
+                waiting.remove().complete(!failed);
             }
             LockSupport.parkNanos(this, more ? pace.restNanos() : POLL_NANOS);
         }

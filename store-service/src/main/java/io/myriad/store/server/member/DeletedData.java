@@ -28,9 +28,7 @@ record DeletedData(MemberState state, LongSupplier compactedRevision, Compaction
         waiter.require(() -> {
             if (state.hasVersionsToRemove(compaction)) {
                 writeCheckpoint(waiter);
-                CompletableFuture<Boolean> removed = new CompletableFuture<>();
-                compactions.request(() -> removed.complete(true));
-                waiter.join(removed);
+                waiter.join(compactions.request());
             }
             return !state.hasVersionsToRemove(compaction);
         }, Duration.ofSeconds(1), "compacted versions are still needed, probably by a snapshot that is being saved");

@@ -23,26 +23,25 @@ final class CompactionBatchesTest {
             batches.add(limit);
             return left.addAndGet(-limit) > 0;
         }, new CompactionPace(10, 1))) {
-            CompletableFuture<Integer> first = new CompletableFuture<>();
-            compactions.request(() -> first.complete(left.get()));
+            CompletableFuture<Integer> first = compactions.request().thenApply(removed -> removed ? left.get() : 1);
             compactions.start();
             assertThat(first.get(30, TimeUnit.SECONDS)).isNotPositive();
             assertThat(batches).hasSizeGreaterThanOrEqualTo(10).containsOnly(10);
             left.set(15);
-            CompletableFuture<Integer> second = new CompletableFuture<>();
-            compactions.request(() -> second.complete(left.get()));
+            CompletableFuture<Integer> second = compactions.request().thenApply(removed -> removed ? left.get() : 1);
             assertThat(second.get(30, TimeUnit.SECONDS)).isNotPositive();
         }
     }
 
     @Test
-    void goesOnAfterAnError() throws Exception {
+    void reportsAnErrorAndGoesOn() throws Exception {
         CountDownLatch batches = new CountDownLatch(2);
         try (CompactionBatches compactions = new CompactionBatches(limit -> {
             batches.countDown();
             throw new StackOverflowError("a defect");
         }, new CompactionPace(10, 1))) {
             compactions.start();
+            assertThat(compactions.request().get(30, TimeUnit.SECONDS)).isFalse();
             assertThat(batches.await(30, TimeUnit.SECONDS)).isTrue();
         }
     }
