@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +14,6 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.store.disk.ByteSource;
-import io.myriad.store.disk.DiskRoom;
 import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.mvcc.SnapshotSource;
 import io.myriad.store.mvcc.ValueBudget;
@@ -34,13 +32,11 @@ import io.myriad.store.value.ExternalValues;
  * ({@link #keptRevision}), and removed versions are recorded. The whole state is written if the file does not contain
  * an earlier state of this machine: the first time, and after a write with an unknown outcome.
  *
- * <p>Threads: any thread may call {@link #keptRevision}, {@link #export} and the steps of defragmentation; all other methods
+ * <p>Threads: any thread may call {@link #keptRevision}, {@link #export} and {@link #file}; all other methods
  * except {@link Captured#write} are for the apply thread. Captures must not overlap.
  */
 public final class StateCheckpoint implements AutoCloseable {
 
-    /** The file counts as fragmented if less than this percentage of it is in use. */
-    private static final int DENSE_PERCENT = 75;
     /**
      * A checkpoint's writes are throttled in favour of the Raft log until the store has grown by this much since the
      * capture.
@@ -51,13 +47,9 @@ public final class StateCheckpoint implements AutoCloseable {
     /** Upper estimate of the bytes written for each byte of a new version, since pages are not full. */
     private static final long SPACE_FACTOR = 2;
 
-    private final Path path;
-    private final Opener opener;
+    private final StateFile file;
     private final StoreMachine machine;
     private final CheckpointValues values;
-    /** Guards modifications of the file. */
-    private final Object changes = new Object();
-    private volatile PageFile file;
     /**
      * The revision of the state in the file; -1 if the machine's state does not derive from it, so that the next
      * checkpoint must be a full one.
@@ -65,8 +57,6 @@ public final class StateCheckpoint implements AutoCloseable {
     private volatile long writtenRevision = -1;
     private volatile long keptRevision = Long.MAX_VALUE;
     private volatile boolean recording;
-    /** The size of the state in the file. */
-    private volatile DatabaseSize written;
     /**
      * Generation counter, incremented whenever the file's content is replaced or becomes unknown, which invalidates
      * earlier captures.
@@ -76,15 +66,6 @@ public final class StateCheckpoint implements AutoCloseable {
     private volatile LongConsumer loadedBytes = bytes -> {};
     private volatile BooleanSupplier compress = () -> true;
     private volatile RemovedVersions removed = new RemovedVersions();
-    private volatile DiskRoom room = DiskRoom.UNLIMITED;
-    /** Guarded by {@link #changes}. */
-    private DictionaryRetirement retirement = new DictionaryRetirement();
-
-    /** Opens a page file, creating an empty one if it does not exist. */
-    @FunctionalInterface
-    public interface Opener {
-        PageFile open(Path path) throws IOException;
-    }
 
     /** Opens the file, or creates an empty one. Does not change the machine's state. */
     public StateCheckpoint(Path path, StoreMachine machine, ValueBudget budget, @Nullable ExternalValues values)
@@ -97,15 +78,12 @@ public final class StateCheckpoint implements AutoCloseable {
      * @param budget memory limits for the machine's state
      * @param values the value store for long values; null to keep them in the file. The caller closes it
      */
-    public StateCheckpoint(Path path, Opener opener, StoreMachine machine, ValueBudget budget,
+    public StateCheckpoint(Path path, StateFile.Opener opener, StoreMachine machine, ValueBudget budget,
             @Nullable ExternalValues values) throws IOException {
         CompressedKeyValue.requireLibrary();
-        this.path = path;
-        this.opener = opener;
         this.machine = machine;
         this.values = values == null ? new CheckpointValues.InFile() : new CheckpointValues.InValueStore(values);
-        file = opener.open(path);
-        written = new DatabaseSize(file.fileBytes(), file.usedBytes(), 0);
+        file = new StateFile(path, opener, this::forget);
         if (appliedIndex() == 0) {
             this.values.clear();
         }
@@ -147,9 +125,7 @@ public final class StateCheckpoint implements AutoCloseable {
 
     /** Returns the applied index of the state in the file; 0 if it holds no state. */
     public long appliedIndex() {
-        try (PageReader reader = file.read()) {
-            return reader.appliedIndex();
-        }
+        return file.appliedIndex();
     }
 
     /** Returns the applied index of a state written by {@link #export}. */
@@ -160,7 +136,7 @@ public final class StateCheckpoint implements AutoCloseable {
     /** Estimates the disk space that the next checkpoint needs for new versions. Thread-safe. */
     public long bytesToAdd() {
         return SPACE_FACTOR
-                * Math.max(0, machine.footprint().keyValueBytes() + removed.bytes() - written.keyValueBytes());
+                * Math.max(0, machine.footprint().keyValueBytes() + removed.bytes() - file.size().keyValueBytes());
     }
 
     /** Estimates all the disk space that the next checkpoint needs. Thread-safe. */
@@ -220,25 +196,21 @@ public final class StateCheckpoint implements AutoCloseable {
 
         /** Writes the checkpoint and syncs it to disk. Its values can be evicted from memory afterwards. */
         public void write() throws IOException {
-            synchronized (changes) {
-                Failpoint.BEFORE_START_DB_TXN.hit();
-                try (PageTransaction transaction = begin();
-                        VersionWriter writer = writer(transaction)) {
+            Failpoint.BEFORE_START_DB_TXN.hit();
+            file.write(transaction -> {
+                try (VersionWriter writer = writer(transaction)) {
                     Failpoint.AFTER_START_DB_TXN.hit();
                     if (generation != captured) {
-                        throw new IOException(path + " was replaced after this checkpoint was captured");
+                        throw new IOException(file.path() + " was replaced after this checkpoint was captured");
                     }
                     put(transaction, writer);
                     values.flush();
                     Failpoint.BEFORE_COMMIT.hit();
                     commit(transaction);
                     Failpoint.AFTER_COMMIT.hit();
-                    measure(source.footprint().keyValueBytes());
-                } catch (IOException | RuntimeException e) {
-                    reopenAfter(e);
-                    throw e;
+                    file.measure(source.footprint().keyValueBytes());
                 }
-            }
+            });
             written = true;
             writtenRevision = source.revision();
             keptRevision = source.revision();
@@ -247,9 +219,9 @@ public final class StateCheckpoint implements AutoCloseable {
         }
 
         private void commit(PageTransaction transaction) throws IOException {
-            long start = System.nanoTime() - restedNanos();
+            long start = System.nanoTime() - file.restedNanos();
             transaction.commit(appliedIndex, appliedTerm);
-            commitNanos.accept(System.nanoTime() - restedNanos() - start);
+            commitNanos.accept(System.nanoTime() - file.restedNanos() - start);
         }
 
         private void put(PageTransaction transaction, VersionWriter writer) throws IOException {
@@ -268,7 +240,7 @@ public final class StateCheckpoint implements AutoCloseable {
             }
             sections.forEach((number, bytes) -> transaction.put(StateEntries.sectionKey(number), bytes));
             if (since < 0) {
-                transaction.growWithin(room);
+                transaction.growWithin(file.room());
                 try (PageReader before = file.read()) {
                     writer.replace(before);
                     source.forEach(put);
@@ -308,53 +280,13 @@ public final class StateCheckpoint implements AutoCloseable {
         }
     }
 
-    /** Begins a transaction. If a write has failed and reopening the file failed too, it tries to reopen it first. */
-    private PageTransaction begin() throws IOException {
-        if (file.hasFailed()) {
-            reopen();
-        }
-        return file.begin();
-    }
-
     private VersionWriter writer(PageTransaction transaction) {
-        return new VersionWriter(transaction, compress.getAsBoolean(), retirement.numbers());
-    }
-
-    private void reopenAfter(Exception failure) {
-        try {
-            reopen();
-            file.begin().close(); // truncates the pages of the failed transaction
-        } catch (IOException e) {
-            failure.addSuppressed(e);
-        }
-    }
-
-    /**
-     * Reopens the file after a failed write. It then has the old state, or the new one although the commit reported an
-     * error.
-     */
-    private void reopen() throws IOException {
-        PageFile before = file;
-        long index = appliedIndex();
-        PageFile reopened = opener.open(path);
-        try (PageReader state = reopened.read()) {
-            if (state.appliedIndex() < index) {
-                reopened.close();
-                throw new IOException(path + " was deleted or replaced while in use: it has applied index "
-                        + state.appliedIndex() + " instead of " + index);
-            }
-        }
-        file = reopened;
-        before.close();
-        if (appliedIndex() != index) {
-            forget();
-        }
+        return new VersionWriter(transaction, compress.getAsBoolean(), file.retiringDictionaries());
     }
 
     /** Reads evicted values. */
     private byte[][] readValues(long[] modRevisions, int[] subRevisions) throws IOException {
-        PageFile from = file;
-        try (PageReader reader = from.read()) {
+        return file.query(reader -> {
             byte[][] found = values.read(reader, modRevisions, subRevisions);
             for (int i = 0; i < found.length; i++) {
                 if (found[i] == null) {
@@ -362,15 +294,7 @@ public final class StateCheckpoint implements AutoCloseable {
                 }
             }
             return found;
-        } catch (ClosedChannelException e) {
-            // Retry if the file was reopened during the read.
-            synchronized (changes) {
-                if (file == from) {
-                    throw e;
-                }
-            }
-            return readValues(modRevisions, subRevisions);
-        }
+        });
     }
 
     /**
@@ -395,70 +319,14 @@ public final class StateCheckpoint implements AutoCloseable {
         removed = new RemovedVersions();
     }
 
-    /** Whether the file is writable, and fragmented enough to be worth defragmenting. Thread-safe. */
-    public boolean isSparse() {
-        synchronized (changes) {
-            return !file.hasFailed() && file.usedBytes() < file.fileBytes() / 100 * DENSE_PERCENT;
-        }
-    }
-
-    /** Runs one defragmentation step; see {@link PageFile#moveTail}. Thread-safe; a checkpoint waits for the step. */
-    public int moveTail(int maxPages) throws IOException {
-        synchronized (changes) {
-            int moved = file.moveTail(maxPages);
-            measure(written.keyValueBytes());
-            return moved;
-        }
-    }
-
-    /** Begins to retire the dictionaries of removed versions; see {@link DictionaryRetirement}. Thread-safe. */
-    public void findObsoleteDictionaries() throws IOException {
-        synchronized (changes) {
-            try (PageReader state = file.read()) {
-                retirement = new DictionaryRetirement(state);
-            }
-        }
-    }
-
-    /** Runs one step of that retirement; returns whether another must follow. Thread-safe. */
-    public boolean retireDictionaries() throws IOException {
-        synchronized (changes) {
-            if (retirement.numbers().isEmpty()) {
-                return false;
-            }
-            try (PageTransaction transaction = begin(); PageReader state = file.read()) {
-                transaction.growWithin(room);
-                retirement.step(state, transaction);
-            } catch (IOException | RuntimeException e) {
-                retirement = new DictionaryRetirement();
-                reopenAfter(e);
-                throw e;
-            }
-            measure(written.keyValueBytes());
-            return !retirement.numbers().isEmpty();
-        }
-    }
-
-    /** See {@link PageFile#eraseFreePages}. Thread-safe. */
-    public int eraseFreePages(int from, int maxPages) throws IOException {
-        synchronized (changes) {
-            return file.eraseFreePages(from, maxPages);
-        }
-    }
-
-    /** Updates the recorded database size. The caller must hold {@link #changes}. */
-    private void measure(long keyValueBytes) {
-        written = new DatabaseSize(file.fileBytes(), file.usedBytes(), keyValueBytes);
-    }
-
     /** Size of the machine's state in the file, or its size once it is written. Thread-safe. */
     public DatabaseSize size() {
-        return written.with(machine.footprint().keyValueBytes());
+        return file.size().with(machine.footprint().keyValueBytes());
     }
 
     /** Loads the file's state into the state machine and returns its applied index. */
     public long restore() throws IOException {
-        StateEntries.Collector collector = new StateEntries.Collector(machine, usedBytes(),
+        StateEntries.Collector collector = new StateEntries.Collector(machine, file.usedBytes(),
                 values.allowsReferences());
         try (PageReader reader = file.read(); ReadAhead _ = file.readAhead()) {
             reader.visit(new byte[0], null, (key, value) -> {
@@ -477,9 +345,7 @@ public final class StateCheckpoint implements AutoCloseable {
         writtenRevision = collector.restore();
         keptRevision = writtenRevision;
         recording = true;
-        synchronized (changes) {
-            measure(machine.footprint().keyValueBytes());
-        }
+        file.measure(machine.footprint().keyValueBytes());
     }
 
     /** A source of a full state. */
@@ -533,10 +399,10 @@ public final class StateCheckpoint implements AutoCloseable {
 
     /** Replaces the state in the file, but not that of the machine. */
     private void replace(Source source) throws IOException {
-        synchronized (changes) {
+        synchronized (file) {
             forget();
             try (PageReader before = file.read()) {
-                overwrite(source);
+                file.write(transaction -> overwrite(transaction, source));
                 try (PageReader after = file.read()) {
                     values.replaced(before, after);
                 }
@@ -544,12 +410,10 @@ public final class StateCheckpoint implements AutoCloseable {
         }
     }
 
-    private void overwrite(Source source) throws IOException {
-        try (PageTransaction transaction = begin();
-                PageReader before = file.read();
-                VersionWriter writer = writer(transaction)) {
+    private void overwrite(PageTransaction transaction, Source source) throws IOException {
+        try (PageReader before = file.read(); VersionWriter writer = writer(transaction)) {
             transaction.unthrottle(); // No throttling: no client is served until the restore has finished.
-            transaction.growWithin(room);
+            transaction.growWithin(file.room());
             transaction.deleteRange(StateEntries.revisionsKey(), StateEntries.firstVersion());
             writer.replace(before);
             long appliedIndex = source.read((key, value) -> {
@@ -564,15 +428,6 @@ public final class StateCheckpoint implements AutoCloseable {
             values.flush();
             Failpoint.APPLY_AFTER_OPEN_SNAPSHOT.hit();
             transaction.commit(appliedIndex, 0);
-        } catch (IOException | RuntimeException e) {
-            reopenAfter(e);
-            throw e;
-        }
-    }
-
-    private long usedBytes() {
-        synchronized (changes) {
-            return file.usedBytes();
         }
     }
 
@@ -581,11 +436,6 @@ public final class StateCheckpoint implements AutoCloseable {
         try (PageReader reader = file.read(); ReadAhead _ = file.readAhead()) {
             StateExport.write(reader, values, target);
         }
-    }
-
-    /** Sets the check for transactions whose size is not known in advance, since it depends on compression. */
-    public void growWithin(DiskRoom limit) {
-        room = limit;
     }
 
     /** Sets a listener for the duration of each checkpoint's commit, without its pauses in favour of the Raft log. */
@@ -598,25 +448,12 @@ public final class StateCheckpoint implements AutoCloseable {
         loadedBytes = bytes;
     }
 
-    /** See {@link PageFile#restedNanos}. May be called from any thread. */
-    public long restedNanos() {
-        return file.restedNanos();
-    }
-
-    /** Reads the whole file and throws if it is inconsistent. Must not be called while a checkpoint is written. */
-    public void checkInvariants() throws IOException {
-        file.checkInvariants();
-    }
-
-    /** Returns the file's path, for error messages. */
-    public Path path() {
-        return path;
+    public StateFile file() {
+        return file;
     }
 
     @Override
     public void close() throws IOException {
-        synchronized (changes) {
-            file.close();
-        }
+        file.close();
     }
 }

@@ -122,9 +122,9 @@ final class Outcome {
         }
         // The first lets go of what was kept for it; the second writes that it is gone.
         write(member);
-        checkpoint.checkInvariants();
+        checkpoint.file().checkInvariants();
         StoreMachine restored = new StoreMachine(machine.header(), new LeaseClock(), () -> 0);
-        try (StateCheckpoint read = new StateCheckpoint(checkpoint.path(), member.pages()::open, restored,
+        try (StateCheckpoint read = new StateCheckpoint(checkpoint.file().path(), member.pages()::open, restored,
                 ValueBudget.UNLIMITED, null)) {
             requireEqual(member + ": index on disk", read.restore(), member.log().appliedIndex());
         }

@@ -173,7 +173,7 @@ final class StateCheckpointTest {
         }
         assertThat(checkpoint.appliedIndex()).isEqualTo(write ? captured : before);
         if (write) {
-            Path copy = Files.copy(checkpoint.path(), directory.resolve("copy.pages"));
+            Path copy = Files.copy(checkpoint.file().path(), directory.resolve("copy.pages"));
             StoreMachine read = machine();
             try (StateCheckpoint copied = new StateCheckpoint(copy, read, ValueBudget.UNLIMITED, values)) {
                 assertThat(copied.restore()).isEqualTo(captured);
@@ -207,7 +207,7 @@ final class StateCheckpointTest {
             }
             assertThat(checkpoint.appliedIndex()).isEqualTo(index);
         } else {
-            Path path = checkpoint.path();
+            Path path = checkpoint.file().path();
             checkpoint.close();
             open(path.getFileName().toString());
             assertThat(checkpoint.restore()).isEqualTo(index);
@@ -247,7 +247,7 @@ final class StateCheckpointTest {
         try (StateCheckpoint.Captured state = checkpoint.capture(5, 1)) {
             state.write();
         }
-        assertThat(Files.size(checkpoint.path())).isLessThan(count * bytes / 10);
+        assertThat(Files.size(checkpoint.file().path())).isLessThan(count * bytes / 10);
         assertThat(checkpoint.size().usedBytes()).isGreaterThan(count * bytes);
 
         ByteArrayOutputStream export = new ByteArrayOutputStream();
@@ -263,7 +263,7 @@ final class StateCheckpointTest {
         try (StateCheckpoint receiver = new StateCheckpoint(directory.resolve("receiver.pages"), machine(),
                 ValueBudget.UNLIMITED, null)) {
             receiver.restore("the export", new ByteArrayInputStream(export.toByteArray()), export.size());
-            assertThat(Files.size(receiver.path())).isLessThan(count * bytes / 10);
+            assertThat(Files.size(receiver.file().path())).isLessThan(count * bytes / 10);
         }
     }
 
@@ -273,7 +273,7 @@ final class StateCheckpointTest {
         checkpoint = new StateCheckpoint(directory.resolve("state.pages"), machine, ValueBudget.UNLIMITED, null);
         keepHistory();
         putSimilar("/registry/pods/a/", 400, template);
-        long first = Files.size(checkpoint.path());
+        long first = Files.size(checkpoint.file().path());
         assertThat(first).isLessThan(400 * 1_000);
 
         List<String> expected = contents(machine);
@@ -286,7 +286,7 @@ final class StateCheckpointTest {
         assertThat(contents(machine)).isEqualTo(expected);
 
         putSimilar("/registry/replicasets/a/", 400, template);
-        assertThat(Files.size(checkpoint.path()) - first).isLessThan(400 * 1_000);
+        assertThat(Files.size(checkpoint.file().path()) - first).isLessThan(400 * 1_000);
         assertThat(dictionaries()).isEqualTo(1);
 
         putSimilar("/registry/pods/b/", 400, compressible(6_000));
@@ -344,7 +344,7 @@ final class StateCheckpointTest {
         keepHistory();
         putSimilar("a", 3, compressible(6_000));
         List<String> expected = contents(machine);
-        Files.delete(checkpoint.path());
+        Files.delete(checkpoint.file().path());
 
         assertThatThrownBy(() -> checkpoint.restore("a stream", InputStream.nullInputStream(), 1))
                 .isInstanceOf(IOException.class);
@@ -382,7 +382,7 @@ final class StateCheckpointTest {
 
     private int dictionaries() throws IOException {
         int[] count = {0};
-        Path copy = Files.copy(checkpoint.path(), directory.resolve("dictionaries.pages"));
+        Path copy = Files.copy(checkpoint.file().path(), directory.resolve("dictionaries.pages"));
         try (PageFile file = PageFile.open(copy); PageReader reader = file.read()) {
             reader.visit(new byte[0], StateEntries.revisionsKey(), (key, value) -> ++count[0] > 0);
         }

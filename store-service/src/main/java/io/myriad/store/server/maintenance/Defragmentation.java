@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.page.PageFile;
-import io.myriad.store.state.StateCheckpoint;
+import io.myriad.store.state.StateFile;
 
 /**
  * Defragments the page file online: moves the last pages of the file into free ones, a step at a time, at a limited
@@ -31,7 +31,7 @@ public final class Defragmentation implements AutoCloseable {
     private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Logger log = LoggerFactory.getLogger(Defragmentation.class);
 
-    private final StateCheckpoint checkpoint;
+    private final StateFile file;
     private final Removal removal;
     private final long bytesPerSecond;
     private final Waiter waiter = new Waiter();
@@ -50,8 +50,8 @@ public final class Defragmentation implements AutoCloseable {
     }
 
     /** @param bytesPerSecond the rate limit; 0 to defragment only on request, without a limit */
-    public Defragmentation(StateCheckpoint checkpoint, Removal removal, long bytesPerSecond) {
-        this.checkpoint = checkpoint;
+    public Defragmentation(StateFile file, Removal removal, long bytesPerSecond) {
+        this.file = file;
         this.removal = removal;
         this.bytesPerSecond = bytesPerSecond;
     }
@@ -90,7 +90,7 @@ public final class Defragmentation implements AutoCloseable {
                 if (result != null) {
                     serveRequest();
                     result.complete(null);
-                } else if (bytesPerSecond == 0 || !checkpoint.isSparse() || !moveTail()) {
+                } else if (bytesPerSecond == 0 || !file.isSparse() || !moveTail()) {
                     idle();
                 }
             } catch (IOException | RuntimeException | Error e) {
@@ -121,8 +121,8 @@ public final class Defragmentation implements AutoCloseable {
     private void serveRequest() throws IOException {
         shrink(); // on a full disk, this makes room for the checkpoints
         removal.fromState(waiter);
-        checkpoint.findObsoleteDictionaries();
-        while (checkpoint.retireDictionaries()) {
+        file.findObsoleteDictionaries();
+        while (file.retireDictionaries()) {
             rest(PAGES_PER_STEP);
         }
         shrink();
@@ -137,7 +137,7 @@ public final class Defragmentation implements AutoCloseable {
     /** Runs one step, and returns whether it has moved anything. */
     private boolean moveTail() throws IOException {
         Failpoint.DEFRAG_BEFORE_COPY.hit();
-        int moved = checkpoint.moveTail(PAGES_PER_STEP);
+        int moved = file.moveTail(PAGES_PER_STEP);
         movedPages += moved;
         rest(moved);
         return moved > 0;
@@ -149,7 +149,7 @@ public final class Defragmentation implements AutoCloseable {
             rest(next[0] == 0 ? 0 : PAGES_PER_STEP);
             int from = next[0];
             waiter.require(() -> {
-                next[0] = checkpoint.eraseFreePages(from, PAGES_PER_STEP);
+                next[0] = file.eraseFreePages(from, PAGES_PER_STEP);
                 return next[0] != from;
             }, Waiter.POLL, "old pages are still being read, probably for another member");
         }

@@ -64,7 +64,7 @@ public final class InitialState {
         try (StateCheckpoint checkpoint = new StateCheckpoint(raftDirectory.resolve(StoreMember.PAGE_FILE), machine,
                 NO_VALUES, null)) {
             checkpoint.compressIf(() -> format >= DataFormat.COMPRESSION);
-            checkpoint.growWithin(disk::requireRoomFor);
+            checkpoint.file().growWithin(disk::requireRoomFor);
             checkpoint.restoreEtcd(snapshot, revision, InitialLog.INDEX);
             InitialLog.create(raftDirectory, members,
                     new MemberSnapshots(checkpoint, disk).capture(InitialLog.INDEX, InitialLog.TERM));

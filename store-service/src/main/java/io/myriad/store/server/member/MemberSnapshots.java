@@ -43,7 +43,7 @@ final class MemberSnapshots {
     MemberSnapshots(StateCheckpoint checkpoint, DiskSpace disk) {
         this.checkpoint = checkpoint;
         this.disk = disk;
-        checkpoint.growWithin(disk::requireRoomToSave);
+        checkpoint.file().growWithin(disk::requireRoomToSave);
     }
 
     /** Captures the state as of an applied index. Called by the apply thread. */
@@ -150,8 +150,9 @@ final class MemberSnapshots {
         if (sent) {
             return received;
         }
-        throw new DamagedDataException(checkpoint.path() + " lacks the last checkpoint, so it was deleted or its newest"
-                + " meta page is corrupt: it has applied index " + checkpoint.appliedIndex()
-                + ", but the log starts after index " + needed);
+        throw new DamagedDataException(
+                checkpoint.file().path() + " lacks the last checkpoint, so it was deleted or its newest"
+                        + " meta page is corrupt: it has applied index " + checkpoint.appliedIndex()
+                        + ", but the log starts after index " + needed);
     }
 }

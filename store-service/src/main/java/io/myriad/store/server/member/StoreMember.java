@@ -173,7 +173,7 @@ public final class StoreMember implements AutoCloseable {
         this.compactions = new CompactionBatches(
                 versions -> !disk.isTightFor(checkpoint.bytesToSave()) && state.removeCompacted(versions),
                 options.compaction().pace());
-        this.defragmentation = new Defragmentation(checkpoint,
+        this.defragmentation = new Defragmentation(checkpoint.file(),
                 new DeletedData(state, () -> view().compactedRevision(), compactions, log, policy, retention),
                 options.space().defragmentationBytesPerSecond());
         LeaderRequests leaderRequests = new LeaderRequests(log, requestTimeoutNanos, nanoTime);

@@ -159,7 +159,7 @@ public final class StoreMetrics {
         counter("myriad_values_admitted_total", values, ValueCacheStats::valuesAdmitted);
         counter("myriad_defragmentation_moved_pages_total", member, m -> m.defragmentation().movedPages());
         counter("myriad_writes_held_seconds_total", member, m -> m.heldNanos() / 1e9);
-        counter("myriad_page_file_rest_seconds_total", member, m -> m.checkpoint().restedNanos() / 1e9);
+        counter("myriad_page_file_rest_seconds_total", member, m -> m.checkpoint().file().restedNanos() / 1e9);
     }
 
     private void gauge(String name, Supplier<Number> value, String... tags) {

@@ -32,6 +32,7 @@ import io.myriad.store.server.lease.LeaseCheckpoints;
 import io.myriad.store.server.lease.LeaseExpiry;
 import io.myriad.store.server.maintenance.DiskSpace;
 import io.myriad.store.state.StateCheckpoint;
+import io.myriad.store.state.StateFile;
 import io.myriad.store.state.StoreMachine;
 
 /** The parts of a member above its log, put together as {@link StoreMember} does it, but without threads and clocks of their own: the test decides when something happens. */
@@ -60,7 +61,7 @@ public final class DrivenMember {
      * @param firstBatchId greater than any number that the member used before it was started anew
      * @param later runs what it is given after a while
      */
-    public DrivenMember(long id, ReplicatedLog log, StateCheckpoint.Opener pages, long firstBatchId,
+    public DrivenMember(long id, ReplicatedLog log, StateFile.Opener pages, long firstBatchId,
             LongSupplier nanoTime, Executor later, Random random) throws IOException {
         // Members need not have the same opinion whether there are to be checkpoints.
         LeaseClock clock = new LeaseClock(random.nextBoolean() ? LEASE_CHECKPOINT_NANOS : 0);

@@ -131,7 +131,7 @@ final class SameDiskTest {
             assertThatThrownBy(() -> other.receiveFrom(leader)).hasMessageContaining("enlarge the disk");
 
             assertThat(other.hash()).isEqualTo(hash);
-            assertThat(Files.size(other.checkpoint.path())).isLessThan(MEBIBYTE);
+            assertThat(Files.size(other.checkpoint.file().path())).isLessThan(MEBIBYTE);
             assertThatThrownBy(() -> other.snapshots.install(new ByteArrayInputStream(new byte[0]),
                     leader.snapshots.exportBytes())).hasMessageContaining("not enough disk space");
         }
