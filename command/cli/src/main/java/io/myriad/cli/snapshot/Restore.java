@@ -21,6 +21,7 @@ import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.cluster.Upgrade;
 import io.myriad.local.settings.ExtraFlags;
 import io.myriad.model.pool.PoolOwnership;
+import io.myriad.store.api.Revisions;
 import io.myriad.store.api.StatusResponse;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
@@ -37,11 +38,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  */
 public record Restore(Installation installation, SnapshotFile snapshot, Progress progress, long clusterId,
         Duration limit, Path replacedKeys) {
-    /**
-     * The restored store continues this far above every known revision, so that no client can resume a watch. It also
-     * covers the writes of a lost cluster since its snapshot: a week at 1,500 per second.
-     */
-    private static final long REVISION_GAP = 1_000_000_000L;
     /** The first key of an EncryptionConfiguration, with which objects are written. */
     private static final Pattern ENCRYPTION_KEY = Pattern.compile("\\bsecret\"?\\s*:\\s*[\"']?([\\w+/=]+)");
 
@@ -107,7 +103,7 @@ public record Restore(Installation installation, SnapshotFile snapshot, Progress
             }
             // One at a time: a member that runs out of memory then leaves the quorum intact.
             for (StoreClient client : clients) {
-                prepare(client, revision + REVISION_GAP, clients.size());
+                prepare(client, revision + Revisions.GAP, clients.size());
             }
             installation.expectStoreRestarts(members, "restore requested");
             clients.forEach(this::commit);

@@ -8,6 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.store.api.MemberListResponse;
+import io.myriad.store.api.Revisions;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.operation.Command;
 import io.myriad.store.operation.Operation;
@@ -31,8 +32,6 @@ import io.myriad.store.value.ExternalValues;
  */
 public final class Recovery implements LogRecovery.State {
 
-    /** The same gap as after a restore: a week of writes at 1,500 per second. */
-    private static final long REVISION_GAP = 1_000_000_000L;
     private static final Logger log = LoggerFactory.getLogger(Recovery.class);
 
     private final Member self;
@@ -59,7 +58,7 @@ public final class Recovery implements LogRecovery.State {
                     new DiskSpace(raftDirectory, DiskSpace.of(raftDirectory)));
             LogRecovery.run(raftDirectory, self.id(), new Recovery(self, machine, checkpoint, snapshots), quarantine);
         }
-        RevisionBump.apply(pages, REVISION_GAP);
+        RevisionBump.apply(pages, Revisions.GAP);
         new MembersFile(raftDirectory).write(machine.membership());
         log.warn("Recovered the cluster from revision {}, with member {} as its only member",
                 machine.view().revision(), Long.toHexString(self.id()));
