@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import io.myriad.local.client.Management;
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.cluster.ServiceRange;
@@ -56,8 +57,11 @@ abstract sealed class ContainerInstallation implements Installation permits Comp
         String text = new String(response, ISO_8859_1);
         int headers = text.indexOf(END_OF_HEADERS);
         String status = text.lines().findFirst().orElse("no response");
-        if (headers < 0 || !status.contains(" 200 ")) {
-            throw new IOException(status + (headers < 0 ? "" : ": " + text.substring(headers).strip()));
+        if (headers < 0) {
+            throw new IOException(status);
+        }
+        if (!status.contains(" 200 ")) {
+            throw new Management.ErrorResponseException(status, text.substring(headers).strip());
         }
         return Arrays.copyOfRange(response, headers + END_OF_HEADERS.length(), response.length);
     }

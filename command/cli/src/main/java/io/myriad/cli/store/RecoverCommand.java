@@ -16,6 +16,7 @@ import io.myriad.cli.installation.Installation.Instance;
 import io.myriad.cli.installation.InstallationOptions;
 import io.myriad.cli.installation.StoreClient;
 import io.myriad.files.FileErrors;
+import io.myriad.local.client.Management;
 import io.myriad.local.client.Polling;
 import io.myriad.local.cluster.Clusters;
 import io.myriad.local.cluster.Pki;
@@ -115,13 +116,13 @@ public final class RecoverCommand {
         }
     }
 
-    /** A member that is not ready responds with an error, which has the details of its health. */
+    /** Whether the member says that it lacks data. A member that does not respond has not said so. */
     private boolean lacksData(Instance member) throws InterruptedException {
         try {
             var _ = installation.actuator(member, "health/readiness", "application/json");
             return false;
         } catch (IOException e) {
-            return String.valueOf(e.getMessage()).contains("\"missingData\":");
+            return e instanceof Management.ErrorResponseException response && response.reports("missingData");
         }
     }
 }

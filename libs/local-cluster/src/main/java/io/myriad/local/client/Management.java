@@ -76,13 +76,18 @@ public final class Management {
         }
     }
 
-    /** Returns the details of the health components that are not UP, such as {@code leader: none}. */
+    /** Returns the details of the health components that are not UP. */
+    private static Stream<Map.Entry<?, ?>> problems(String text) {
+        return map(parse(text).get("components")).values().stream()
+                .filter(part -> !"UP".equals(map(part).get("status")))
+                .flatMap(part -> map(map(part).get("details")).entrySet().stream());
+    }
+
+    /** Returns the problems as text, such as {@code leader: none}. */
     private static String describe(String text) {
         try {
-            String details = map(parse(text).get("components")).values().stream()
-                    .filter(part -> !"UP".equals(map(part).get("status")))
-                    .flatMap(part -> map(map(part).get("details")).entrySet().stream())
-                    .map(detail -> detail.getKey() + ": " + detail.getValue()).collect(Collectors.joining(", "));
+            String details = problems(text).map(detail -> detail.getKey() + ": " + detail.getValue())
+                    .collect(Collectors.joining(", "));
             return details.isEmpty() ? "is starting or stopping" : details;
         } catch (YAMLException e) {
             return "answers with something else at its management port";
@@ -126,7 +131,7 @@ public final class Management {
     /**
      * Returns the body of an endpoint's response.
      *
-     * @throws IOException with the body, if the response is not successful
+     * @throws ErrorResponseException if the response is not successful
      */
     public byte[] read(String endpoint, String mediaType) throws IOException {
         HttpURLConnection connection = open("/actuator/" + endpoint);
@@ -136,9 +141,31 @@ public final class Management {
         try (InputStream in = successful ? connection.getInputStream() : connection.getErrorStream()) {
             byte[] body = in == null ? new byte[0] : in.readAllBytes();
             if (!successful) {
-                throw new IOException("HTTP status " + connection.getResponseCode() + ": " + new String(body, UTF_8));
+                throw new ErrorResponseException("HTTP status " + connection.getResponseCode(),
+                        new String(body, UTF_8));
             }
             return body;
+        }
+    }
+
+    /** An Actuator's response with another status than 200. */
+    public static final class ErrorResponseException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final String body;
+
+        public ErrorResponseException(String status, String body) {
+            super(status + ": " + body);
+            this.body = body;
+        }
+
+        /** Whether the response is a health report in which a component that is not UP has the named detail. */
+        public boolean reports(String detail) {
+            try {
+                return problems(body).anyMatch(problem -> detail.equals(problem.getKey()));
+            } catch (YAMLException e) {
+                return false;
+            }
         }
     }
 

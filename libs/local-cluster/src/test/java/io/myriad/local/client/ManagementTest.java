@@ -39,6 +39,18 @@ final class ManagementTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"components": {"store": {"status": "OUT_OF_SERVICE", "details": {"missingData" : "no log"}}}} | true
+            {"components":{"store":{"status":"DOWN","details":{"failure":{"missingData":1}}}}}             | false
+            {"components":{"store":{"status":"UP","details":{"missingData":"no log"}}}}                    | false
+            }"missingData":{                                                                               | false
+            """)
+    void findsADetailOnlyAmongTheProblems(String body, boolean found) {
+        assertThat(new Management.ErrorResponseException("HTTP status 503", body).reports("missingData"))
+                .isEqualTo(found);
+    }
+
     @Test
     void tellsThatAServiceDoesNotAnswer() {
         assertThat(new Management(1).problem()).contains("does not answer at port 1");
