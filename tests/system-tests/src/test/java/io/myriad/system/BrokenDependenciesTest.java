@@ -184,10 +184,14 @@ final class BrokenDependenciesTest {
             // The command has its warnings from the health endpoints.
             Await.until("the status names " + dependency.named, TestCluster.PATIENCE,
                     () -> cluster.run("status").contains(dependency.named));
-            assertThat(cluster.directory().resolve("logs/apiserver.log")).content().contains(dependency.named);
+            // A controller may name it before the API server's periodic check does.
+            Await.until("the API server logs " + dependency.named, TestCluster.PATIENCE,
+                    () -> Files.readString(cluster.directory().resolve("logs/apiserver.log"))
+                            .contains(dependency.named));
         }
         try (KubernetesClient client = cluster.client()) {
-            assertThat(client.raw("/metrics")).containsPattern("(?m)^myriad_failing_dependencies\\S* [1-9]");
+            Await.until("the metric counts a failure", TestCluster.PATIENCE, () -> client.raw("/metrics").lines()
+                    .anyMatch(line -> line.matches("myriad_failing_dependencies\\S* [1-9].*")));
         }
     }
 }
