@@ -490,3 +490,30 @@ tests:
             exp_annotations:
               summary: The repair of cluster IPs and node ports keeps finding damage
               runbook: docs/runbook.md#serviceallocationdamaged
+
+  - name: a costly client
+    interval: 1m
+    input_series:
+      - {series: 'myriad_client_cpu_cores{job="apiserver",release="r",instance="a",user="agent",throttled="false"}', values: 0.9x12 stale}
+      - {series: 'myriad_client_cpu_cores{job="apiserver",release="r",instance="a",user="agent",throttled="true"}', values: _x13 0.5x30}
+      - {series: 'myriad_client_cpu_cores{job="apiserver",release="r",instance="a",user="system:kube-scheduler",throttled="false"}', values: 0.3x43}
+      - {series: 'apiserver_request_sli_duration_seconds_bucket{job="apiserver",release="r",instance="a",verb="PUT",le="1"}', values: 0+90x14 1360+100x30}
+      - {series: 'apiserver_request_sli_duration_seconds_bucket{job="apiserver",release="r",instance="a",verb="PUT",le="5"}', values: 0+100x45}
+      - {series: 'apiserver_request_sli_duration_seconds_bucket{job="apiserver",release="r",instance="a",verb="PUT",le="+Inf"}', values: 0+100x45}
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: ApiServerClientDominates
+        exp_alerts:
+          - exp_labels: {severity: warning, job: apiserver, release: r, user: agent}
+            exp_annotations:
+              summary: The user agent causes most of the API servers' work
+              runbook: docs/runbook.md#apiserverclientdominates
+      - {eval_time: 30m, alertname: ApiServerClientDominates}
+      - eval_time: 12m
+        alertname: ApiServerSlow
+        exp_alerts:
+          - exp_labels: {severity: warning, job: apiserver, release: r, instance: a}
+            exp_annotations:
+              summary: More than 1% of the requests for single objects take over a second at a
+              runbook: docs/runbook.md#apiserverslow
+      - {eval_time: 30m, alertname: ApiServerSlow}

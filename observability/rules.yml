@@ -144,6 +144,25 @@ groups:
         annotations:
           summary: API server {{ $labels.instance }} has been dropping requests for ten minutes
           runbook: docs/runbook.md#apiserverdropsrequests
+      - alert: ApiServerSlow
+        expr: |
+          histogram_quantile(0.99, sum by (job, release, instance, le)
+            (rate(apiserver_request_sli_duration_seconds_bucket{job="apiserver",verb=~"GET|POST|PUT|PATCH|APPLY|DELETE"}[5m]))) > 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: More than 1% of the requests for single objects take over a second at {{ $labels.instance }}
+          runbook: docs/runbook.md#apiserverslow
+      - alert: ApiServerClientDominates
+        expr: |
+          sum by (job, release, user) (myriad_client_cpu_cores{job="apiserver",throttled="false",
+            user!~"system:kube-(controller-manager|scheduler)|myriad:hollow-nodes|system:node:.*"}) > 0.25
+            > on (job, release) group_left sum by (job, release) (myriad_client_cpu_cores{job="apiserver"}) / 2
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The user {{ $labels.user }} causes most of the API servers' work
+          runbook: docs/runbook.md#apiserverclientdominates
       - alert: ApiServerMemoryAlmostFull
         expr: |
           myriad_cache_memory_bytes{job="apiserver",part="objects"}

@@ -3,6 +3,7 @@ package io.myriad.apiserver;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.health.contributor.Health;
@@ -12,6 +13,7 @@ import org.springframework.context.annotation.Import;
 
 import io.myriad.apiserver.admission.AdmissionChain;
 import io.myriad.apiserver.cache.Storages;
+import io.myriad.apiserver.flowcontrol.FlowControl;
 import io.myriad.apiserver.http.ApiServer;
 import io.myriad.starter.ServiceConfiguration;
 import io.myriad.starter.actuator.Readiness;
@@ -47,7 +49,7 @@ public final class ApiserverConfiguration {
     /** As in kube-apiserver, the server is not ready while the store is unavailable. */
     @Bean
     Readiness apiserverHealthIndicator(ServerHealth health, StoreProbe probe, Storages storages,
-            DependencyMonitor dependencies) {
+            DependencyMonitor dependencies, FlowControl flows) {
         return new Readiness(() -> {
             boolean started = health.isReady();
             boolean stale = storages.isMainStale();
@@ -59,7 +61,9 @@ public final class ApiserverConfiguration {
             return (ready ? Health.up() : Health.outOfService()).withDetail("started", started)
                     .withDetail("store",
                             ready ? "reachable" : stale ? "no changes arrive, watch caches are stale" : problem)
-                    .withDetails(Readiness.warnings(dependencies.warnings())).build();
+                    .withDetails(Readiness.warnings(
+                            Stream.concat(dependencies.warnings().stream(), flows.throttles().stream()).toList()))
+                    .build();
         });
     }
 

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.LongAdder;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,19 @@ final class CacheMemory {
     /** The share that they keep nevertheless, so that the Warnings about a full cluster can be stored. */
     private static final int EXPIRING_MIN_PERCENT = 1;
 
+    /** A resource other than pods grows only while this fraction of its own size stays free for the others. */
+    private static final int SPARE_DIVISOR = 8;
+    /** Events give way only gradually, so up to this fraction of the limit must be free of them as well. */
+    private static final int IMMEDIATE_SPARE_DIVISOR = 40;
+
+    /** The objects that expire, and give way to others. */
+    interface Expiring {
+        long bytes();
+
+        /** Deletes some of them if they and a further object of this size exceed their room. */
+        void makeRoom(long bytes);
+    }
+
     private final long objectLimit;
     private final long historyLimit;
     private final long loadingLimit;
@@ -44,6 +58,7 @@ final class CacheMemory {
     private final AtomicLong loading = new AtomicLong();
     private final LongAdder rejected = new LongAdder();
     private volatile boolean full;
+    private volatile @Nullable Expiring expiring;
 
     /**
      * @param objectLimit the limit in bytes for current objects
@@ -92,6 +107,15 @@ final class CacheMemory {
         return Math.clamp(leftByOthers, percent * EXPIRING_MIN_PERCENT, percent * EXPIRING_PERCENT);
     }
 
+    void expiring(Expiring events) {
+        expiring = events;
+    }
+
+    /** Returns how much a resource whose objects expire may write before its cache has to count it. */
+    long uncountedLimit() {
+        return objectLimit / 100 * EXPIRING_MIN_PERCENT;
+    }
+
     /** Adds to the memory used by current objects; {@code bytes} may be negative. */
     void addObjects(long bytes) {
         if (objects.addAndGet(bytes) < objectLimit / 100 * RECOVERED_PERCENT && full) {
@@ -120,26 +144,45 @@ final class CacheMemory {
         return loading.addAndGet(bytes) <= loadingLimit / 2;
     }
 
+    /** Returns the memory to reserve for an update of an object. */
+    static long growth(CachedObject replaced, byte[] stored) {
+        long growth = (long) stored.length - replaced.size();
+        return growth <= FREE_GROWTH_BYTES ? 0 : growth;
+    }
+
     /**
-     * Reserves memory for an object that is about to be created, until {@link #release} is called.
+     * Makes Events give way to a write, and rejects it if its resource would leave too little to the others.
      *
-     * @return the number of bytes reserved
+     * @param resourceBytes the memory that the resource uses already
+     * @throws io.myriad.api.StatusException 507 if the resource must not grow
+     */
+    void requireShare(String groupResource, long resourceBytes, long bytes) {
+        Expiring events = expiring;
+        if (events != null) {
+            events.makeRoom(bytes);
+        }
+        long free = objectLimit - objects.get() - reserved.get() - bytes;
+        long spare = resourceBytes / SPARE_DIVISOR;
+        // A large cluster's pods are most of its objects, and all other writes serve to start them.
+        if (free >= 0 && !groupResource.equals("pods") && (free + (events == null ? 0 : events.bytes()) < spare
+                || free < Math.min(spare, objectLimit / IMMEDIATE_SPARE_DIVISOR))) {
+            rejected.increment();
+            throw StorageStatus.insufficientStorage(groupResource + " use " + (resourceBytes >> 20)
+                    + " MiB of the API server's memory, limit " + (objectLimit >> 20) + " MiB, and the remaining "
+                    + (free >> 20) + " MiB are kept for other resources: delete " + groupResource
+                    + " or increase the API server's heap");
+        }
+    }
+
+    /**
+     * Reserves memory for an object that is about to be written, until {@link #release} is called.
+     *
      * @throws io.myriad.api.StatusException 507 if the limit would be exceeded
      */
-    long reserve(byte[] stored) {
-        return reserve(sizeOf(stored));
-    }
-
-    /** Reserves memory for the growth of an object that is about to be updated. */
-    long reserve(CachedObject replaced, byte[] stored) {
-        long growth = (long) stored.length - replaced.size();
-        return growth <= FREE_GROWTH_BYTES ? 0 : reserve(growth);
-    }
-
-    private long reserve(long bytes) {
+    void reserve(long bytes) {
         long used = objects.get() + reserved.addAndGet(bytes);
         if (used <= objectLimit) {
-            return bytes;
+            return;
         }
         reserved.addAndGet(-bytes);
         rejected.increment();

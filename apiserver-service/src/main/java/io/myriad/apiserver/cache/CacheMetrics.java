@@ -17,6 +17,8 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
+import io.myriad.apiserver.share.RequestContext;
+
 /**
  * Metrics of one resource's cache and of its requests to the store, with the names, labels and buckets of
  * kube-apiserver.
@@ -126,7 +128,9 @@ final class CacheMetrics {
             answered = true;
             return answer;
         } finally {
-            timer.record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
+            long nanos = System.nanoTime() - start;
+            timer.record(nanos, TimeUnit.NANOSECONDS);
+            RequestContext.current().waitedForStore(nanos);
             if (!answered) {
                 counters.computeIfAbsent("error " + operation,
                         first -> counter("etcd_request_errors", tags.and("operation", operation)))

@@ -15,11 +15,11 @@ import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.WriteFailedException;
 
 /**
- * Makes room for new Events by deleting old ones: Normal Events first, and Warnings only if they fill nearly all of the
+ * Makes room for new objects by deleting old ones: Normal Events first, and Warnings only if they fill nearly all of the
  * room. Each creation does its share of the deletions, so Events cannot be created faster than room is made. The deletions
  * are conditional, which lets several API servers make them. Thread-safe.
  */
-final class EventEviction {
+final class EventEviction implements CacheMemory.Expiring {
     /** More than one, so that Events shrink when other objects need the memory. */
     private static final int DELETIONS_PER_CREATION = 4;
     /** Normal Events keep this fraction of the room, so that the latest ones survive a flood of Warnings. */
@@ -42,10 +42,15 @@ final class EventEviction {
         this.memory = memory;
     }
 
-    /** Deletes old Events if there is no room for a new one. */
-    void makeRoom(byte[] stored) {
+    @Override
+    public long bytes() {
+        return core.objectBytes();
+    }
+
+    @Override
+    public void makeRoom(long bytes) {
         long room = memory.roomForExpiring(core.objectBytes());
-        long excess = core.objectBytes() + CacheMemory.sizeOf(stored) - room;
+        long excess = core.objectBytes() + bytes - room;
         for (int deletions = 0; excess > 0 && deletions < DELETIONS_PER_CREATION; deletions++) {
             CachedObject victim = nextVictim(room);
             if (victim == null) {
@@ -58,7 +63,7 @@ final class EventEviction {
                     core.store().metrics().evicted(isWarning(victim) ? "Warning" : "Normal");
                 }
             } catch (WriteFailedException _) {
-                // The new Event is not to blame. The next scan selects the victim again.
+                // The new object is not to blame. The next scan selects the victim again.
                 deleted.invalidate(victim);
                 return;
             }

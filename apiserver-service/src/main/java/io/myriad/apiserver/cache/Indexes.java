@@ -131,6 +131,19 @@ final class Indexes {
         return new Selected(selected, set.getCardinality());
     }
 
+    /** Returns how many objects {@link #select} or a scan of {@code scanSize} objects would examine at most. */
+    long estimate(SelectionFilter filter, int scanSize) {
+        long fewest = scanSize;
+        for (Term term : terms(filter)) {
+            ValueIndex index = ready.get(term.key());
+            Collection<String> values = term.values();
+            if (index != null && values != null) {
+                fewest = Math.min(fewest, index.cardinality(values));
+            }
+        }
+        return fewest <= scanSize / 4 ? fewest : scanSize;
+    }
+
     private static @Nullable CachedObject find(CacheState target, CachedObject name) {
         return target.tree().get(name.namespace(), name.name());
     }

@@ -10,6 +10,7 @@ import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.ContinueToken;
 import io.myriad.apiserver.storage.KeyOrder;
 import io.myriad.apiserver.storage.KeyValueStore.CompactedException;
+import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.ObjectStorage.ListResult;
 import io.myriad.apiserver.storage.StorageStatus;
 import io.myriad.apiserver.storage.StoredKind;
@@ -55,6 +56,23 @@ final class ListReader {
         if (!unreadable.isEmpty()) {
             throw StorageStatus.unreadable(groupResource, unreadable);
         }
+    }
+
+    /** Estimates the work of a list of the latest snapshot; a {@code limit} of 0 means all. */
+    ObjectStorage.Estimate estimate(SelectionFilter filter, long limit) {
+        CacheState state = core.state();
+        if (filter.isNothing() || filter.isSingle(core.kind())) {
+            return ObjectStorage.Estimate.NONE;
+        }
+        if (!state.ready()) {
+            return ObjectStorage.Estimate.UNKNOWN;
+        }
+        ObjectTree tree = state.tree();
+        int all = Math.max(0, namespaceEnd(tree, filter) - tree.rank(namespaceStart(filter)));
+        long objects = filter.isWholeNamespace()
+                ? Math.min(all, limit == 0 ? all : limit)
+                : core.indexes().estimate(filter, all);
+        return new ObjectStorage.Estimate(true, objects, objects * (core.objectBytes() / Math.max(1, tree.size())));
     }
 
     private static String namespaceStart(SelectionFilter filter) {

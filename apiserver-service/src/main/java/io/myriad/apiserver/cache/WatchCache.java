@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -23,8 +24,8 @@ import io.myriad.apiserver.storage.ContinueToken;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.KeyValueStore.CompactedException;
 import io.myriad.apiserver.storage.ObjectStorage;
+import io.myriad.apiserver.storage.Selection;
 import io.myriad.apiserver.storage.StorageStatus;
-import io.myriad.apiserver.storage.StoredKind;
 import io.myriad.apiserver.storage.WatchCursor;
 
 /**
@@ -65,6 +66,8 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
     private final EventEviction eviction;
     private final InitializationPolicy policy;
     private final AtomicBoolean deferred = new AtomicBoolean();
+    /** The growth by writes while initialization was deferred. */
+    private final AtomicLong uncountedBytes = new AtomicLong();
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile CompletableFuture<Void> initialized = new CompletableFuture<>();
     private volatile @Nullable StatusException lastFailure;
@@ -419,8 +422,7 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
     @Override
     public WatchCursor watch(WatchQuery query, Runnable onReady) {
         long requested = StorageStatus.parseResourceVersion(query.resourceVersion());
-        Boolean initial = query.sendInitialEvents();
-        boolean fromState = initial == null ? requested == 0 : initial;
+        boolean fromState = query.startsWithState();
         SelectionFilter filter = new SelectionFilter(query.selection(), store.indexer());
         any();
         CacheCursor cursor = new CacheCursor(core, filter, query.bookmarks(), onReady);
@@ -483,13 +485,29 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
         }
     }
 
+    /** Reserves memory for a write, which has to be released, and returns its size. */
+    private long admit(long bytes, long ttlSeconds) {
+        if (bytes == 0) {
+            return 0;
+        }
+        CacheMemory memory = storeWatcher.memory();
+        if (isDeferred() && !isReady() && uncountedBytes.addAndGet(bytes) > memory.uncountedLimit()) {
+            awaitInitialized(); // only an initialized cache counts its objects
+        }
+        if (ttlSeconds > 0) {
+            memory.expiring(eviction);
+            eviction.makeRoom(bytes);
+        } else {
+            memory.requireShare(groupResource, core.objectBytes(), bytes);
+        }
+        memory.reserve(bytes);
+        return bytes;
+    }
+
     @Override
     public CachedObject create(String namespace, String name, byte[] stored, long ttlSeconds) {
         beforeWrite();
-        if (ttlSeconds > 0) {
-            eviction.makeRoom(stored);
-        }
-        long admitted = storeWatcher.memory().reserve(stored);
+        long admitted = admit(CacheMemory.sizeOf(stored), ttlSeconds);
         try {
             CachedObject created = store.create(namespace, name, stored, ttlSeconds);
             if (created == null) {
@@ -504,7 +522,7 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
     @Override
     public @Nullable CachedObject replace(CachedObject expected, byte[] stored, long ttlSeconds) {
         beforeWrite();
-        long admitted = storeWatcher.memory().reserve(expected, stored);
+        long admitted = admit(CacheMemory.growth(expected, stored), ttlSeconds);
         try {
             return store.replace(expected, stored, ttlSeconds);
         } finally {
@@ -537,11 +555,8 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
     }
 
     @Override
-    public long count(String namespace) {
-        ObjectTree tree = core.state().tree();
-        return namespace.isEmpty()
-                ? tree.size()
-                : tree.rank(StoredKind.end(namespace + "/")) - tree.rank(namespace + "/");
+    public Estimate estimate(Selection selection, long limit) {
+        return lists.estimate(new SelectionFilter(selection, store.indexer()), limit);
     }
 
     /** Terminates all watches and rejects further requests. */

@@ -2,6 +2,8 @@ package io.myriad.apiserver.custom;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -13,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.tree.JsonNodes;
 
-/** Creates the ConversionReview for a webhook and validates its response, one object at a time. Pure. */
+/** Creates the ConversionReview for a webhook and validates its response. Pure. */
 final class ConversionReview {
     private static final String GROUP = "apiextensions.k8s.io/";
 
@@ -39,25 +41,26 @@ final class ConversionReview {
         return "v1";
     }
 
-    static byte[] request(String version, String uid, ObjectNode object, String desired) {
+    static byte[] request(String version, String uid, List<ObjectNode> objects, String desired) {
         ObjectNode review = JsonNodes.FACTORY.objectNode().put("kind", "ConversionReview").put("apiVersion",
                 GROUP + version);
         ObjectNode request = review.putObject("request").put("uid", uid).put("desiredAPIVersion", desired);
-        request.putArray("objects").add(object);
+        request.putArray("objects").addAll(objects);
         review.putObject("response").put("uid", "").putNull("convertedObjects").putObject("result").putObject(
                 "metadata");
         return review.toString().getBytes(StandardCharsets.UTF_8);
     }
 
     /**
-     * Validates a webhook response and returns the converted object.
+     * Validates a webhook response and returns the converted objects.
      *
      * @param version the version of the ConversionReview that was sent
-     * @param sent the object that was sent
+     * @param sent the objects that were sent
      * @param desired the requested kind and version
      * @throws InvalidResponseException if it is not a valid response to the request
      */
-    static ObjectNode answer(byte[] body, String version, String uid, ObjectNode sent, GroupVersionKind desired)
+    static List<ObjectNode> answer(byte[] body, String version, String uid, List<ObjectNode> sent,
+            GroupVersionKind desired)
             throws InvalidResponseException {
         JsonNode review;
         try {
@@ -86,10 +89,14 @@ final class ConversionReview {
                     : message));
         }
         JsonNode objects = response.path("convertedObjects");
-        if (objects.size() != 1) {
-            throw new InvalidResponseException("returned " + objects.size() + " objects, expected 1");
+        if (objects.size() != sent.size()) {
+            throw new InvalidResponseException("returned " + objects.size() + " objects, expected " + sent.size());
         }
-        return checked(sent, objects.get(0), desired);
+        List<ObjectNode> converted = new ArrayList<>();
+        for (ObjectNode object : sent) {
+            converted.add(checked(object, objects.get(converted.size()), converted.size(), desired));
+        }
+        return converted;
     }
 
     /** Formats an object's GroupVersionKind as Go does: {@code example.com/v1, Kind=Foo}. */
@@ -97,9 +104,9 @@ final class ConversionReview {
         return object.path("apiVersion").asString("") + ", Kind=" + object.path("kind").asString("");
     }
 
-    private static ObjectNode checked(ObjectNode sent, JsonNode answered, GroupVersionKind desired)
+    private static ObjectNode checked(ObjectNode sent, JsonNode answered, int index, GroupVersionKind desired)
             throws InvalidResponseException {
-        String invalid = "returned invalid object at index 0: ";
+        String invalid = "returned invalid object at index " + index + ": ";
         if (!answered.path("apiVersion").asString("").equals(desired.apiVersion())) {
             throw new InvalidResponseException(
                     invalid + "invalid groupVersion (expected " + desired.apiVersion() + ", received "

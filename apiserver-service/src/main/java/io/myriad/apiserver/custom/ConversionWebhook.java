@@ -1,14 +1,17 @@
 package io.myriad.apiserver.custom;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
-import com.github.benmanes.caffeine.cache.Cache;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,10 +19,12 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.api.cache.Caches;
+import io.myriad.api.codec.JsonReader;
+import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.value.Uuids;
 import io.myriad.apiserver.admission.webhook.WebhookClient;
 import io.myriad.apiserver.client.Endpoint;
+import io.myriad.process.HeapShare;
 
 /**
  * Converts the objects of one CustomResourceDefinition by calling its webhook. Results are cached: an object with a
@@ -29,19 +34,24 @@ import io.myriad.apiserver.client.Endpoint;
 public final class ConversionWebhook {
     /** The same timeout as upstream. */
     private static final int TIMEOUT_SECONDS = 30;
-    /** The maximum number of cached conversion results per CRD. */
-    static final int MAX_CACHED = 4096;
+    /** A review has at most this many objects, and ends when it has this size. */
+    static final int MAX_REVIEW_OBJECTS = 256;
+    private static final int FULL_REVIEW_BYTES = 1 << 20;
+    /** The number of reviews that a list has in flight. */
+    private static final int PARALLEL_REVIEWS = 4;
 
     /** The dependencies shared by all conversion webhooks. */
-    public record Dependencies(WebhookClient client, RandomGenerator random, MeterRegistry meters) {}
-
-    private record CacheKey(String uid, String resourceVersion, String apiVersion) {}
+    public record Dependencies(WebhookClient client, RandomGenerator random, MeterRegistry meters,
+            ConvertedObjects converted) {
+        public Dependencies(WebhookClient client, RandomGenerator random, MeterRegistry meters) {
+            this(client, random, meters, new ConvertedObjects(HeapShare.API_CONVERSIONS.bytes()));
+        }
+    }
 
     private final Dependencies dependencies;
     private final String definition;
     private final Endpoint endpoint;
     private final String reviewVersion;
-    private final Cache<CacheKey, ObjectNode> cache = Caches.withMaximumSize(MAX_CACHED);
 
     /** @param conversion the CRD's {@code spec.conversion}, in {@code apiextensions.k8s.io/v1} */
     ConversionWebhook(String definition, JsonNode conversion, Dependencies dependencies) {
@@ -59,44 +69,80 @@ public final class ConversionWebhook {
      * @throws StatusException if the webhook call fails or its response is invalid
      */
     ObjectNode convert(ObjectNode object, GroupVersionKind to) {
-        return call(object, to);
+        return call(List.of(object), to).getFirst();
     }
 
     /** Like {@link #convert}, for an object from the store. The result is cached by UID and resource version. */
     ObjectNode read(ObjectNode object, GroupVersionKind to) {
-        JsonNode metadata = object.path("metadata");
-        CacheKey read = new CacheKey(metadata.path("uid").asString(""), metadata.path("resourceVersion").asString(""),
-                to.apiVersion());
-        // An object that was just written may not have its resource version yet.
-        boolean versioned = !read.uid.isEmpty() && !read.resourceVersion.isEmpty()
-                && !read.resourceVersion.equals("0");
-        ObjectNode known = versioned ? find(read) : null;
-        if (known != null) {
-            return known;
+        if (!ConvertedObjects.isCacheable(object)) {
+            return convert(object, to);
         }
-        if (!versioned) {
-            return call(object, to);
+        byte[] known = dependencies.converted.find(this, object, to);
+        if (known != null) {
+            return JsonReader.read(known, null).object();
         }
         ObjectNode converted;
         try {
-            converted = call(object, to);
+            converted = convert(object, to);
         } catch (StatusException e) {
-            throw undecodable(metadata, read.resourceVersion, e.status().message());
+            JsonNode metadata = object.path("metadata");
+            throw undecodable(metadata, metadata.path("resourceVersion").asString(""), e.status().message());
         }
-        keep(read, converted.deepCopy());
+        dependencies.converted.keep(this, converted, to);
         return converted;
     }
 
-    private @Nullable ObjectNode find(CacheKey read) {
-        ObjectNode found = cache.getIfPresent(read);
-        return found == null ? null : found.deepCopy();
+    /**
+     * Converts stored objects in a few reviews, as many as the cache holds. It stops at a failure, which {@link #read}
+     * then reports for the object that causes it. Results stay cached if the request times out, so its repetition
+     * continues the work.
+     */
+    void prepare(Iterator<ObjectNode> objects, GroupVersionKind to) {
+        Semaphore free = new Semaphore(PARALLEL_REVIEWS);
+        AtomicBoolean failed = new AtomicBoolean();
+        AtomicLong room = new AtomicLong(dependencies.converted.maxListBytes());
+        try {
+            while (objects.hasNext() && room.get() > 0 && !failed.get()) {
+                List<ObjectNode> review = nextReview(objects, to, room);
+                if (!review.isEmpty()) {
+                    free.acquire();
+                    Thread.startVirtualThread(() -> {
+                        try {
+                            call(review, to).forEach(converted -> dependencies.converted.keep(this, converted, to));
+                        } catch (StatusException e) {
+                            failed.set(true);
+                        } finally {
+                            free.release();
+                        }
+                    });
+                }
+            }
+            free.acquire(PARALLEL_REVIEWS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StatusException(Status.internal("interrupted"));
+        }
     }
 
-    private void keep(CacheKey read, ObjectNode converted) {
-        cache.put(read, converted);
+    /** Takes objects until those that are not cached fill a review, and subtracts the sizes of all from the room. */
+    private List<ObjectNode> nextReview(Iterator<ObjectNode> objects, GroupVersionKind to, AtomicLong room) {
+        List<ObjectNode> review = new ArrayList<>();
+        long bytes = 0;
+        while (objects.hasNext() && room.get() > 0 && review.size() < MAX_REVIEW_OBJECTS && bytes < FULL_REVIEW_BYTES) {
+            ObjectNode object = objects.next();
+            byte[] known = dependencies.converted.find(this, object, to);
+            int size = (known == null ? JsonWriter.write(object) : known).length;
+            room.addAndGet(-ConvertedObjects.weight(size));
+            if (known == null && ConvertedObjects.isCacheable(object)) {
+                review.add(object);
+                bytes += size;
+            }
+        }
+        return review;
     }
 
-    private ObjectNode call(ObjectNode object, GroupVersionKind to) {
+    private List<ObjectNode> call(List<ObjectNode> objects, GroupVersionKind to) {
+        ObjectNode object = objects.getFirst();
         String uid = Uuids.next(dependencies.random);
         long began = System.nanoTime();
         boolean succeeded = false;
@@ -105,12 +151,12 @@ public final class ConversionWebhook {
             byte[] answer;
             try {
                 answer = dependencies.client.post(endpoint,
-                        ConversionReview.request(reviewVersion, uid, object, to.apiVersion()), TIMEOUT_SECONDS);
+                        ConversionReview.request(reviewVersion, uid, objects, to.apiVersion()), TIMEOUT_SECONDS);
             } catch (IOException e) {
                 dependencies.client.failures().failed(dependency, e);
                 throw failure(object, "failed: " + e.getMessage());
             }
-            ObjectNode converted = ConversionReview.answer(answer, reviewVersion, uid, object, to);
+            List<ObjectNode> converted = ConversionReview.answer(answer, reviewVersion, uid, objects, to);
             succeeded = true;
             dependencies.client.failures().succeeded(dependency);
             return converted;

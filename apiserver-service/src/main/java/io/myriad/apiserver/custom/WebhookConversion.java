@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
+import com.google.common.collect.Streams;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
@@ -23,20 +24,35 @@ record WebhookConversion(ConversionWebhook webhook, GroupVersionKind storedKind,
     }
 
     @Override
+    public void prepare(Iterable<ObjectNode> objects) {
+        webhook.prepare(Streams.stream(objects).filter(object -> !isOf(object, servedKind)).map(this::conformed)
+                .iterator(), servedKind);
+    }
+
+    private static boolean isOf(ObjectNode object, GroupVersionKind kind) {
+        return object.path("apiVersion").asString("").equals(kind.apiVersion());
+    }
+
+    private ObjectNode conformed(ObjectNode object) {
+        if (isOf(object, storedKind)) {
+            stored.conformStored(object);
+        }
+        return object;
+    }
+
+    @Override
     public ObjectNode toServed(ObjectNode object) {
         return served(object, false);
     }
 
     private ObjectNode served(ObjectNode object, boolean read) {
-        String version = object.path("apiVersion").asString("");
-        if (version.equals(servedKind.apiVersion())) {
+        if (isOf(object, servedKind)) {
             served.conformStored(object);
             return object;
         }
-        if (version.equals(storedKind.apiVersion())) {
-            stored.conformStored(object);
-        }
-        ObjectNode converted = read ? webhook.read(object, servedKind) : webhook.convert(object, servedKind);
+        ObjectNode converted = read
+                ? webhook.read(conformed(object), servedKind)
+                : webhook.convert(conformed(object), servedKind);
         served.prune(converted);
         return converted;
     }

@@ -1,11 +1,14 @@
 package io.myriad.apiserver.flowcontrol;
 
 import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.apiserver.authorization.Authorizer.Attributes;
+import io.myriad.apiserver.share.Share;
 
 /** A flow schema together with the priority level that its requests are assigned to. */
 public final class Flow {
@@ -15,12 +18,19 @@ public final class Flow {
     private final Level level;
     private final FlowMetrics metrics;
     private final long salt;
+    private final Share.Terms terms;
 
     Flow(FlowSchema schema, Level level, FlowMetrics metrics, long salt) {
         this.schema = schema;
         this.level = level;
         this.metrics = metrics;
         this.salt = hash(salt, schema.name());
+        PriorityLevelConfiguration configuration = level.configuration;
+        boolean servesNothing = !configuration.exempt() && configuration.queuing() == null
+                && configuration.shares() == 0;
+        this.terms = new Share.Terms(configuration.name(), level.seats.bounds().nominal(), servesNothing
+                ? 0
+                : schema.cpuLimit().map(cpu -> cpu.amount().doubleValue()).orElse(Double.POSITIVE_INFINITY));
     }
 
     /** The configuration and runtime state of a priority level. */
@@ -99,14 +109,41 @@ public final class Flow {
         return level;
     }
 
-    /** Returns the UID of the FlowSchema, empty if it is not stored. */
-    public String schemaUid() {
-        return schema.uid();
+    public String schemaName() {
+        return schema.name();
     }
 
-    /** Returns the UID of the PriorityLevelConfiguration, empty if it is not stored. */
-    public String levelUid() {
-        return level.configuration.uid();
+    /** Returns the text that tells a request's flow from the other flows of the FlowSchema. */
+    public String distinguisher(Attributes request) {
+        return schema.distinguisher(request);
+    }
+
+    /** Returns the settings for each flow's share of the processors. */
+    public Share.Terms terms() {
+        return terms;
+    }
+
+    /**
+     * Whether all requests are rejected: by a CPU limit of zero, or by a rejecting priority level without shares.
+     * kube-apiserver runs the requests of such a level one at a time.
+     */
+    public boolean isBlocked() { return terms.limitCores() == 0; }
+
+    /** Whether the priority level lets requests wait. */
+    public boolean queues() {
+        return level.configuration.queuing() != null;
+    }
+
+    public boolean isLeaderElection() { return level.configuration.name().equals(LEADER_ELECTION); }
+
+    /** Passes on the response headers with the UIDs of the FlowSchema and the priority level, if they are stored. */
+    public void identify(BiConsumer<String, String> headers) {
+        if (!schema.uid().isEmpty()) {
+            headers.accept("X-Kubernetes-Pf-Flowschema-Uid", schema.uid());
+        }
+        if (!level.configuration.uid().isEmpty()) {
+            headers.accept("X-Kubernetes-Pf-Prioritylevel-Uid", level.configuration.uid());
+        }
     }
 
     /**
@@ -114,7 +151,7 @@ public final class Flow {
      * few and whose failure would add load.
      */
     public boolean bypassesLoadShedding() {
-        return level.configuration.exempt() || level.configuration.name().equals(LEADER_ELECTION);
+        return level.configuration.exempt() || isLeaderElection();
     }
 
     /** Returns the maximum seats for one request, so that expensive requests do not block all others. */
@@ -148,9 +185,15 @@ public final class Flow {
         return ticket == null ? null : new Seats(ticket, 0);
     }
 
-    /** Counts a rejection and returns its Retry-After value in seconds. */
+    /** Counts a request that was rejected for another reason than seats. */
+    public void countRejection(boolean waited) {
+        (waited ? metrics.timedOut : metrics.concurrencyLimit).increment();
+    }
+
+    /** Counts a rejection and returns its Retry-After value in seconds. A flood gets different ones, to spread it out. */
     public int retrySeconds() {
-        return level.delay.reject();
+        int seconds = level.delay.reject();
+        return seconds == 1 ? 1 : seconds / 2 + ThreadLocalRandom.current().nextInt(seconds + 1);
     }
 
     /** Hashes a flow distinguisher for shuffle sharding. The salt prevents clients from crafting collisions. */

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -90,7 +91,8 @@ public record FlowConfiguration(List<FlowSchema> schemas, List<PriorityLevelConf
         return new FlowSchema(name, "", 1, name, FlowSchema.DistinguisherMethod.ONE,
                 List.of(new Rule(List.of(Subject.group(group)),
                         List.of(new ResourceRule(verbs, ANY, ANY, true, ANY)),
-                        List.of(new NonResourceRule(verbs, ANY)))));
+                        List.of(new NonResourceRule(verbs, ANY)))),
+                Optional.empty());
     }
 
     private static PriorityLevelConfiguration level(String name, int seats) {

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.apiserver.authorization.Authorizer.Attributes;
 import io.myriad.apiserver.flowcontrol.Flow.Level;
 import io.myriad.apiserver.flowcontrol.PriorityLevelConfiguration.Queuing;
+import io.myriad.model.flow.Throttle;
 
 /**
  * Classifies requests into priority levels, and divides the server's concurrency limit among the levels in seats. A
@@ -31,6 +34,7 @@ public final class FlowControl {
     private Map<String, Level> levels = Map.of();
     private volatile double fairFraction;
     private volatile List<Flow> flows = List.of();
+    private volatile Runnable onConfigured = () -> {};
 
     /** @param seats the server's concurrency limit in seats, not counting exempt requests */
     public FlowControl(int seats, FlowConfiguration configuration, LongSupplier nanoTime, RandomGenerator random,
@@ -54,6 +58,26 @@ public final class FlowControl {
             }
         }
         return all.get(last);
+    }
+
+    /** Sets the action that runs after each new configuration has taken effect. */
+    public void onConfigured(Runnable action) {
+        onConfigured = action;
+    }
+
+    /** Returns a line for each FlowSchema that limits CPU time. */
+    public List<String> throttles() {
+        return flows.stream().map(Flow::schema)
+                .flatMap(schema -> schema.cpuLimit().stream()
+                        .map(cpu -> String.join(", ", schema.subjects()) + " is " + Throttle.describe(cpu)
+                                + " by the FlowSchema " + schema.name() + "; see 'myriad throttle --help'"))
+                .toList();
+    }
+
+    /** Returns the subjects of the FlowSchemas that limit or block their flows. */
+    public Set<String> throttledUsers() {
+        return flows.stream().filter(flow -> flow.terms().limitCores() < Double.POSITIVE_INFINITY)
+                .flatMap(flow -> flow.schema().subjects().stream()).collect(Collectors.toSet());
     }
 
     /** Returns the debug table {@code dump_priority_levels}. */
@@ -110,6 +134,7 @@ public final class FlowControl {
             metrics.remove(key);
             gone.close();
         });
+        onConfigured.run();
     }
 
     private Level configured(@Nullable Level known, PriorityLevelConfiguration configuration, long shares) {

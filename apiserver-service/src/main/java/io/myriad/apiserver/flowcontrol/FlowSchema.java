@@ -3,11 +3,14 @@ package io.myriad.apiserver.flowcontrol;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.value.Quantity;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer.Attributes;
+import io.myriad.model.flow.Throttle;
 
 /**
  * A FlowSchema: matches requests to a priority level and divides them into flows.
@@ -17,9 +20,10 @@ import io.myriad.apiserver.authorization.Authorizer.Attributes;
  * @param level the name of the priority level
  * @param distinguisherMethod the {@code distinguisherMethod}
  * @param rules a request matches if any rule does
+ * @param cpuLimit the {@link Throttle} of each of its flows
  */
 record FlowSchema(String name, String uid, int precedence, String level, DistinguisherMethod distinguisherMethod,
-        List<Rule> rules) {
+        List<Rule> rules, Optional<Quantity> cpuLimit) {
     /** The order in which schemas are tried. */
     static final Comparator<FlowSchema> ORDER = Comparator.comparingInt(FlowSchema::precedence)
             .thenComparing(FlowSchema::name);
@@ -113,7 +117,7 @@ record FlowSchema(String name, String uid, int precedence, String level, Disting
                     case "ByUser" -> DistinguisherMethod.BY_USER;
                     case "ByNamespace" -> DistinguisherMethod.BY_NAMESPACE;
                     default -> DistinguisherMethod.ONE;
-                }, spec.path("rules").valueStream().map(FlowSchema::rule).toList());
+                }, spec.path("rules").valueStream().map(FlowSchema::rule).toList(), Throttle.limitOf(object));
     }
 
     private static Rule rule(JsonNode rule) {
@@ -171,6 +175,11 @@ record FlowSchema(String name, String uid, int precedence, String level, Disting
             return false;
         }
         return rule.paths.stream().anyMatch(paths -> paths.matches(request));
+    }
+
+    /** Returns the names of its subjects. */
+    List<String> subjects() {
+        return rules.stream().flatMap(rule -> rule.subjects.stream()).map(Subject::name).distinct().toList();
     }
 
     /** Returns the flow distinguisher of a request. */

@@ -23,7 +23,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.GroupVersionResource;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.version.KubernetesVersion;
@@ -45,7 +44,6 @@ import io.myriad.apiserver.http.batch.BatchHandler;
 import io.myriad.apiserver.http.call.CallHandler;
 import io.myriad.apiserver.http.call.RequestAuditor;
 import io.myriad.apiserver.http.call.RequestDeadlines;
-import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.http.call.RequestInterceptor;
 import io.myriad.apiserver.http.encoding.ParallelEncoder;
 import io.myriad.apiserver.http.encoding.ResultWriter;
@@ -54,6 +52,7 @@ import io.myriad.apiserver.http.endpoint.ExtensionEndpoint;
 import io.myriad.apiserver.http.endpoint.FlowPaths;
 import io.myriad.apiserver.http.endpoint.HealthChecks;
 import io.myriad.apiserver.http.endpoint.IssuerPaths;
+import io.myriad.apiserver.http.endpoint.ListEstimates;
 import io.myriad.apiserver.http.endpoint.NonResourcePaths;
 import io.myriad.apiserver.http.endpoint.OpenApiPaths;
 import io.myriad.apiserver.http.endpoint.ResourceEndpoint;
@@ -68,6 +67,7 @@ import io.myriad.apiserver.http.filter.ClientCertificates;
 import io.myriad.apiserver.http.filter.CredentialHeaders;
 import io.myriad.apiserver.http.filter.FrontProxy;
 import io.myriad.apiserver.http.filter.RequestHeaderConfig;
+import io.myriad.apiserver.http.metrics.ClientGauges;
 import io.myriad.apiserver.http.metrics.MeterRequestMetrics;
 import io.myriad.apiserver.http.metrics.TopClients;
 import io.myriad.apiserver.http.metrics.WatchMetrics;
@@ -76,6 +76,8 @@ import io.myriad.apiserver.http.overload.HeapAfterCollection;
 import io.myriad.apiserver.http.overload.LargeRequests;
 import io.myriad.apiserver.http.overload.OverloadGuard;
 import io.myriad.apiserver.http.overload.RequestLimits;
+import io.myriad.apiserver.http.overload.RequestScheduling;
+import io.myriad.apiserver.http.overload.Role;
 import io.myriad.apiserver.http.overload.WriteGate;
 import io.myriad.apiserver.http.overload.WriteOrder;
 import io.myriad.apiserver.http.proxy.PodStreams;
@@ -85,6 +87,7 @@ import io.myriad.apiserver.http.stream.ResponseBudget;
 import io.myriad.apiserver.http.transport.HttpListener;
 import io.myriad.apiserver.http.transport.RejectionCounter;
 import io.myriad.apiserver.http.watch.WatchRegistry;
+import io.myriad.apiserver.isolation.ReconcileLoop;
 import io.myriad.apiserver.openapi.ApiDocuments;
 import io.myriad.apiserver.openapi.CombinedDocument;
 import io.myriad.apiserver.proxy.BackendClient;
@@ -93,9 +96,11 @@ import io.myriad.apiserver.proxy.Kubelets;
 import io.myriad.apiserver.proxy.PodRoutes;
 import io.myriad.apiserver.registry.Registry;
 import io.myriad.apiserver.registry.ResourceCatalog;
-import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.review.Reviews;
 import io.myriad.apiserver.review.TokenRequests;
+import io.myriad.apiserver.share.Scheduler;
+import io.myriad.apiserver.share.Shares;
+import io.myriad.apiserver.share.Urgency;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.apiserver.table.PrinterColumns;
 import io.myriad.certificates.HttpTls;
@@ -106,6 +111,8 @@ import io.myriad.process.HeapShare;
 /** The HTTP server as a whole: assembles its components, listens, and shuts down gracefully. */
 public final class ApiServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ApiServer.class);
+    private static final int CORES = Runtime.getRuntime().availableProcessors();
+    private static final Duration GAUGE_PERIOD = Duration.ofSeconds(5);
     private static final long DRAIN_SECONDS = 10;
     /** An overloaded server closes 1/n of its connections at a time. */
     private static final int SHED_DIVISOR = 20;
@@ -195,7 +202,10 @@ public final class ApiServer implements AutoCloseable {
     private final Settings settings;
     private final RequestDeadlines deadlines;
     private final WatchRegistry watches = new WatchRegistry();
-    private final OverloadGuard overload = new OverloadGuard();
+    private final Shares shares = new Shares(System::nanoTime);
+    private final OverloadGuard overload = new OverloadGuard(shares);
+    private final Scheduler scheduler = new Scheduler(CORES, this::isCongested);
+    private final ReconcileLoop clientGauges;
     private final ResponseBudget responses = new ResponseBudget(Math.max(MIN_RESPONSE_BYTES,
             Math.min(HeapShare.API_BODIES.bytes(), PlatformDependent.maxDirectMemory() / RESPONSES_DIVISOR)));
     private final TopClients clients = new TopClients(System.nanoTime());
@@ -264,15 +274,20 @@ public final class ApiServer implements AutoCloseable {
                 new CredentialHeaders(proxy), access.authorizer());
         long waitingBytes = HeapShare.API_REQUESTS.bytes() / QUEUED_BODIES_DIVISOR;
         Duration timeout = settings.requestTimeout().dividedBy(QUEUE_WAIT_DIVISOR);
-        RequestLimits limits = new RequestLimits(settings.flows(), info -> objects(content.catalog(), info),
-                new BodyBudget(waitingBytes),
-                timeout.compareTo(MAX_QUEUE_WAIT) < 0 ? timeout : MAX_QUEUE_WAIT, overload, settings.writeOrder());
+        RequestLimits limits = new RequestLimits(new BodyBudget(waitingBytes),
+                timeout.compareTo(MAX_QUEUE_WAIT) < 0 ? timeout : MAX_QUEUE_WAIT);
         MeterRequestMetrics metrics = new MeterRequestMetrics(content.metrics(), content.catalog(), clients, clock);
         this.deadlines = new RequestDeadlines(settings.requestTimeout());
-        WriteGate gate = new WriteGate(settings.writeOrder(), Runtime.getRuntime().availableProcessors(),
+        WriteGate gate = new WriteGate(settings.writeOrder(), CORES,
                 Carriers::backlog,
                 WriteGate.MAX_WAIT, content.metrics());
-        ApiFrontend chain = new ApiFrontend(guards, interceptor, gate, limits,
+        RequestScheduling scheduling = new RequestScheduling(settings.flows(), shares, scheduler, settings.writeOrder(),
+                gate, limits, new ListEstimates(content.catalog())::of);
+        settings.flows().onConfigured(watches::finishRethrottled);
+        ClientGauges gauges = new ClientGauges(meters);
+        this.clientGauges = ReconcileLoop.every(GAUGE_PERIOD, "publish the costs of clients",
+                () -> gauges.update(topClients(), settings.flows().throttledUsers()));
+        ApiFrontend chain = new ApiFrontend(guards, interceptor, scheduling,
                 new LargeRequests(HeapShare.API_REQUESTS.bytes() - waitingBytes, LARGE_REQUEST_WAIT), responses, router,
                 results,
                 metrics,
@@ -286,10 +301,11 @@ public final class ApiServer implements AutoCloseable {
         return clients.report(System.nanoTime());
     }
 
-    private static long objects(ResourceCatalog catalog, RequestInfo info) {
-        ServedResource resource = catalog.state()
-                .served(new GroupVersionResource(info.group(), info.version(), info.resource()));
-        return resource == null ? 0 : resource.storage().count(info.namespace());
+    /** Whether connections, blocks of responses or short requests wait for a processor. */
+    private boolean isCongested() {
+        HttpListener started = listener;
+        return (started != null && started.lags()) || ParallelEncoder.waiting() > 0
+                || Carriers.backlog() >= (long) WriteGate.BUSY_BACKLOG * CORES;
     }
 
     private static ObjectNode version(KubernetesVersion version) {
@@ -313,8 +329,10 @@ public final class ApiServer implements AutoCloseable {
                 HttpListener.Limits.standard(settings.maxStreams()), handler, clock);
         listener = started;
         register(started);
+        scheduler.start();
+        clientGauges.startAfter(GAUGE_PERIOD);
         overload.start(ApiServer::buffersPercent, started.queueDelay(), started.loopDelays(),
-                HeapAfterCollection.ofProcess()::samplePercent, now -> overloaded(started, now));
+                HeapAfterCollection.ofProcess()::samplePercent, () -> shedConnections(started));
         log.info("Serving securely on {}:{}", settings.address().getAddress().getHostAddress(), started.port());
     }
 
@@ -323,16 +341,13 @@ public final class ApiServer implements AutoCloseable {
         return (int) (PlatformDependent.usedDirectMemory() * 100 / PlatformDependent.maxDirectMemory());
     }
 
-    private void overloaded(HttpListener started, boolean now) {
-        started.overloaded(now);
-        if (now) {
-            started.closeSoon(sendGoAway(started, Math.ceilDiv(started.sheddableCount(), SHED_DIVISOR)));
-        }
+    private void shedConnections(HttpListener started) {
+        started.closeSoon(finishWatches(started.sendGoAway(Math.ceilDiv(started.sheddableCount(), SHED_DIVISOR), true,
+                request -> shares.isShed(request.share()) && request.urgency() != Urgency.LEADER_ELECTION)));
     }
 
-    /** Sends GOAWAY on some connections, and ends those of their watches that can resume from a bookmark. */
-    private Set<Object> sendGoAway(HttpListener started, int number) {
-        Set<Object> leaving = started.sendGoAway(number);
+    /** Ends the watches that can resume from a bookmark, on connections that have been sent a GOAWAY. */
+    private Set<Object> finishWatches(Set<Object> leaving) {
         watches.finish(watch -> watch.allowsBookmarks() && leaving.contains(watch.stream().connection()));
         return leaving;
     }
@@ -355,6 +370,8 @@ public final class ApiServer implements AutoCloseable {
         Gauge.builder("myriad_load_queue_milliseconds", () -> overload.load().queueMillis()).register(meters);
         Gauge.builder("myriad_load_event_loop_milliseconds", () -> overload.load().lagMillis()).register(meters);
         Gauge.builder("myriad_load_heap_percent", () -> overload.load().heapPercent()).register(meters);
+        Gauge.builder("myriad_turns_waiting", scheduler, Scheduler::waiting).register(meters);
+        Gauge.builder("myriad_turns_running", scheduler, Scheduler::running).register(meters);
         Gauge.builder("myriad_response_blocks_waiting", ParallelEncoder::waiting).register(meters);
         Gauge.builder("myriad_http_connections", started, HttpListener::connectionCount).register(meters);
         Gauge.builder("myriad_http_handshakes", started, HttpListener::handshakeCount).register(meters);
@@ -391,7 +408,22 @@ public final class ApiServer implements AutoCloseable {
 
             @Override
             public void shed(int number) {
-                sendGoAway(started, number);
+                finishWatches(started.sendGoAway(number));
+            }
+
+            @Override
+            public Map<String, Long> cpuNanos() {
+                return clients.cpuNanos();
+            }
+
+            @Override
+            public boolean isMovable(String user) {
+                return Role.isComponent(user);
+            }
+
+            @Override
+            public void move(String user) {
+                finishWatches(started.sendGoAway(Integer.MAX_VALUE, false, request -> request.user().equals(user)));
             }
         };
     }
@@ -415,6 +447,8 @@ public final class ApiServer implements AutoCloseable {
         watches.drain();
         started.awaitDrained(Duration.ofSeconds(DRAIN_SECONDS));
         started.close();
+        scheduler.close();
+        clientGauges.close();
         deadlines.close();
         usageVersions.close();
     }

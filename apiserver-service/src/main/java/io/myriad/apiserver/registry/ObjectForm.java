@@ -1,5 +1,8 @@
 package io.myriad.apiserver.registry;
 
+import java.util.List;
+
+import com.google.common.collect.Iterables;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -87,6 +90,13 @@ public final class ObjectForm {
     /** Whether the stored bytes are the served protobuf message. Some built-in kinds are stored as JSON. */
     public boolean servesStoredProtobuf() {
         return encoding == Encoding.PROTOBUF && conversion == null;
+    }
+
+    /** Prepares for decoding many objects. May block. */
+    public void prepare(List<CachedObject> objects) {
+        if (conversion != null && conversion.blocks() && objects.size() > 1) {
+            conversion.prepare(Iterables.transform(objects, object -> JsonReader.read(object.bytes(), null).object()));
+        }
     }
 
     /** Decodes the object to a new tree in the served version, with {@code apiVersion} and {@code kind}. */

@@ -21,6 +21,7 @@ import io.grpc.StatusRuntimeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.apiserver.share.RequestContext;
 import io.myriad.store.api.Compare;
 import io.myriad.store.api.RequestOp;
 import io.myriad.store.api.TxnRequest;
@@ -213,7 +214,7 @@ final class ConditionalWrites {
         SentCall call = new SentCall(deadlineNanos, leader.id());
         ListenableFuture<TxnResponse> awaited = Futures.nonCancellationPropagating(answer);
         groups.add(new TxnSender.Txn(transaction, call, answer),
-                WriteGroups.Kind.of(transaction.getCompare(0).getKey().toStringUtf8()));
+                WriteGroups.Kind.of(RequestContext.current().urgency()));
         unanswered.put(call, awaited);
         try {
             TxnResponse response = Objects.requireNonNull(awaited.get());

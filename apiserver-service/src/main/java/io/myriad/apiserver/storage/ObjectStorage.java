@@ -37,7 +37,12 @@ public interface ObjectStorage {
      * @param continueToken the continue token, or empty
      */
     record ListQuery(Selection selection, String resourceVersion, VersionMatch match, long limit,
-            String continueToken) {}
+            String continueToken) {
+        /** Returns the limit that takes effect: version 0 is served in one piece. */
+        public long pageSize() {
+            return resourceVersion.equals("0") ? 0 : limit;
+        }
+    }
 
     /**
      * The result of a list request.
@@ -60,7 +65,26 @@ public interface ObjectStorage {
      * @param bookmarks whether the client accepts bookmarks
      */
     record WatchQuery(Selection selection, String resourceVersion, @Nullable Boolean sendInitialEvents,
-            boolean bookmarks) {}
+            boolean bookmarks) {
+        /** Whether the watch begins with an event for each existing object. */
+        public boolean startsWithState() {
+            return sendInitialEvents == null
+                    ? StorageStatus.parseResourceVersion(resourceVersion) == 0
+                    : sendInitialEvents;
+        }
+    }
+
+    /**
+     * The work that a list would take.
+     *
+     * @param known false while the cache is not initialized
+     * @param objects the number of objects that it would examine
+     * @param bytes their approximate size
+     */
+    record Estimate(boolean known, long objects, long bytes) {
+        public static final Estimate NONE = new Estimate(true, 0, 0);
+        public static final Estimate UNKNOWN = new Estimate(false, 0, 0);
+    }
 
     /**
      * Reads an object.
@@ -125,9 +149,9 @@ public interface ObjectStorage {
     long currentResourceVersion();
 
     /**
-     * Returns the number of objects in the cache, without contacting the store.
+     * Estimates the work of a list from the cache and its indexes. Does not block.
      *
-     * @param namespace empty for all namespaces
+     * @param limit the maximum number of objects, 0 for all
      */
-    long count(String namespace);
+    Estimate estimate(Selection selection, long limit);
 }

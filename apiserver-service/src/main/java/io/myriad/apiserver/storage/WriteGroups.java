@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
+import io.myriad.apiserver.share.Urgency;
 import io.myriad.process.BriefLock;
 import io.myriad.process.Carriers;
 
@@ -34,12 +35,12 @@ final class WriteGroups<T> {
         /** Renews the Lease of a node. These are small, and arrive in bursts. */
         HEARTBEAT;
 
-        /** Classifies a write of the current thread. Only requests with priority have a platform thread. */
-        static Kind of(String key) {
-            if (!Thread.currentThread().isVirtual()) {
-                return URGENT;
-            }
-            return key.contains("/leases/kube-node-lease/") ? HEARTBEAT : ORDINARY;
+        static Kind of(Urgency urgency) {
+            return switch (urgency) {
+                case LEADER_ELECTION, INTERACTIVE -> URGENT;
+                case HEARTBEAT -> HEARTBEAT;
+                case BULK -> ORDINARY;
+            };
         }
     }
 

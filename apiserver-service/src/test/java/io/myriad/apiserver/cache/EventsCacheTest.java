@@ -83,9 +83,16 @@ class EventsCacheTest {
     }
 
     @Test
+    void aBurstFillsItAtOnce() {
+        WatchCache events = cache(Duration.ofHours(1));
+        events.create("a", "e", event("x".repeat(20_000)), 60);
+        assertThat(events.isReady()).isTrue();
+    }
+
+    @Test
     void isFilledLaterOtherwiseSoThatItsMemoryCounts() {
         WatchCache events = cache(Duration.ofMillis(10));
         events.create("a", "e", event("one"), 60);
-        Await.until("the cache is filled", () -> events.count("") == 1);
+        Await.until("the cache is filled", () -> events.status().objects() == 1);
     }
 }

@@ -187,7 +187,7 @@ class FlowControlTest {
         FlowControl control = control(600, FlowConfiguration.of(List.of(schema("b", 5, "system"),
                 schema("a", 5, "workload-low"), schema("lost", 1, "nowhere"), schema("late", 6, "system")), levels));
 
-        assertThat(control.classify(read("jane")).schemaUid()).isEqualTo("u-a");
+        assertThat(control.classify(read("jane")).schema().uid()).isEqualTo("u-a");
         assertThat(control.classify(read("joe")).schema().name()).isEqualTo("catch-all");
     }
 

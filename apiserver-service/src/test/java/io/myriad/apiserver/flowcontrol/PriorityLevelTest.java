@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PriorityLevelTest {
     private static final Queuing QUEUES = new Queuing(64, 6, 50);
     private static final FlowSchema SCHEMA = new FlowSchema("test", "", 1, "test", FlowSchema.DistinguisherMethod.ONE,
-            List.of());
+            List.of(), Optional.empty());
     private static final Attributes REQUEST = new Attributes(new User("jane", "", List.of(), Map.of()), "get", "", "",
             "", "", "", "", "/version", "");
 

@@ -203,6 +203,23 @@ class ConversionWebhookTest {
     }
 
     @Test
+    void manyObjectsAreConvertedInFewCalls() throws Exception {
+        send("POST", DEFINITIONS, definition("tiles", hook.port(), "v1"));
+        awaitServed("/apis/example.com/v2/tiles");
+        for (int i = 0; i < 300; i++) {
+            send("POST", ONE.replace("paints", "tiles"), paint("v1", "t" + i, "color").replace("Paint", "Tile"));
+        }
+        hook.requests().clear();
+        String tiles = TWO.replace("paints", "tiles");
+        assertThat(send("GET", tiles + "?limit=10", null).findValuesAsString("colour")).hasSize(10).containsOnly("red");
+        assertThat(new String(server.client().stream(tiles + "?watch=true&timeoutSeconds=1", JSON).body(),
+                StandardCharsets.UTF_8)).contains("\"colour\":\"red\"");
+        assertThat(send("GET", tiles, null).path("items")).hasSize(300);
+        assertThat(hook.requests()).map(request -> request.path("objects").size()).containsExactlyInAnyOrder(10, 256,
+                34);
+    }
+
+    @Test
     void watchesConvert() throws Exception {
         send("POST", ONE, paint("v1", "c", "color"));
         GoldenClient.Answer events = server.client().stream(

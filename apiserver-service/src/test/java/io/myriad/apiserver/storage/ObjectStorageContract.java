@@ -148,9 +148,15 @@ public abstract class ObjectStorageContract {
             assertThat(list(ALL).items()).hasSize(i + 1);
             assertThat(storage.currentResourceVersion()).isGreaterThanOrEqualTo(created.resourceVersion());
         }
-        assertThat(storage.count("")).isEqualTo(50);
-        assertThat(storage.count("a")).isEqualTo(50);
-        assertThat(storage.count("b")).isZero();
+        assertThat(
+                storage.estimate(new Selection("", LabelSelector.everything(), FieldSelector.parse("")), 0).objects())
+                .isEqualTo(50);
+        assertThat(
+                storage.estimate(new Selection("a", LabelSelector.everything(), FieldSelector.parse("")), 0).objects())
+                .isEqualTo(50);
+        assertThat(
+                storage.estimate(new Selection("b", LabelSelector.everything(), FieldSelector.parse("")), 0).objects())
+                .isZero();
     }
 
     @Test

@@ -46,6 +46,8 @@ type ClientCost = {
   scannedPerSecond: number;
   rejectedPerSecond: number;
   watches: number;
+  cpuCores: number;
+  costliest: string;
 };
 type Condition = {
   type: string;

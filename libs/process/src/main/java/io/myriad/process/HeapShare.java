@@ -21,7 +21,9 @@ public enum HeapShare {
     /** Request bodies that the API server is still receiving. */
     API_BODIES(10, 6),
     /** Decoded request bodies, which briefly take several times their encoded size. */
-    API_REQUESTS(12, 8),
+    API_REQUESTS(9, 6),
+    /** Custom resources as conversion webhooks have returned them. */
+    API_CONVERSIONS(3, 2),
     /**
      * The informer caches of controllers, scheduler and nodes. Not enforced, since their size follows from the objects.
      */

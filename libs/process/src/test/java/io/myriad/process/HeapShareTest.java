@@ -23,7 +23,7 @@ class HeapShareTest {
     @Test
     void allSharesOfAProcessFitAtTheSameTime() {
         for (List<HeapShare> service : List.of(List.of(STORE_STATE, STORE_UNSAVED),
-                List.of(API_OBJECTS, API_HISTORY, API_LOADING, API_BODIES, API_REQUESTS),
+                List.of(API_OBJECTS, API_HISTORY, API_LOADING, API_BODIES, API_REQUESTS, HeapShare.API_CONVERSIONS),
                 List.of(INFORMERS, HeapShare.SCHEDULER_EVENTS),
                 List.of(INFORMERS, HeapShare.NODE_EVENTS))) {
             assertThat(service.stream().mapToLong(share -> share.of(HEAP, false)).sum()).as("%s", service)

@@ -40,7 +40,7 @@ management:
 logging:
   config: ${logback.configurationFile:}
   pattern.console: >-
-    %d{"yyyy-MM-dd'T'HH:mm:ss.SSS'Z'",UTC} %-5p %-12service %logger{0}: %escape(%m%n%ex){}%nopex%n
+    %d{"yyyy-MM-dd'T'HH:mm:ss.SSS'Z'",UTC} %-5p %-12service %logger{0}: %escape(%m%replace( %kvp){'^ $',''}%n%ex){}%nopex%n
   charset.console: UTF-8
   # Services log while they shut down.
   register-shutdown-hook: false

@@ -13,6 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.apiserver.admission.AdmittedObjects;
+import io.myriad.apiserver.share.RequestContext;
 
 /** Calls all matching validating webhooks in parallel; any of them can reject the request. */
 public final class ValidatingWebhooks extends WebhookPlugin {
@@ -55,7 +56,8 @@ public final class ValidatingWebhooks extends WebhookPlugin {
     private static void callAll(List<Runnable> calls) {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> responses = new ArrayList<>();
-            calls.forEach(call -> responses.add(threads.submit(call)));
+            RequestContext request = RequestContext.current();
+            calls.forEach(call -> responses.add(threads.submit(() -> request.run(call))));
             for (Future<?> response : responses) {
                 response.get();
             }

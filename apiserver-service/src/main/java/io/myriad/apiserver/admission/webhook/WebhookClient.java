@@ -71,8 +71,13 @@ public final class WebhookClient {
      * @throws IOException on a timeout or any other response; the message names the URL and the cause
      */
     public byte[] post(Endpoint endpoint, byte[] body, int timeoutSeconds) throws IOException, InterruptedException {
-        URI url = URI.create(endpoint.url() + "?timeout=" + timeoutSeconds + "s");
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+        return post(endpoint, body, Duration.ofSeconds(timeoutSeconds));
+    }
+
+    /** Like {@link #post(Endpoint, byte[], int)}. The webhook is told the timeout in whole seconds. */
+    public byte[] post(Endpoint endpoint, byte[] body, Duration timeout) throws IOException, InterruptedException {
+        URI url = URI.create(endpoint.url() + "?timeout=" + Math.max(1, timeout.toSeconds()) + "s");
+        long deadline = System.nanoTime() + timeout.toNanos();
         try {
             return follow(endpoint, url, body, deadline);
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package io.myriad.apiserver.admission.webhook;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -20,6 +21,7 @@ import io.myriad.apiserver.admission.AdmittedObjects;
 import io.myriad.apiserver.admission.Configurations;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.authorization.UserAccess;
+import io.myriad.apiserver.share.RequestContext;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.cel.AuthorizerFunctions;
 
@@ -29,6 +31,11 @@ public final class WebhookDispatcher {
     private static final Comparator<List<Webhook>> BY_NAME = Comparator
             .comparing(webhooks -> webhooks.isEmpty() ? "" : webhooks.getFirst().configuration());
 
+    /**
+     * How long the Lease of a leader or a node waits for a webhook whose failure is ignored. A dead webhook would
+     * otherwise depose the controllers that have to replace it.
+     */
+    private static final Duration RENEWAL_TIMEOUT = Duration.ofMillis(500);
     /** The status code that upstream records for a failed webhook call. */
     private static final int UNAVAILABLE = 503;
 
@@ -112,7 +119,7 @@ public final class WebhookDispatcher {
                 return null;
             }
             byte[] body = client.post(webhook.client(), Review.body(webhook.reviewVersion(), request),
-                    webhook.timeoutSeconds());
+                    timeout(webhook));
             Review.Response response = Review.response(webhook, uid, body, mutating);
             client.failures().succeeded(dependency);
             response.warnings().forEach(write.warnings());
@@ -133,6 +140,12 @@ public final class WebhookDispatcher {
         } finally {
             metrics.called(webhook.name(), mutating, write.operation(), outcome, code, System.nanoTime() - start);
         }
+    }
+
+    private static Duration timeout(Webhook webhook) {
+        return webhook.ignoresFailure() && RequestContext.current().urgency().renewsLease()
+                ? RENEWAL_TIMEOUT
+                : Duration.ofSeconds(webhook.timeoutSeconds());
     }
 
     private static Review.@Nullable Response failed(Webhook webhook, Exception failure) {

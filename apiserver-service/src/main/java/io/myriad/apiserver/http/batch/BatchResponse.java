@@ -18,6 +18,7 @@ import io.myriad.api.batch.BatchedResult;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.stream.ResponseStream;
 import io.myriad.apiserver.http.stream.ResponseWriter;
+import io.myriad.apiserver.share.RequestContext;
 
 /**
  * Collects the results of a batch's writes, and sends them together. Each result is charged to its user until it has been
@@ -149,6 +150,11 @@ final class BatchResponse {
         @Override
         public void closeConnectionGracefully() {
             batch.closeConnectionGracefully();
+        }
+
+        @Override
+        public boolean serves(RequestContext request, boolean essential) {
+            return batch.classified(request, () -> false, essential);
         }
 
         @Override

@@ -3,7 +3,11 @@ package io.myriad.apiserver.http.call;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +16,8 @@ public final class ClientAccount {
     /** The counted quantities. */
     public enum Cost {
         REQUESTS,
+        /** The CPU time, which is estimated from samples for short requests. */
+        CPU_NANOS,
         /** The bytes of request bodies, response bodies and watch events. */
         BYTES,
         /** The objects that lists have examined, whether or not they matched. */
@@ -22,6 +28,10 @@ public final class ClientAccount {
         WATCHES
     }
 
+    /** The number of operations whose costs are known. A further one replaces the cheapest. */
+    private static final int MAX_OPERATIONS = 32;
+
+    private final Map<Operation, AtomicLong> operations = new ConcurrentHashMap<>();
     private final Map<Cost, LongAdder> amounts = new EnumMap<>(Cost.class);
     private final @Nullable ClientAccount parent;
 
@@ -38,6 +48,33 @@ public final class ClientAccount {
         if (parent != null) {
             parent.add(cost, amount);
         }
+    }
+
+    /** Adds the CPU time of an operation. */
+    public void addCpu(Operation operation, long nanos) {
+        add(Cost.CPU_NANOS, nanos);
+        AtomicLong total = operations.get(operation);
+        if (total == null) {
+            if (operations.size() >= MAX_OPERATIONS) {
+                ranked().min(Map.Entry.comparingByValue()).ifPresent(cheapest -> operations.remove(cheapest.getKey()));
+            }
+            total = operations.computeIfAbsent(operation, _ -> new AtomicLong());
+        }
+        total.addAndGet(nanos);
+    }
+
+    private Stream<Map.Entry<Operation, Long>> ranked() {
+        return operations.entrySet().stream().map(entry -> Map.entry(entry.getKey(), entry.getValue().get()));
+    }
+
+    /** Returns the operation that has recently taken most CPU time. */
+    public Optional<Operation> costliest() {
+        return ranked().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
+    }
+
+    /** Halves the CPU time of all operations, so that earlier ones lose their rank. */
+    public void age() {
+        operations.values().removeIf(total -> total.updateAndGet(nanos -> nanos / 2) == 0);
     }
 
     public long amount(Cost cost) {

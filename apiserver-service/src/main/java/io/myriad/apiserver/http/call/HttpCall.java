@@ -5,6 +5,7 @@ import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
 import io.netty.handler.codec.http.DefaultHttpHeaders;
@@ -18,6 +19,7 @@ import io.myriad.apiserver.http.stream.ResponseBudget;
 import io.myriad.apiserver.http.stream.ResponseMemory;
 import io.myriad.apiserver.http.stream.ResponseStream;
 import io.myriad.apiserver.http.stream.ResponseWriter;
+import io.myriad.apiserver.share.RequestContext;
 
 /**
  * A request with its complete body, and its response, which is sent once, with {@link #respond} or {@link #stream}.
@@ -33,7 +35,8 @@ public final class HttpCall {
     private final List<X509Certificate> peerCertificates;
     private final ResponseWriter responseWriter;
     private final HttpHeaders responseHeaders = new DefaultHttpHeaders();
-    private final Warnings warnings = new Warnings(this::annotate);
+    private final Stages stages = new Stages();
+    private final Warnings warnings = new Warnings(this::annotate, stages);
     private final long startNanos = System.nanoTime();
     private volatile boolean responseStarted;
     private volatile @Nullable AuditedResponse audit;
@@ -47,6 +50,8 @@ public final class HttpCall {
     private volatile @Nullable ClientAccount account;
     private @Nullable IntConsumer statusListener;
     private String failure = "";
+    private RequestContext context = RequestContext.NONE;
+    private BooleanSupplier throttleOutdated = () -> false;
 
     public HttpCall(String method, String target, String path, QueryParameters query, HttpHeaders headers, byte[] body,
             List<X509Certificate> peerCertificates, ResponseWriter responseWriter) {
@@ -216,6 +221,32 @@ public final class HttpCall {
         responseWriter.whenSent(action);
     }
 
+    /**
+     * Records the class of an authenticated request.
+     *
+     * @param outdated whether the throttle that applies to the request has changed since
+     * @param essential whether its user may use the reserve of connections
+     * @return false if its connection belongs to that reserve, and its user does not
+     */
+    public boolean classified(RequestContext decided, BooleanSupplier outdated, boolean essential) {
+        context = decided;
+        throttleOutdated = outdated;
+        return responseWriter.serves(decided, essential);
+    }
+
+    public RequestContext context() {
+        return context;
+    }
+
+    /** Whether a throttle for the request has been added, changed or removed since it arrived. */
+    public boolean isThrottleOutdated() {
+        return throttleOutdated.getAsBoolean();
+    }
+
+    public Stages stages() {
+        return stages;
+    }
+
     /** Sets the account that the request's costs are charged to. */
     public void account(ClientAccount charged) {
         account = charged;
@@ -234,6 +265,7 @@ public final class HttpCall {
     /** Cancels the deadline and releases the seats of a request that turns out to be long-running. */
     public void becomeLongRunning() {
         releaseSeats();
+        context.endTurn();
         if (deadline != null) {
             deadline.close();
         }

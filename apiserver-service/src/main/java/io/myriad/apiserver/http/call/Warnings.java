@@ -19,12 +19,13 @@ public final class Warnings implements WarningRecorder {
     private static final int MAX_SHORTENED_CHARACTERS = 256;
 
     private final BiConsumer<String, String> annotations;
+    private final Stages stages;
     /** Allocated lazily, since most requests have no warnings. */
     private @Nullable Set<String> texts;
-    private long waitedNanos;
 
     /** @param annotations receives audit annotations */
-    Warnings(BiConsumer<String, String> annotations) {
+    Warnings(BiConsumer<String, String> annotations, Stages stages) {
+        this.stages = stages;
         this.annotations = annotations;
     }
 
@@ -35,12 +36,7 @@ public final class Warnings implements WarningRecorder {
 
     @Override
     public void waited(long nanos) {
-        waitedNanos += nanos;
-    }
-
-    /** Returns the time spent waiting in the queues of flow control and for admission webhooks. */
-    public long waitedNanos() {
-        return waitedNanos;
+        stages.add(Stages.Stage.WEBHOOKS, nanos);
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.myriad.apiserver.http.stream.ChunkedBody;
+import io.myriad.apiserver.share.RequestContext;
 
 /**
  * Encodes the blocks of a large response in parallel, a few ahead of the writer, and returns them in order. All
@@ -33,6 +34,7 @@ public final class ParallelEncoder<T> {
 
     private final Queue<CompletableFuture<T>> blocks = new ArrayDeque<>();
     private final int maxPending;
+    private final RequestContext request = RequestContext.current();
 
     /** Creates an encoder that runs two blocks ahead per processor. */
     ParallelEncoder() {
@@ -58,7 +60,9 @@ public final class ParallelEncoder<T> {
 
     /** Submits a block. It is encoded on the calling thread if it is the last one and no other is pending. */
     void add(Supplier<T> block, boolean last) {
-        blocks.add(CompletableFuture.supplyAsync(block, last && blocks.isEmpty() ? Runnable::run : THREADS));
+        blocks.add(last && blocks.isEmpty()
+                ? CompletableFuture.supplyAsync(block, Runnable::run)
+                : CompletableFuture.supplyAsync(() -> request.charged(block), THREADS));
     }
 
     /** Waits for the next block and returns it. */
@@ -66,6 +70,7 @@ public final class ParallelEncoder<T> {
         try {
             T block = blocks.element().get();
             blocks.remove();
+            request.progressed();
             return block;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -42,6 +42,7 @@ import io.myriad.apiserver.registry.RequestBody;
 import io.myriad.apiserver.registry.Result;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.registry.WriteRequest;
+import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.WatchCursor;
 import io.myriad.apiserver.storage.WriteFailedException;
 
@@ -127,6 +128,7 @@ public final class ResourceEndpoint {
         }
         Result.Listing listing = registry.list(resource, parameters.list());
         call.account().add(ClientAccount.Cost.SCANNED, listing.list().scanned());
+        resource.form().prepare(listing.list().items());
         results.write(call, listing, format);
     }
 
@@ -150,6 +152,10 @@ public final class ResourceEndpoint {
                 ? parameters.timeoutSeconds() * 1000
                 : minWatchMillis + random.nextLong(minWatchMillis);
         requireCurrent(resource);
+        if (resource.form().convertingBlocks() && parameters.watch().startsWithState()) {
+            resource.form().prepare(resource.storage().list(new ObjectStorage.ListQuery(parameters.selection(), "0",
+                    ObjectStorage.VersionMatch.UNSET, 0, "")).items());
+        }
         WatchSlot slot = new WatchSlot(loops);
         WatchCursor cursor = interceptor.watching(call, info,
                 resource.storage().watch(parameters.watch(), slot::ready), slot::ready);
@@ -165,13 +171,14 @@ public final class ResourceEndpoint {
             }
             WatchMetrics.Meters counted = metrics.of(resource.name(), info.watchScope());
             WatchFrames frames = new WatchFrames(resource, format, results, call, !webSocket, counted);
-            WatchResponse response = watches.add(counted.running(), call.account(), resource.storage(),
-                    done -> new WatchResponse(cursor, frames::append, stream, call.memory(), loops,
+            WatchResponse response = watches.add(counted.running(), call, resource.storage(),
+                    done -> new WatchResponse(cursor, frames::append, stream, call.memory(), call.context(), loops,
                             parameters.bookmarks(), resource.form().convertingBlocks(), random, call.takeSeats(),
                             done));
             started = true;
             slot.fill(response);
-            response.start(watches.isDraining() ? 0 : millis);
+            call.context().keepTurn();
+            response.start(watches.isDraining() || call.isThrottleOutdated() ? 0 : millis);
         } finally {
             if (!started) {
                 cursor.close();

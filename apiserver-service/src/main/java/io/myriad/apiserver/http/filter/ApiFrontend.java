@@ -4,11 +4,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 import io.netty.channel.Channel;
-import io.netty.handler.codec.http.HttpResponseStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +18,6 @@ import io.myriad.apiserver.authentication.Authenticator;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.authorization.Impersonation;
-import io.myriad.apiserver.flowcontrol.Flow;
 import io.myriad.apiserver.http.call.AuditedResponse;
 import io.myriad.apiserver.http.call.CallHandler;
 import io.myriad.apiserver.http.call.HttpCall;
@@ -28,6 +25,7 @@ import io.myriad.apiserver.http.call.RequestAuditor;
 import io.myriad.apiserver.http.call.RequestDeadlines;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.http.call.RequestInterceptor;
+import io.myriad.apiserver.http.call.Stages;
 import io.myriad.apiserver.http.call.WebSocketHandshake;
 import io.myriad.apiserver.http.encoding.ResultWriter;
 import io.myriad.apiserver.http.endpoint.ResourceEndpoint;
@@ -35,13 +33,10 @@ import io.myriad.apiserver.http.endpoint.Router;
 import io.myriad.apiserver.http.endpoint.Verbosity;
 import io.myriad.apiserver.http.metrics.RequestMetrics;
 import io.myriad.apiserver.http.overload.LargeRequests;
-import io.myriad.apiserver.http.overload.RequestLimits;
-import io.myriad.apiserver.http.overload.WriteGate;
-import io.myriad.apiserver.http.overload.WritePriority;
+import io.myriad.apiserver.http.overload.RequestScheduling;
 import io.myriad.apiserver.http.stream.ChunkedBody;
 import io.myriad.apiserver.http.stream.ResponseBudget;
 import io.myriad.apiserver.storage.StorageStatus;
-import io.myriad.process.LogMarkers;
 
 /**
  * The filter chain of every request, in the order of kube-apiserver: audit ID, authentication, impersonation, limits,
@@ -51,7 +46,6 @@ import io.myriad.process.LogMarkers;
 public final class ApiFrontend implements CallHandler {
     private static final Logger log = LoggerFactory.getLogger(ApiFrontend.class);
     private static final int MAX_AUDIT_ID_LENGTH = 64;
-    private static final long SLOW_MILLIS = 1000;
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE");
 
     /**
@@ -69,8 +63,7 @@ public final class ApiFrontend implements CallHandler {
 
     private final Guards guards;
     private final RequestInterceptor interceptor;
-    private final WriteGate gate;
-    private final RequestLimits limits;
+    private final RequestScheduling scheduling;
     private final LargeRequests bodies;
     private final ResponseBudget responses;
     private final Router router;
@@ -82,15 +75,14 @@ public final class ApiFrontend implements CallHandler {
     private final @Nullable RequestAuditor auditor;
     private final RandomGenerator random;
 
-    public ApiFrontend(Guards guards, RequestInterceptor interceptor, WriteGate gate, RequestLimits limits,
+    public ApiFrontend(Guards guards, RequestInterceptor interceptor, RequestScheduling scheduling,
             LargeRequests bodies, ResponseBudget responses, Router router,
             ResultWriter results,
             RequestMetrics metrics, double goAwayChance, Verbosity verbosity,
             RequestDeadlines deadlines, @Nullable RequestAuditor auditor, RandomGenerator random) {
         this.guards = guards;
         this.interceptor = interceptor;
-        this.gate = gate;
-        this.limits = limits;
+        this.scheduling = scheduling;
         this.bodies = bodies;
         this.responses = responses;
         this.router = router;
@@ -153,7 +145,7 @@ public final class ApiFrontend implements CallHandler {
             if (recorded != null) {
                 recorded.handled();
             }
-            report(call, info);
+            RequestLog.report(call, info, auditId, verbosity.level());
         }
     }
 
@@ -221,42 +213,26 @@ public final class ApiFrontend implements CallHandler {
         guards.credentials().remove(call.headers());
         interceptor.authenticated(call, info, user);
         Authorizer.Attributes attributes = info.attributes(user);
-        Flow flow = limits.classify(attributes);
-        // Before seats are acquired, so that a waiting write holds no seat that one of a higher priority needs.
-        long startNanos = System.nanoTime();
-        WritePriority counted = gate.enter(info, flow.levelName(), call.body().length);
-        if (counted != null) {
-            call.warnings().waited(System.nanoTime() - startNanos);
-        }
-        try {
-            serveAs(call, info, attributes, flow);
-        } finally {
-            if (counted != null) {
-                gate.leave(counted);
-            }
+        if (!scheduling.serve(call, info, attributes, () -> serveAs(call, info, attributes))) {
+            metrics.terminated(call, info, 429);
         }
     }
 
-    private void serveAs(HttpCall call, RequestInfo info, Authorizer.Attributes attributes, Flow flow) {
-        if (!limits.admit(call, info, attributes, flow)) {
-            metrics.terminated(call, info, 429);
-            return;
+    private void serveAs(HttpCall call, RequestInfo info, Authorizer.Attributes attributes) {
+        boolean known = METHODS.contains(call.method()) || info.isProxied() && call.method().equals("OPTIONS");
+        if (!known && info.isResource()) {
+            throw ResourceEndpoint.methodNotAllowed();
+        }
+        authorize(call, attributes);
+        interceptor.authorized(call, info);
+        int memory = bodies.reserve(call.body().length);
+        if (memory < 0) {
+            throw tooMany(call, info);
+        }
+        if (memory > 0) {
+            call.bodyMemory(() -> bodies.release(memory));
         }
         try {
-            boolean known = METHODS.contains(call.method())
-                    || info.isProxied() && call.method().equals("OPTIONS");
-            if (!known && info.isResource()) {
-                throw ResourceEndpoint.methodNotAllowed();
-            }
-            authorize(call, attributes);
-            interceptor.authorized(call, info);
-            int memory = bodies.reserve(call.body().length);
-            if (memory < 0) {
-                throw tooMany(call, info);
-            }
-            if (memory > 0) {
-                call.bodyMemory(() -> bodies.release(memory));
-            }
             router.route(call, info, attributes.user());
         } finally {
             call.releaseSeats();
@@ -279,6 +255,7 @@ public final class ApiFrontend implements CallHandler {
             return user;
         } finally {
             metrics.access().authenticationEnded(user != null, startNanos);
+            call.stages().add(Stages.Stage.AUTHENTICATION, System.nanoTime() - startNanos);
             if (auditor != null) {
                 auditor.begin(call, info, user);
             }
@@ -328,6 +305,7 @@ public final class ApiFrontend implements CallHandler {
         long startNanos = System.nanoTime();
         Authorizer.Decision decision = guards.authorizer().authorize(request);
         metrics.access().authorizationEnded(decision, startNanos);
+        call.stages().add(Stages.Stage.AUTHORIZATION, System.nanoTime() - startNanos);
         AuditedResponse recorded = call.audit();
         if (!decision.allowed() && !decision.evaluationError().isEmpty()) {
             if (recorded != null) {
@@ -344,15 +322,4 @@ public final class ApiFrontend implements CallHandler {
         }
     }
 
-    /** Logs requests that were slow or failed with a server error. The query is omitted, as it may contain secrets. */
-    private void report(HttpCall call, RequestInfo info) {
-        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - call.startNanos());
-        int level = verbosity.level();
-        boolean full = call.status() == HttpResponseStatus.INSUFFICIENT_STORAGE.code(); // as for every Event of a burst
-        boolean wanted = call.status() >= 500 && !full || level >= 6 || level >= 4 && call.status() >= 400;
-        if (wanted || full || millis >= SLOW_MILLIS && !info.verb().equals("watch")) {
-            log.info(wanted ? null : LogMarkers.MAY_FLOOD, "{} {} {} in {} ms from {}", call.method(), call.path(),
-                    call.status(), millis, call.remoteAddress());
-        }
-    }
 }

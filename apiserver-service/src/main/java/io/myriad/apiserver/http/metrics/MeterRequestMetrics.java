@@ -25,6 +25,7 @@ import io.myriad.apiserver.http.call.ClientAccount;
 import io.myriad.apiserver.http.call.Deprecations;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.RequestInfo;
+import io.myriad.apiserver.http.call.Stages;
 import io.myriad.apiserver.registry.CustomKind;
 import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.apiserver.registry.ServedResource;
@@ -154,7 +155,9 @@ public final class MeterRequestMetrics implements RequestMetrics {
             long nanos = System.nanoTime() - call.startNanos();
             counted.duration().record(nanos, TimeUnit.NANOSECONDS);
             if (counted.service() != null) {
-                counted.service().record(nanos - call.warnings().waitedNanos(), TimeUnit.NANOSECONDS);
+                counted.service().record(
+                        nanos - call.stages().nanos(Stages.Stage.QUEUE) - call.stages().nanos(Stages.Stage.WEBHOOKS),
+                        TimeUnit.NANOSECONDS);
             }
             if (counted.sizes() != null) {
                 counted.sizes().record(call.sentBytes());
@@ -278,7 +281,9 @@ public final class MeterRequestMetrics implements RequestMetrics {
         termination(key(call, info, code)).increment();
         if (code == 429) {
             call.account().add(ClientAccount.Cost.REJECTED, 1);
-            dropped(isReading(info) ? "readOnly" : "mutating").increment();
+            if (!call.context().share().isLimited()) { // a deliberate throttle needs no alert
+                dropped(isReading(info) ? "readOnly" : "mutating").increment();
+            }
         }
     }
 

@@ -12,8 +12,11 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.myriad.apiserver.http.call.ClientAccount;
 import io.myriad.apiserver.http.call.ClientAccount.Cost;
+import io.myriad.apiserver.http.call.Operation;
 
 /**
  * The accounts of the largest clients. Thread-safe.
@@ -29,13 +32,19 @@ public final class TopClients {
     /** Rates are averages since the oldest sample, which is about a minute old. */
     private static final long SAMPLE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int SAMPLES_MAX = 6;
-    /** The numbers of bytes and of scanned objects that weigh as much as one request. */
+    /** The numbers of bytes, of scanned objects and of nanoseconds that weigh as much as one request. */
     private static final long BYTES_PER_REQUEST = 16 << 10;
     private static final long OBJECTS_PER_REQUEST = 500;
+    private static final long NANOS_PER_REQUEST = 100_000;
 
-    /** The costs of a client over the last minute, and its open watches. */
+    /**
+     * The costs of a client over the last minute, and its open watches.
+     *
+     * @param costliest the operation that took most of its CPU time; null if none was timed
+     */
     public record Usage(String user, String userAgent, double requestsPerSecond, double bytesPerSecond,
-            double scannedPerSecond, double rejectedPerSecond, long watches) {}
+            double scannedPerSecond, double rejectedPerSecond, long watches, double cpuCores,
+            @Nullable Operation costliest) {}
 
     /**
      * The costs of a server's clients.
@@ -51,7 +60,8 @@ public final class TopClients {
     private record Slot(ClientAccount account, long inheritedWeight) {
         long weight() {
             return inheritedWeight + account.amount(Cost.REQUESTS) + account.amount(Cost.BYTES) / BYTES_PER_REQUEST
-                    + account.amount(Cost.SCANNED) / OBJECTS_PER_REQUEST;
+                    + account.amount(Cost.SCANNED) / OBJECTS_PER_REQUEST
+                    + account.amount(Cost.CPU_NANOS) / NANOS_PER_REQUEST;
         }
     }
 
@@ -91,19 +101,28 @@ public final class TopClients {
         Sample since = samples.getFirst();
         double seconds = Math.max(1, (nowNanos - since.nanos) / 1e9);
         // The total is read first, so that concurrent requests of listed clients do not count for the others.
-        Usage others = usage(new Client("", ""), seconds, cost -> Math.max(0, since.growth(total, cost)
+        Usage others = usage(new Client("", ""), null, seconds, cost -> Math.max(0, since.growth(total, cost)
                 - slots.values().stream().mapToLong(slot -> since.growth(slot.account, cost)).sum()));
         List<Usage> clients = slots.entrySet().stream()
-                .map(entry -> usage(entry.getKey(), seconds, cost -> since.growth(entry.getValue().account, cost)))
+                .map(entry -> usage(entry.getKey(), entry.getValue().account.costliest().orElse(null), seconds,
+                        cost -> since.growth(entry.getValue().account, cost)))
                 .toList();
         return new Report(total.amount(Cost.REQUESTS), total.amount(Cost.REJECTED), total.amount(Cost.WATCHES), clients,
                 others);
     }
 
-    private static Usage usage(Client client, double seconds, ToLongFunction<Cost> amounts) {
+    /** Returns the CPU time that each listed user has cost since it was listed. */
+    public Map<String, Long> cpuNanos() {
+        return slots.entrySet().stream().collect(Collectors.toMap(entry -> entry.getKey().user,
+                entry -> entry.getValue().account.amount(Cost.CPU_NANOS), Long::sum));
+    }
+
+    private static Usage usage(Client client, @Nullable Operation costliest, double seconds,
+            ToLongFunction<Cost> amounts) {
         return new Usage(client.user, client.userAgent, amounts.applyAsLong(Cost.REQUESTS) / seconds,
                 amounts.applyAsLong(Cost.BYTES) / seconds, amounts.applyAsLong(Cost.SCANNED) / seconds,
-                amounts.applyAsLong(Cost.REJECTED) / seconds, amounts.applyAsLong(Cost.WATCHES));
+                amounts.applyAsLong(Cost.REJECTED) / seconds, amounts.applyAsLong(Cost.WATCHES),
+                amounts.applyAsLong(Cost.CPU_NANOS) / 1e9 / seconds, costliest);
     }
 
     private synchronized Slot admit(Client client) {
@@ -122,6 +141,7 @@ public final class TopClients {
             return;
         }
         nextSampleNanos = nowNanos + SAMPLE_INTERVAL_NANOS;
+        slots.values().forEach(slot -> slot.account.age());
         samples.addLast(new Sample(nowNanos, Stream.concat(Stream.of(total), slots.values().stream().map(Slot::account))
                 .collect(Collectors.toMap(account -> account, TopClients::counters))));
         if (samples.size() > SAMPLES_MAX) {

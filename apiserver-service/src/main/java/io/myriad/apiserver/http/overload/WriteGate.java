@@ -28,7 +28,7 @@ public final class WriteGate {
     /** While the processors are busy, a write waits up to this many times {@link #MAX_WAIT}. */
     static final int MAX_WAITS = 8;
     /** The number of requests per core that wait for a processor, from which the processors count as busy. */
-    static final int BUSY_BACKLOG = 16;
+    public static final int BUSY_BACKLOG = 16;
     /** Enough for a write of each kubelet in a large cluster. */
     private static final int MAX_QUEUE_LENGTH = 8_192;
     private static final WritePriority[] PRIORITIES = WritePriority.values();

@@ -31,6 +31,11 @@ public record WriteOrder(List<String> nodeLevels, List<String> controllerLevels)
         };
     }
 
+    /** Whether a priority level is one of nodes or of controllers. */
+    boolean covers(String level) {
+        return nodeLevels.contains(level) || controllerLevels.contains(level);
+    }
+
     /** Whether a request at a priority level renews the Lease of a node, or reads it after a conflict. */
     boolean isHeartbeat(RequestInfo info, String level) {
         return info.resource().equals("leases") && (info.verb().equals("update") || info.verb().equals("get"))

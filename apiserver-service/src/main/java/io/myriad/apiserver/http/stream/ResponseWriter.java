@@ -5,6 +5,8 @@ import java.net.SocketAddress;
 
 import io.netty.handler.codec.http.HttpHeaders;
 
+import io.myriad.apiserver.share.RequestContext;
+
 /** Sends the response of a request to a remote or in-process client. Thread-safe. */
 public interface ResponseWriter {
     SocketAddress remoteAddress();
@@ -21,6 +23,16 @@ public interface ResponseWriter {
      * Runs an action if the client disconnects before the response has started. Not supported for in-process clients.
      */
     default void onAbandoned(Runnable action) {}
+
+    /**
+     * Charges the connection's costs to a request from now on.
+     *
+     * @param essential whether its user may use the reserve of connections
+     * @return false if the connection belongs to that reserve, and its user does not
+     */
+    default boolean serves(RequestContext request, boolean essential) {
+        return true;
+    }
 
     /** Whether the client has disconnected. */
     default boolean isAbandoned() { return false; }

@@ -33,6 +33,7 @@ import io.myriad.apiserver.http.stream.NettyStream;
 import io.myriad.apiserver.http.stream.ResponseStream;
 import io.myriad.apiserver.http.stream.ResponseWriter;
 import io.myriad.apiserver.http.stream.UnreadWrites;
+import io.myriad.apiserver.share.RequestContext;
 
 /**
  * Writes the responses of one channel: an HTTP/1.1 connection or an HTTP/2 stream. The methods of
@@ -104,6 +105,12 @@ final class ChannelResponses implements ResponseWriter {
                 action.run();
             }
         });
+    }
+
+    @Override
+    public boolean serves(RequestContext request, boolean essential) {
+        ClientConnection client = ClientConnection.of(connection(ctx));
+        return client == null || client.serves(request, essential);
     }
 
     @Override

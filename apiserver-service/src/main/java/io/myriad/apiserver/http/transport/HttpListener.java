@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 
@@ -55,6 +56,7 @@ import io.myriad.apiserver.http.call.CallHandler;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.overload.BodyBudget;
 import io.myriad.apiserver.http.overload.QueueDelayProbe;
+import io.myriad.apiserver.share.RequestContext;
 import io.myriad.process.Carriers;
 import io.myriad.process.HeapShare;
 
@@ -70,7 +72,8 @@ public final class HttpListener implements AutoCloseable {
     /**
      * The limits of the listener.
      *
-     * @param maxConnections the maximum number of open connections; further ones are closed immediately
+     * @param maxConnections the maximum number of open connections of ordinary users
+     * @param reservedConnections the number of further ones for administrators, components and nodes
      * @param maxHandshakes the maximum number of connections in their TLS handshake
      * @param maxHeadBytes the maximum size of the request line and headers
      * @param maxBodyBytes the maximum size of a request body
@@ -90,14 +93,15 @@ public final class HttpListener implements AutoCloseable {
      * @param writeTimeoutMillis how long a response waits for a client that does not read
      * @param tooLargeBody the response body for an API request that is too large
      */
-    public record Limits(int maxConnections, int maxHandshakes, int maxHeadBytes, int maxBodyBytes,
+    public record Limits(int maxConnections, int reservedConnections, int maxHandshakes, int maxHeadBytes,
+            int maxBodyBytes,
             long maxUnfinishedBodyBytes, int maxStreams, int maxResets, int windowBytes, long tlsTimeoutMillis,
             long headTimeoutMillis, long bodyTimeoutMillis, long idleTimeoutMillis, long keepAliveMillis,
             long keepAliveTimeoutMillis, long lingerMillis, long writeTimeoutMillis, String tooLargeBody) {
         /** Returns the default limits, which are upstream's where it has any. */
         public static Limits standard(int maxStreams) {
             // The reset limit is far above Netty's default, because informers end their watches by resetting streams.
-            return new Limits(40_000, 10_000, 1 << 20, 3 << 20,
+            return new Limits(40_000, 20_000, 10_000, 1 << 20, 3 << 20,
                     HeapShare.API_BODIES.bytes(), maxStreams, 20_000, 256 << 10, 10_000,
                     32_000, 60_000, 90_000, 30_000, 300_000, 500, 60_000,
                     "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Failure\",\"message\":"
@@ -133,12 +137,12 @@ public final class HttpListener implements AutoCloseable {
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Set<InProcessResponse> localResponses = ConcurrentHashMap.newKeySet();
     private final AtomicInteger callsInFlight = new AtomicInteger();
-    private final AtomicInteger open = new AtomicInteger();
+    private final ConnectionSlots slots;
+    private final List<LoopLag> lags = new ArrayList<>();
     private final AtomicInteger handshakes = new AtomicInteger();
     private final BodyBudget bodies;
     private final RejectionCounter rejections = new RejectionCounter();
     private volatile boolean draining;
-    private volatile boolean overloaded;
     private volatile Channel listening;
     private volatile CachedDate date = new CachedDate(-1, "");
 
@@ -150,10 +154,12 @@ public final class HttpListener implements AutoCloseable {
         this.tls = tls;
         this.handler = handler;
         this.clock = clock;
+        this.slots = new ConnectionSlots(limits.maxConnections(), limits.reservedConnections());
         this.bodies = new BodyBudget(limits.maxUnfinishedBodyBytes());
         int threads = Math.max(2, Runtime.getRuntime().availableProcessors());
         this.loops = new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory("apiserver-io", true),
                 NioIoHandler.newFactory());
+        loops.forEach(loop -> lags.add(new LoopLag(loop)));
         this.localLoops = new DefaultEventLoopGroup(threads, new DefaultThreadFactory("apiserver-local", true));
         this.callThreads = Executors
                 .newThreadPerTaskExecutor(Thread.ofVirtual().name("apiserver-call-", 0).factory());
@@ -207,17 +213,15 @@ public final class HttpListener implements AutoCloseable {
             channel.close();
             return;
         }
-        int others = open.getAndIncrement();
-        channel.closeFuture().addListener(closed -> open.decrementAndGet());
-        if (others >= limits.maxConnections()) {
+        ConnectionSlots.Slot slot = slots.take();
+        if (slot == null) {
             rejections.add(RejectionCounter.Reason.CONNECTIONS);
             channel.close();
             return;
         }
-        if (overloaded) {
-            rejections.add(RejectionCounter.Reason.OVERLOAD);
-            channel.close();
-            return;
+        channel.closeFuture().addListener(closed -> slot.close());
+        if (slot.isProvisional()) {
+            closeUnlessClaimed(channel, slot);
         }
         if (handshakes.get() >= limits.maxHandshakes()) {
             rejections.add(RejectionCounter.Reason.HANDSHAKES);
@@ -237,7 +241,19 @@ public final class HttpListener implements AutoCloseable {
                 handshakeFailed(channel, ended.cause());
             }
         });
-        channel.pipeline().addLast(handler).addLast(new ProtocolSelector(this));
+        ClientConnection client = new ClientConnection(slot);
+        channel.pipeline().addLast(client, handler, client.flushTimer(), new ProtocolSelector(this));
+    }
+
+    /** Keeps other users from holding a connection of the reserve. */
+    private void closeUnlessClaimed(Channel channel, ConnectionSlots.Slot slot) {
+        Future<?> deadline = channel.eventLoop().schedule(() -> {
+            if (slot.isProvisional()) {
+                rejections.add(RejectionCounter.Reason.CONNECTIONS);
+                channel.unsafe().close(channel.voidPromise());
+            }
+        }, limits.tlsTimeoutMillis(), TimeUnit.MILLISECONDS);
+        channel.closeFuture().addListener(closed -> deadline.cancel(false));
     }
 
     /** Returns the bound port. */
@@ -247,7 +263,7 @@ public final class HttpListener implements AutoCloseable {
 
     /** Returns the number of open connections. */
     public int connectionCount() {
-        return open.get();
+        return slots.open();
     }
 
     /** Returns the number of connections in their TLS handshake. */
@@ -345,6 +361,15 @@ public final class HttpListener implements AutoCloseable {
         return delays;
     }
 
+    /** Whether an event loop is behind with its connections. */
+    public boolean lags() {
+        boolean any = false;
+        for (LoopLag loop : lags) {
+            any |= loop.lags();
+        }
+        return any;
+    }
+
     /** Returns a probe for how long requests wait for a thread. */
     public QueueDelayProbe queueDelay() {
         return new QueueDelayProbe(callThreads, System::nanoTime);
@@ -440,23 +465,33 @@ public final class HttpListener implements AutoCloseable {
      * @return the chosen connections, as identified by {@code ResponseStream.connection}
      */
     public Set<Object> sendGoAway(int number) {
+        return sendGoAwayTo(number, connection -> true);
+    }
+
+    /** Like {@link #sendGoAway(int)}, for the connections whose latest request matches. */
+    public Set<Object> sendGoAway(int number, boolean spareEssential, Predicate<RequestContext> latest) {
+        return sendGoAwayTo(number, connection -> {
+            ClientConnection client = ClientConnection.of(connection);
+            RequestContext request = client == null || spareEssential && client.isEssential()
+                    ? null
+                    : client.latestRequest();
+            return request != null && latest.test(request);
+        });
+    }
+
+    private Set<Object> sendGoAwayTo(int number, Predicate<Channel> eligible) {
         // The group is ordered by hash code, so the choice is independent of a connection's age.
         Set<Object> chosen = new HashSet<>();
         for (Channel connection : connections) {
             if (chosen.size() >= number) {
                 break;
             }
-            if (stays(connection)) {
+            if (stays(connection) && eligible.test(connection)) {
                 goAway(connection);
                 chosen.add(connection);
             }
         }
         return chosen;
-    }
-
-    /** Sets whether new connections are closed immediately. */
-    public void overloaded(boolean now) {
-        overloaded = now;
     }
 
     /** Closes connections after a grace period for their in-flight requests. */

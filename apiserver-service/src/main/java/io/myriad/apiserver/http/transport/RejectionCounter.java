@@ -11,7 +11,7 @@ public final class RejectionCounter {
     public enum Reason {
         /** The connection limit was reached. */
         CONNECTIONS,
-        /** The server is overloaded: a new connection was refused, or an existing one was closed. */
+        /** The server is overloaded: a connection of a costly flow was closed. */
         OVERLOAD,
         /** The limit on concurrent TLS handshakes was reached. */
         HANDSHAKES,

@@ -13,13 +13,15 @@ import io.netty.channel.EventLoop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.myriad.api.wait.FairQueue;
 import io.myriad.apiserver.http.stream.ResponseStream;
+import io.myriad.apiserver.share.CpuClock;
+import io.myriad.apiserver.share.RequestContext;
 import io.myriad.process.LogMarkers;
 
 /**
- * Schedules watches on their event loops. Watches with pending events are batched: each loop serves all of them in
- * one task and then flushes each connection once, so that an event for a thousand watches costs one task per loop and
- * one flush per connection.
+ * Schedules watches on their event loops. Watches with pending events are batched: each loop serves them for a slice of
+ * time and then flushes each connection once, so that an event for many watches costs few tasks and flushes.
  */
 public final class WatchLoops {
     /** A watch that writes its pending events when it is scheduled. */
@@ -30,6 +32,9 @@ public final class WatchLoops {
          * @return whether anything was written that must be flushed
          */
         boolean run();
+
+        /** Returns the context of the request that has opened the watch. */
+        RequestContext context();
 
         /** Returns the stream whose connection is flushed afterwards. */
         ResponseStream stream();
@@ -44,6 +49,8 @@ public final class WatchLoops {
     static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     /** The number of times that it may send them at shorter intervals, so that a chain of writes is not slowed down. */
     static final int BURST = 40;
+    /** An event loop serves watches for this long, and then reads from its connections again. */
+    static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Map<EventLoop, Loop> loops = new ConcurrentHashMap<>();
     private final LongSupplier nanoTime;
@@ -87,6 +94,9 @@ public final class WatchLoops {
     private static final class Loop {
         private final EventLoop loop;
         private final Queue<Task> pending = new ConcurrentLinkedQueue<>();
+        private final Queue<Task> withEvents = new ConcurrentLinkedQueue<>();
+        /** Flows take turns, and every other turn goes to the flow with the least load. */
+        private final FairQueue<Task> due = FairQueue.byCost(task -> (int) (task.context().share().load() * 1e6));
         private final AtomicBoolean scheduled = new AtomicBoolean();
         private final Map<Object, ResponseStream> toFlush = new HashMap<>();
         private final AtomicBoolean paced = new AtomicBoolean();
@@ -101,7 +111,7 @@ public final class WatchLoops {
         }
 
         void scheduleForEvents(Task turn) {
-            pending.add(turn);
+            withEvents.add(turn);
             if (!paced.compareAndSet(false, true)) {
                 return;
             }
@@ -110,7 +120,10 @@ public final class WatchLoops {
             nextNanos = now + delay;
             Runnable task = () -> {
                 paced.set(false);
-                serve();
+                take(withEvents);
+                if (scheduled.compareAndSet(false, true)) {
+                    serve();
+                }
             };
             if (delay > 0) {
                 var _ = loop.schedule(task, delay, TimeUnit.NANOSECONDS);
@@ -125,35 +138,57 @@ public final class WatchLoops {
         }
 
         void serveSoon() {
-            if (scheduled.compareAndSet(false, true)) {
-                loop.execute(() -> {
-                    scheduled.set(false);
-                    serve();
-                });
+            if (!scheduled.compareAndSet(false, true)) {
+                return;
+            }
+            if (loop.inEventLoop()) {
+                // Netty runs plain tasks for up to a second before it reads again, but a scheduled one after its reads.
+                var _ = loop.schedule(this::serve, 0, TimeUnit.NANOSECONDS);
+            } else {
+                loop.execute(this::serve);
+            }
+        }
+
+        private void take(Queue<Task> arrived) {
+            for (Task turn = arrived.poll(); turn != null; turn = arrived.poll()) {
+                due.add(turn.context().share().name(), turn);
             }
         }
 
         private void serve() {
-            // Run only the watches scheduled so far. Rescheduled ones run in the next task, after other work on the
-            // loop.
-            for (int left = pending.size(); left > 0; left--) {
-                Task turn = pending.poll();
-                if (turn == null) {
-                    break;
-                }
-                turn.scheduled().set(false);
-                try {
-                    if (turn.run()) {
-                        toFlush.put(turn.stream().connection(), turn.stream());
-                    }
-                } catch (RuntimeException | Error e) {
-                    // Abort only this watch, which its client resumes; the other watches of this loop still run.
-                    log.error(LogMarkers.MAY_FLOOD, "Aborting a watch, failed to write an event", e);
-                    turn.stream().abort();
-                }
+            scheduled.set(false);
+            take(pending);
+            long endNanos = nanoTime.getAsLong() + SLICE_NANOS;
+            long cpuNanos = CpuClock.nanos();
+            for (Task turn = due.poll(); turn != null; turn = nanoTime.getAsLong() - endNanos < 0 ? due.poll() : null) {
+                run(turn);
+                long before = cpuNanos;
+                cpuNanos = CpuClock.nanos();
+                turn.context().charge(cpuNanos - before);
             }
             toFlush.values().forEach(ResponseStream::flush);
             toFlush.clear();
+            if (due.size() > 0) {
+                serveSoon();
+            }
+        }
+
+        private void run(Task turn) {
+            long pauseNanos = turn.context().share().pauseNanos();
+            if (pauseNanos > 0) {
+                var _ = loop.schedule(() -> schedule(turn), pauseNanos, TimeUnit.NANOSECONDS);
+                return;
+            }
+            turn.scheduled().set(false);
+            try {
+                if (turn.run()) {
+                    toFlush.put(turn.stream().connection(), turn.stream());
+                }
+            } catch (RuntimeException | Error e) {
+                // Abort only this watch, which its client resumes; the other watches of this loop still run.
+                log.error(LogMarkers.MAY_FLOOD, "Aborting a watch, failed to write an event", e);
+                turn.stream().abort();
+            }
         }
     }
 }

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 import io.myriad.apiserver.http.call.ClientAccount;
+import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.storage.ObjectStorage;
 
 /** The watches being served, so that they can be counted, and ended on shutdown or when their storage is stale. */
@@ -16,14 +17,15 @@ public final class WatchRegistry {
     /** client-go relists after a watch that ends without an event in less than this time. */
     private static final long SHORT_WATCH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private record Source(ObjectStorage storage, long startNanos) {}
+    private record Source(ObjectStorage storage, HttpCall call, long startNanos) {}
 
     private final Map<WatchResponse, Source> watches = new ConcurrentHashMap<>();
     private volatile boolean draining;
 
     /** Creates a watch that is registered, and counted in {@code running} and for its client, until it ends. */
-    public WatchResponse add(AtomicInteger running, ClientAccount account, ObjectStorage storage,
+    public WatchResponse add(AtomicInteger running, HttpCall call, ObjectStorage storage,
             Function<Runnable, WatchResponse> make) {
+        ClientAccount account = call.account();
         AtomicReference<WatchResponse> self = new AtomicReference<>();
         WatchResponse response = make.apply(() -> {
             WatchResponse ended = self.get();
@@ -33,7 +35,7 @@ public final class WatchRegistry {
             }
         });
         self.set(response);
-        watches.put(response, new Source(storage, System.nanoTime()));
+        watches.put(response, new Source(storage, call, System.nanoTime()));
         running.incrementAndGet();
         account.add(ClientAccount.Cost.WATCHES, 1);
         return response;
@@ -55,6 +57,15 @@ public final class WatchRegistry {
      */
     public void finish(Predicate<WatchResponse> chosen) {
         watches.keySet().stream().filter(chosen).forEach(WatchRegistry::finish);
+    }
+
+    /** Ends the watches whose throttle has changed, so that their clients resume them under the new one. */
+    public void finishRethrottled() {
+        watches.forEach((watch, source) -> {
+            if (source.call.isThrottleOutdated()) {
+                finish(watch);
+            }
+        });
     }
 
     /** Ends the watches whose storage is stale. A watch that has just begun is left for a later call. */

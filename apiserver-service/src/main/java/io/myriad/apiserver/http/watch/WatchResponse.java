@@ -18,6 +18,7 @@ import io.myriad.api.codec.ByteArraySink;
 import io.myriad.apiserver.flowcontrol.Flow;
 import io.myriad.apiserver.http.stream.ResponseMemory;
 import io.myriad.apiserver.http.stream.ResponseStream;
+import io.myriad.apiserver.share.RequestContext;
 import io.myriad.apiserver.storage.WatchCursor;
 import io.myriad.apiserver.storage.WatchCursor.Event;
 import io.myriad.apiserver.storage.WatchCursor.EventType;
@@ -65,6 +66,7 @@ public final class WatchResponse implements WatchLoops.Task {
     private final BiConsumer<Event, ByteArraySink> frames;
     private final ResponseStream stream;
     private final ResponseMemory memory;
+    private final RequestContext context;
     private final WatchLoops loops;
     private final Runnable reschedule;
     private final boolean bookmarks;
@@ -87,7 +89,7 @@ public final class WatchResponse implements WatchLoops.Task {
      * @param seats released when the watch first has to wait
      */
     public WatchResponse(WatchCursor cursor, BiConsumer<Event, ByteArraySink> frames, ResponseStream stream,
-            ResponseMemory memory, WatchLoops loops,
+            ResponseMemory memory, RequestContext context, WatchLoops loops,
             boolean bookmarks, boolean blockingEvents, RandomGenerator random, Flow.@Nullable Seats seats,
             Runnable ended) {
         this.blockingEvents = blockingEvents;
@@ -95,6 +97,7 @@ public final class WatchResponse implements WatchLoops.Task {
         this.frames = frames;
         this.stream = stream;
         this.memory = memory;
+        this.context = context;
         this.loops = loops;
         this.reschedule = () -> loops.schedule(this);
         this.bookmarks = bookmarks;
@@ -176,8 +179,11 @@ public final class WatchResponse implements WatchLoops.Task {
         while (piece.size() < most) {
             Event event = cursor.poll();
             if (event == null) {
-                releaseSeats();
+                caughtUp();
                 break;
+            }
+            if (event.type() != EventType.ADDED) {
+                context.endTurn();
             }
             frames.accept(event, piece);
             last = event.type();
@@ -201,6 +207,12 @@ public final class WatchResponse implements WatchLoops.Task {
         // Check again: if everything was sent just before throttled was set, nothing would reschedule the watch.
         return (!throttled || unsentBytes.get() == 0) && stream.writable()
                 && (!crowded || memory.hasRoom(reschedule));
+    }
+
+    /** Ends the work that belongs to the start of the watch. */
+    private void caughtUp() {
+        releaseSeats();
+        context.endTurn();
     }
 
     /** Releases the flow control seats once the watch has to wait for events or for its client. */
@@ -281,12 +293,15 @@ public final class WatchResponse implements WatchLoops.Task {
         } else if (frame.size() > 0 || rescheduled || bookmarkDue) {
             loops.schedule(this);
         } else {
-            releaseSeats();
+            caughtUp();
         }
     }
 
     private void send(ByteArraySink piece) {
         int length = piece.size();
+        if (length >= BATCH_BYTES) {
+            context.progressed();
+        }
         UnsentBytes all = UnsentBytes.ofThisLoop();
         // Up to their loop's limit, watches are not charged, and may wait for their clients until they end.
         Runnable release = all.exceedsLimit() ? memory.take(length) : null;
@@ -371,8 +386,13 @@ public final class WatchResponse implements WatchLoops.Task {
         if (encoder == Encoder.IDLE) {
             cursor.close();
         }
-        releaseSeats();
+        caughtUp();
         ended.run();
+    }
+
+    @Override
+    public RequestContext context() {
+        return context;
     }
 
     @Override

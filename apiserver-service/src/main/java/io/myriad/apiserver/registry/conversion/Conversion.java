@@ -13,6 +13,9 @@ public interface Conversion {
     /** Converts a stored object to the served version. May modify and return its argument. */
     ObjectNode toServed(ObjectNode stored);
 
+    /** Converts stored objects in advance, if that is faster than {@link #read} for each. May block. */
+    default void prepare(Iterable<ObjectNode> stored) {}
+
     /**
      * Like {@link #toServed}, for an object read from the store, so that the result can be cached by UID and resource
      * version.

@@ -1,8 +1,15 @@
 package io.myriad.apiserver.http.metrics;
 
+import java.util.Set;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 
+import io.myriad.apiserver.http.call.ClientAccount;
 import io.myriad.apiserver.http.call.ClientAccount.Cost;
+import io.myriad.apiserver.http.call.Operation;
+import io.myriad.apiserver.http.call.QueryParameters;
+import io.myriad.apiserver.http.call.RequestInfo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +31,7 @@ class TopClientsTest {
         TopClients.Report report = clients.report(SECOND);
 
         assertThat(report.clients()).hasSize(TopClients.CLIENTS_MAX)
-                .contains(new TopClients.Usage("lister", "a", 0, 0, 200_000, 0, 0));
+                .contains(new TopClients.Usage("lister", "a", 0, 0, 200_000, 0, 0, 0, null));
         assertThat(report.clients()).filteredOn(usage -> usage.requestsPerSecond() > 490).map(TopClients.Usage::user)
                 .containsExactly("latecomer");
         assertThat(report.others().requestsPerSecond()
@@ -39,7 +46,35 @@ class TopClientsTest {
         }
 
         assertThat(clients.report(120 * SECOND).clients())
-                .containsExactly(new TopClients.Usage("user", "agent", 3, 0, 0, 0, 2));
+                .containsExactly(new TopClients.Usage("user", "agent", 3, 0, 0, 0, 2, 0, null));
+    }
+
+    @Test
+    void namesTheCostliestOperationAmongAnyNumberOfCheapOnes() {
+        ClientAccount agent = clients.account("agent", "a", 0);
+        for (int i = 0; i < 1_000; i++) {
+            agent.addCpu(list("fieldSelector=spec.nodeName%3Dnode-" + i), SECOND / 2_000);
+            agent.addCpu(list("labelSelector=app%3D" + i), SECOND / 1_000);
+        }
+        assertThat(clients.report(SECOND).clients()).singleElement().satisfies(usage -> {
+            assertThat(usage.cpuCores()).isEqualTo(1.5);
+            assertThat(usage.costliest()).isEqualTo(new Operation("list", "pods", "spec.nodeName=*"));
+        });
+    }
+
+    private static Operation list(String query) {
+        return Operation.of(RequestInfo.of("GET", "/api/v1/pods", QueryParameters.parse(query)));
+    }
+
+    @Test
+    void onlyTheCostliestUsersAreMetrics() {
+        SimpleMeterRegistry meters = new SimpleMeterRegistry();
+        for (int i = 1; i <= 100; i++) {
+            clients.account("user-" + i, "a", 0).add(Cost.CPU_NANOS, i * SECOND);
+        }
+        new ClientGauges(meters).update(clients.report(SECOND), Set.of("user-100"));
+        assertThat(meters.get("myriad_client_cpu_cores").gauges()).hasSize(ClientGauges.MAX_USERS);
+        assertThat(meters.get("myriad_client_cpu_cores").tag("throttled", "true").gauge().value()).isEqualTo(100);
     }
 
     @Test

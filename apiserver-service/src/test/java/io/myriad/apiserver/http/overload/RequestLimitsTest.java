@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -30,11 +29,17 @@ import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.flowcontrol.Flow;
 import io.myriad.apiserver.flowcontrol.FlowConfiguration;
 import io.myriad.apiserver.flowcontrol.FlowControl;
+import io.myriad.apiserver.http.call.ClientAccount;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.QueryParameters;
 import io.myriad.apiserver.http.call.RequestInfo;
 import io.myriad.apiserver.http.transport.HttpListener;
 import io.myriad.apiserver.http.transport.InProcessTransport;
+import io.myriad.apiserver.share.RequestContext;
+import io.myriad.apiserver.share.Scheduler;
+import io.myriad.apiserver.share.Shares;
+import io.myriad.apiserver.share.Urgency;
+import io.myriad.apiserver.storage.ObjectStorage.Estimate;
 import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,15 +55,25 @@ class RequestLimitsTest {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final FlowControl control = new FlowControl(600, FlowConfiguration.ofNewCluster(), System::nanoTime,
             new Random(1), meters);
-    private final OverloadGuard overload = new OverloadGuard();
-    private final RequestLimits limits = new RequestLimits(control, info -> MANY_OBJECTS, new BodyBudget(100_000),
-            Duration.ofMinutes(5), overload, new WriteOrder(List.of("node-high"), List.of()));
+    private final Shares shares = new Shares(System::nanoTime);
+    private final OverloadGuard overload = new OverloadGuard(shares);
+    private final Scheduler scheduler = new Scheduler(1, () -> false);
+    private final WriteOrder order = new WriteOrder(List.of("node-high"), List.of());
+    /** Lists of pods take many seats but are short, and lists of Secrets are long. */
+    private final RequestScheduling limits = new RequestScheduling(control, shares, scheduler, order,
+            new WriteGate(order, 1, () -> 0, WriteGate.MAX_WAIT, meters),
+            new RequestLimits(new BodyBudget(100_000), Duration.ofMinutes(5)),
+            (call, info) -> !info.verb().equals("list") || call.query().has("limit")
+                    ? Estimate.NONE
+                    : new Estimate(true, info.resource().equals("secrets") ? MANY_OBJECTS : 1_000, 0));
+    private final BlockingQueue<Urgency> urgencies = new LinkedBlockingQueue<>();
     private final Semaphore lists = new Semaphore(0);
     private final BlockingQueue<String> served = new LinkedBlockingQueue<>();
     private HttpListener listener;
 
     @BeforeEach
     void open() throws Exception {
+        scheduler.start();
         SslContext tls = SslContextBuilder.forClient().build(); // nobody connects
         listener = HttpListener.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), () -> tls,
                 HttpListener.Limits.standard(100), this::handle, InstantSource.system());
@@ -69,22 +84,21 @@ class RequestLimitsTest {
         lists.release(100_000);
         listener.close();
         overload.close();
+        scheduler.close();
     }
 
     private void handle(HttpCall call) {
         RequestInfo info = RequestInfo.of(call.method(), call.path(), call.query());
         User user = new User(call.header("User"), "", List.of(call.header("Group"), "system:authenticated"), Map.of());
-        if (!limits.admit(call, info, info.attributes(user), limits.classify(info.attributes(user)))) {
-            return;
-        }
-        try (Flow.Seats seats = call.takeSeats()) {
-            assertThat(seats).isNotNull();
+        call.account(new ClientAccount(null));
+        limits.serve(call, info, info.attributes(user), () -> {
+            urgencies.add(RequestContext.current().urgency());
             if (info.verb().equals("list")) {
                 lists.acquireUninterruptibly();
             }
             served.add(user.name());
             call.respond(200, new byte[0]);
-        }
+        });
     }
 
     private CompletableFuture<String> send(String user, String group, String method, String path) {
@@ -136,18 +150,12 @@ class RequestLimitsTest {
 
     @Test
     void aFloodOfListsLeavesOthersQuick() throws Exception {
-        int sent = 400;
-        AtomicInteger rejected = new AtomicInteger();
-        for (int i = 0; i < sent; i++) {
-            send("flood", "people", "GET", LIST).thenAccept(answer -> {
-                if (answer.equals("429 [1]")) {
-                    rejected.incrementAndGet();
-                }
-            });
+        for (int i = 0; i < 20; i++) {
+            send("flood", "people", "GET", LIST);
         }
-        // Seven lists of eight seats each are served, and six queues of fifty are full.
-        Await.until("the flood waits", () -> count("inqueue_requests", "global-default") == 300
-                && count("executing_requests", "global-default") == 7 && rejected.get() == sent - 307);
+        // Seven lists of eight seats each are served.
+        Await.until("the flood waits", () -> count("inqueue_requests", "global-default") == 13
+                && count("executing_requests", "global-default") == 7);
         assertThat(count("executing_seats", "global-default")).isEqualTo(56);
 
         assertThat(send("system:node:n1", "system:nodes", "PUT", LEASE).get(20, TimeUnit.SECONDS)).startsWith("200");
@@ -156,23 +164,32 @@ class RequestLimitsTest {
         // There is no memory for such a body to wait.
         assertThat(send("jane", "people", "PUT", ONE, 60_000).get(20, TimeUnit.SECONDS)).startsWith("429");
         CompletableFuture<String> other = send("jane", "people", "PUT", ONE, 40_000);
-        Await.until("jane waits", () -> count("inqueue_requests", "global-default") == 301);
+        Await.until("jane waits", () -> count("inqueue_requests", "global-default") == 14);
         lists.release();
         assertThat(other.get(20, TimeUnit.SECONDS)).startsWith("200");
         assertThat(served).containsExactly("system:node:n1", "flood", "jane");
     }
 
     @Test
-    void cheapRequestsTakeOneSeat() throws Exception {
-        for (String path : List.of(LIST + "?limit=100", LIST + "?fieldSelector=spec.nodeName%3Dn1",
-                LIST + "?fieldSelector=metadata.name%3Dx")) {
-            CompletableFuture<String> answer = send("jane", "people", "GET", path);
-            Await.until("it is served", () -> count("executing_requests", "global-default") == 1);
-            assertThat(count("executing_seats", "global-default")).as(path).isOne();
-            lists.release();
-            assertThat(answer.get(20, TimeUnit.SECONDS)).startsWith("200");
-            Await.until("it has ended", () -> count("executing_requests", "global-default") == 0);
+    void longListsWaitWithoutSeats() throws Exception {
+        for (int i = 0; i < 1_000; i++) {
+            send("flood", "people", "GET", "/api/v1/secrets");
         }
+        Await.until("the flood waits",
+                () -> scheduler.running() > 0 && scheduler.running() + scheduler.waiting() == 1_000);
+        assertThat(send("admin", "system:masters", "GET", ONE).get()).startsWith("200");
+        assertThat(scheduler.waiting()).isGreaterThan(900);
+        assertThat(count("inqueue_requests", "global-default")).isLessThan(100);
+    }
+
+    @Test
+    void aRequestIsClassifiedOnce() throws Exception {
+        send("system:node:n1", "system:nodes", "PUT", LEASE).get();
+        send("system:kube-scheduler", "", "PUT", LEASE.replace("kube-node-lease", "kube-system")).get();
+        send("someone", "", "PUT", LEASE).get();
+        send("system:node:n1", "system:nodes", "PATCH", "/api/v1/nodes/n1/status").get();
+        assertThat(urgencies).containsExactly(Urgency.HEARTBEAT, Urgency.LEADER_ELECTION, Urgency.INTERACTIVE,
+                Urgency.BULK);
     }
 
     @Test
@@ -198,7 +215,7 @@ class RequestLimitsTest {
     void onlyOneRenewalOfALeaseAtATimeNeedsNoSeat() {
         var renewal = RequestInfo.of("PUT", LEASE, QueryParameters.NONE)
                 .attributes(new User("system:node:n1", "", List.of("system:nodes"), Map.of()));
-        Flow flow = limits.classify(renewal);
+        Flow flow = control.classify(renewal);
 
         try (Flow.Seats first = flow.expedite(renewal, "n1")) {
             assertThat(first).isNotNull();

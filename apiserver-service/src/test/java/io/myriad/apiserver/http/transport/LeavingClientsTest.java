@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import io.myriad.apiserver.http.call.HttpCall;
+import io.myriad.apiserver.share.RequestContext;
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.Credential;
 import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Clients that are told to connect again lose no answer. */
 @Timeout(60)
@@ -71,6 +71,7 @@ class LeavingClientsTest {
     }
 
     private void answer(HttpCall call) {
+        call.classified(RequestContext.NONE, () -> false, call.path().equals("/essential"));
         if (call.path().equals("/slow")) {
             begun.countDown();
             try {
@@ -175,11 +176,10 @@ class LeavingClientsTest {
     }
 
     @Test
-    void anOverloadedServerTakesNoNewConnections() throws Exception {
-        listener.overloaded(true);
-        assertThatThrownBy(() -> get("/")).isInstanceOf(IOException.class);
-        assertThat(listener.rejections().count(RejectionCounter.Reason.OVERLOAD)).isPositive();
-        listener.overloaded(false);
-        assertThat(get("/")).isEqualTo(200);
+    void sheddingSparesEssentialUsersAndOtherFlows() throws Exception {
+        assertThat(get("/essential")).isEqualTo(200);
+        assertThat(listener.sendGoAway(10, true, request -> true)).isEmpty();
+        assertThat(listener.sendGoAway(10, false, request -> false)).isEmpty();
+        assertThat(listener.sendGoAway(10, false, request -> true)).hasSize(1);
     }
 }

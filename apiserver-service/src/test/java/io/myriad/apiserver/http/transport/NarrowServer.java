@@ -71,6 +71,7 @@ abstract class NarrowServer {
 
     /** Times that no test waits for; each test shortens the one that it is about. */
     static final class Times {
+        int reserve;
         long tls = PATIENCE_MILLIS;
         long head = PATIENCE_MILLIS;
         long body = PATIENCE_MILLIS;
@@ -80,7 +81,8 @@ abstract class NarrowServer {
     }
 
     private static HttpListener.Limits limits(Times times) {
-        return new HttpListener.Limits(4, 2, 32 << 10, 64 << 10, 200 << 10, 8, 50, 64 << 10, times.tls, times.head,
+        return new HttpListener.Limits(4, times.reserve, 2, 32 << 10, 64 << 10, 200 << 10, 8, 50, 64 << 10, times.tls,
+                times.head,
                 times.body, times.idle, times.silence, times.silence, SOON_MILLIS, times.take, "{}");
     }
 

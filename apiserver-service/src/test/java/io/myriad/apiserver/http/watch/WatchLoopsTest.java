@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -11,6 +12,10 @@ import org.junit.jupiter.api.Test;
 
 import io.myriad.apiserver.http.stream.ReadyStream;
 import io.myriad.apiserver.http.stream.ResponseStream;
+import io.myriad.apiserver.share.RequestContext;
+import io.myriad.apiserver.share.Share;
+import io.myriad.apiserver.share.Urgency;
+import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,8 +23,8 @@ class WatchLoopsTest {
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final List<String> calls = new ArrayList<>();
 
-    private record Watch(BooleanSupplier turn, ResponseStream stream,
-            AtomicBoolean scheduled) implements WatchLoops.Task {
+    private record Watch(BooleanSupplier turn, ResponseStream stream, AtomicBoolean scheduled,
+            RequestContext context) implements WatchLoops.Task {
         @Override
         public boolean run() {
             return turn.getAsBoolean();
@@ -27,6 +32,10 @@ class WatchLoopsTest {
     }
 
     private Watch watch(String name, BooleanSupplier turn) {
+        return watch(name, RequestContext.NONE.share(), turn);
+    }
+
+    private Watch watch(String name, Share share, BooleanSupplier turn) {
         ResponseStream stream = new ReadyStream(channel.eventLoop()) {
             @Override
             public Object connection() {
@@ -43,7 +52,8 @@ class WatchLoopsTest {
                 calls.add("abort " + name);
             }
         };
-        return new Watch(turn, stream, new AtomicBoolean());
+        return new Watch(turn, stream, new AtomicBoolean(),
+                new RequestContext(name, share, Urgency.BULK, new RequestContext.Account() {}));
     }
 
     @Test
@@ -64,8 +74,25 @@ class WatchLoopsTest {
     }
 
     @Test
+    void aFlowsWatchDoesNotWaitBehindTheManyOfAnother() {
+        AtomicLong now = new AtomicLong();
+        WatchLoops loops = new WatchLoops(now::get);
+        BooleanSupplier slow = () -> now.addAndGet(WatchLoops.SLICE_NANOS) > 0;
+        for (int i = 0; i < 100; i++) {
+            loops.schedule(watch("storm", slow));
+        }
+        loops.schedule(watch("bystander",
+                new Share("bystander", new Share.Terms("", 1, Double.POSITIVE_INFINITY), now::get), slow));
+        Await.until("all are served", () -> {
+            channel.runPendingTasks();
+            return calls.size() == 101;
+        });
+        assertThat(calls.indexOf("flush bystander")).isLessThan(3);
+    }
+
+    @Test
     void anErrorAbortsOneWatchAndTheOthersOfItsLoopAreServed() {
-        WatchLoops loops = new WatchLoops();
+        WatchLoops loops = new WatchLoops(() -> 0);
         loops.schedule(watch("before", () -> true));
         loops.schedule(watch("broken", () -> {
             throw new StackOverflowError("a defect");

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.myriad.apiserver.http.stream.ReadyStream;
 import io.myriad.apiserver.http.stream.ResponseMemory;
 import io.myriad.apiserver.http.stream.ResponseStream;
+import io.myriad.apiserver.share.RequestContext;
 import io.myriad.apiserver.storage.WatchCursor;
 import io.myriad.testing.Await;
 
@@ -46,7 +47,8 @@ class WatchResponseTest {
         loop.execute(() -> await(held));
         loops.schedule(new OtherTurn(stream));
         loop.execute(() -> sent.add("head"));
-        new WatchResponse(new Events(1), (event, out) -> out.write('x'), stream, ResponseMemory.UNLIMITED, loops, false,
+        new WatchResponse(new Events(1), (event, out) -> out.write('x'), stream, ResponseMemory.UNLIMITED,
+                RequestContext.NONE, loops, false,
                 false, new Random(1),
                 null,
                 () -> {})
@@ -69,7 +71,7 @@ class WatchResponseTest {
         };
         byte[] quarter = new byte[256 << 10];
         new WatchResponse(new Events(100), (event, out) -> out.write(quarter, 0, quarter.length), stream,
-                ResponseMemory.UNLIMITED,
+                ResponseMemory.UNLIMITED, RequestContext.NONE,
                 new WatchLoops(), false, false, new Random(1), null, () -> {}).start(MINUTE_MILLIS);
         awaitIdle(32);
         loop.execute(() -> untaken.remove().run());
@@ -87,6 +89,7 @@ class WatchResponseTest {
             }
         };
         new WatchResponse(new Events(3), (event, out) -> out.write('x'), stream, ResponseMemory.UNLIMITED,
+                RequestContext.NONE,
                 new WatchLoops(), false, false,
                 new Random(1), null, () -> {}).start(MINUTE_MILLIS);
         awaitIdle(1);
@@ -107,7 +110,8 @@ class WatchResponseTest {
         WatchResponse watch = new WatchResponse(new Events(0), (event, out) -> {
             bookmarks.add(event.resourceVersion());
             out.write('x');
-        }, full, ResponseMemory.UNLIMITED, new WatchLoops(), true, blockingEvents, new Random(1), null,
+        }, full, ResponseMemory.UNLIMITED, RequestContext.NONE, new WatchLoops(), true, blockingEvents, new Random(1),
+                null,
                 ended::countDown);
         watch.start(MINUTE_MILLIS);
         loop.execute(watch::finish);
@@ -135,6 +139,11 @@ class WatchResponseTest {
     private record OtherTurn(ResponseStream stream, AtomicBoolean scheduled) implements WatchLoops.Task {
         OtherTurn(ResponseStream stream) {
             this(stream, new AtomicBoolean());
+        }
+
+        @Override
+        public RequestContext context() {
+            return RequestContext.NONE;
         }
 
         @Override

@@ -254,11 +254,8 @@ public final class InMemoryObjectStorage implements ObjectStorage {
     }
 
     @Override
-    public long count(String namespace) {
-        synchronized (store) {
-            return current.values().stream()
-                    .filter(object -> namespace.isEmpty() || object.namespace().equals(namespace)).count();
-        }
+    public Estimate estimate(Selection selection, long limit) {
+        return new Estimate(true, list(new ListQuery(selection, "", VersionMatch.UNSET, limit, "")).items().size(), 0);
     }
 
     @Override

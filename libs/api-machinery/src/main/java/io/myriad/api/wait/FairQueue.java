@@ -50,6 +50,17 @@ public final class FairQueue<T> {
         this.measure = flow -> backlogs.applyAsInt(flow.namespace);
     }
 
+    /** Creates a queue for which the backlog of a namespace is the cost of its first element. */
+    public static <T> FairQueue<T> byCost(ToIntFunction<T> cost) {
+        return new FairQueue<>(new Measure<>(flow -> cost.applyAsInt(flow.elements.getFirst())));
+    }
+
+    private record Measure<T>(ToIntFunction<Flow<T>> backlog) {}
+
+    private FairQueue(Measure<T> measure) {
+        this.measure = measure.backlog;
+    }
+
     public void add(String namespace, T element) {
         Flow<T> flow = round.computeIfAbsent(namespace, Flow::new);
         flow.elements.add(element);

@@ -1,0 +1,153 @@
+package io.myriad.apiserver.share;
+
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+import org.jspecify.annotations.Nullable;
+
+/** The execution of one request on a platform thread, whose CPU time can be read. Thread-safe. */
+final class Turn implements TurnQueue.Entry, Runnable {
+    /** A turn is stalled this long after its start, unless it reports progress. */
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The time that a block of a response adds. A client that reads less than about 5 MB/s thus stalls its turn. */
+    private static final long BLOCK_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+    /** A sample stands for other requests only up to this cost, since a first execution also loads classes. */
+    private static final long MAX_SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private final RequestContext context;
+    private final Scheduler.Length length;
+    private final int weight;
+    private final Runnable task;
+    private final LongSupplier nanoTime;
+    private final Consumer<Turn> onEnd;
+    private final CountDownLatch returned = new CountDownLatch(1);
+    private volatile boolean begun;
+    private volatile boolean kept;
+    private volatile long stallNanos;
+    private volatile @Nullable Thread thread;
+    private boolean interrupted;
+    private @Nullable Throwable failure;
+
+    /**
+     * @param weight the number of requests that this one is charged for
+     * @param onEnd runs at least once when the turn has ended
+     */
+    Turn(RequestContext context, Scheduler.Length length, int weight, Runnable task, LongSupplier nanoTime,
+            Consumer<Turn> onEnd) {
+        this.context = context;
+        this.length = length;
+        this.weight = weight;
+        this.task = task;
+        this.nanoTime = nanoTime;
+        this.onEnd = onEnd;
+    }
+
+    @Override
+    public Share share() {
+        return context.share();
+    }
+
+    @Override
+    public boolean isLong() { return length != Scheduler.Length.SHORT; }
+
+    @Override
+    public boolean isRunnable() {
+        Thread running = thread;
+        return !begun || (running != null && running.getState() == Thread.State.RUNNABLE);
+    }
+
+    @Override
+    public long stalledNanos(long nowNanos) {
+        return isRunnable() ? 0 : Math.max(0, nowNanos - stallNanos);
+    }
+
+    @Override
+    public boolean hasThread() {
+        return returned.getCount() > 0;
+    }
+
+    void progressed() {
+        long now = nanoTime.getAsLong();
+        stallNanos = now + Math.clamp(stallNanos - now + BLOCK_NANOS, BLOCK_NANOS, GRACE_NANOS);
+    }
+
+    void keep() {
+        kept = isLong();
+    }
+
+    void end() {
+        onEnd.accept(this);
+    }
+
+    @Override
+    public void run() {
+        stallNanos = nanoTime.getAsLong() + GRACE_NANOS;
+        attach(Thread.currentThread());
+        context.turn(this);
+        long start = CpuClock.nanos();
+        try {
+            context.run(task);
+        } catch (RuntimeException | Error e) {
+            failure = e;
+            kept = false;
+        } finally {
+            long cpuNanos = CpuClock.nanos() - start;
+            attach(null);
+            context.charge(cpuNanos + Math.min(cpuNanos, MAX_SAMPLE_NANOS) * (weight - 1));
+            if (length == Scheduler.Length.SHORT || length == Scheduler.Length.LIKE_ITS_FLOW) {
+                share().measured(cpuNanos);
+            }
+            returned.countDown();
+            if (!kept) {
+                context.endTurn();
+            }
+        }
+    }
+
+    private synchronized void attach(@Nullable Thread current) {
+        thread = current;
+        begun = true;
+        if (current == null) {
+            Thread.interrupted(); // the thread's next turn must not see the interrupt
+        } else if (interrupted) {
+            current.interrupt();
+        }
+    }
+
+    private synchronized void interrupt() {
+        interrupted = true;
+        Thread running = thread;
+        if (running != null) {
+            running.interrupt();
+        }
+    }
+
+    /** Waits for the task to return. Returns false after the timeout or an interrupt, which stays set. */
+    boolean await(long timeoutNanos) {
+        try {
+            return returned.await(timeoutNanos, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Waits for a started task to return, and throws its failure. An interrupt is passed on to it, and stays set. */
+    void join() {
+        boolean passedOn = false;
+        while (!await(Long.MAX_VALUE)) {
+            passedOn |= Thread.interrupted();
+            interrupt();
+        }
+        if (passedOn) {
+            Thread.currentThread().interrupt();
+        }
+        switch (failure) {
+            case RuntimeException e -> throw e;
+            case Error e -> throw e;
+            case null, default -> {}
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package io.myriad.apiserver.share;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which waiting request starts next: one of the flow with the least load. While the processors are busy, heavy
+ * flows get only a minimum. Few long requests run at a time, so that each completes soon. Not thread-safe.
+ *
+ * @param <T> the type of a request
+ */
+final class TurnQueue<T extends TurnQueue.Entry> {
+    /** A flow is heavy if its load is above this fraction of the cores. */
+    private static final double HEAVY_FRACTION = 1.0 / 16;
+    /** While the processors are busy, a heavy flow starts one request in this time. */
+    static final long HEAVY_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    static final int LONG_PER_CORE_AND_FLOW = 2;
+    static final int LONG_PER_CORE_AND_LEVEL = 4;
+    /** Flows that are not heavy start requests until this many per core are runnable. */
+    private static final int RUNNABLE_PER_CORE = 2;
+    /** These two limits include stalled requests, each of which may hold a thread. */
+    static final int MAX_RUNNING_PER_FLOW = 64;
+    private static final int MAX_RUNNING = 512;
+    static final int MAX_WAITING_PER_FLOW = 4_096;
+    /** Beyond this total, only flows without a waiting request may add one, up to twice as many. */
+    private static final int MAX_WAITING = 16_384;
+    /** A watch whose client has not read its initial events for this long loses its turn. */
+    private static final long FORGET_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** A request that waits or runs. */
+    interface Entry {
+        Share share();
+
+        boolean isLong();
+
+        /** Whether a running request uses a processor or waits for one. */
+        boolean isRunnable();
+
+        /** Returns how long a running request has made too little progress, such as for a slow client; or 0. */
+        long stalledNanos(long nowNanos);
+
+        boolean hasThread();
+    }
+
+    private static final class FlowState<T> {
+        final Share share;
+        final ArrayDeque<T> shortOnes = new ArrayDeque<>(0);
+        final ArrayDeque<T> longOnes = new ArrayDeque<>(0);
+        int running;
+        /** The running requests that are not stalled, and the long ones among them, as of the last decision. */
+        int active;
+        int activeLong;
+        long nextStartNanos;
+
+        FlowState(Share share, long nowNanos) {
+            this.share = share;
+            this.nextStartNanos = nowNanos + HEAVY_INTERVAL_NANOS;
+        }
+
+        int waiting() {
+            return shortOnes.size() + longOnes.size();
+        }
+    }
+
+    private record Running<T>(T entry, FlowState<T> flow) {}
+
+    private final int cores;
+    private final Map<Share, FlowState<T>> flows = new LinkedHashMap<>();
+    private final List<Running<T>> running = new ArrayList<>();
+    private int waiting;
+
+    TurnQueue(int cores) {
+        this.cores = cores;
+    }
+
+    /** Whether a flow has used so much that all its requests take turns. Thread-safe. */
+    boolean isHeavy(Share share, long nowNanos) {
+        return share.load(nowNanos) > cores * HEAVY_FRACTION;
+    }
+
+    /**
+     * Queues a request. Returns false if there is no room for it.
+     *
+     * @param first whether it precedes the other requests of its flow
+     */
+    boolean add(T entry, boolean first, long nowNanos) {
+        FlowState<T> flow = flows.computeIfAbsent(entry.share(), share -> new FlowState<>(share, nowNanos));
+        int own = flow.waiting();
+        if (own >= MAX_WAITING_PER_FLOW * (first ? 2 : 1) || waiting >= MAX_WAITING * (own == 0 ? 2 : 1)) {
+            forgetIfIdle(flow);
+            return false;
+        }
+        ArrayDeque<T> queue = entry.isLong() ? flow.longOnes : flow.shortOnes;
+        if (first) {
+            queue.addFirst(entry);
+        } else {
+            queue.addLast(entry);
+        }
+        waiting++;
+        return true;
+    }
+
+    /** Removes a waiting request. Returns false if it has started. */
+    boolean cancel(T entry) {
+        FlowState<T> flow = flows.get(entry.share());
+        if (flow == null || !(entry.isLong() ? flow.longOnes : flow.shortOnes).remove(entry)) {
+            return false;
+        }
+        waiting--;
+        forgetIfIdle(flow);
+        return true;
+    }
+
+    /** Records the end of a running request. Has no effect for another one. */
+    void end(T entry) {
+        running.removeIf(one -> one.entry.equals(entry) && ended(one));
+    }
+
+    private boolean ended(Running<T> one) {
+        one.flow.running--;
+        one.flow.active = 0;
+        one.flow.activeLong = 0;
+        forgetIfIdle(one.flow);
+        return true;
+    }
+
+    private void forgetIfIdle(FlowState<T> flow) {
+        if (flow.running == 0 && flow.waiting() == 0) {
+            flows.remove(flow.share);
+        }
+    }
+
+    /**
+     * Starts the next request, if one may start now.
+     *
+     * @param congested whether work outside the turns waits for a processor
+     */
+    @Nullable
+    T poll(long nowNanos, boolean congested) {
+        if (waiting == 0) {
+            return null;
+        }
+        running.removeIf(one -> !one.entry.hasThread() && one.entry.stalledNanos(nowNanos) > FORGET_NANOS
+                && ended(one));
+        Map<String, Integer> longByLevel = new HashMap<>();
+        int runnable = countRunning(nowNanos, longByLevel);
+        if (runnable >= RUNNABLE_PER_CORE * cores || running.size() >= MAX_RUNNING) {
+            return null;
+        }
+        boolean busy = congested || runnable >= cores;
+        FlowState<T> best = null;
+        ArrayDeque<T> bestQueue = null;
+        double least = Double.POSITIVE_INFINITY;
+        for (FlowState<T> flow : flows.values()) {
+            ArrayDeque<T> queue = startable(flow, busy, longByLevel, nowNanos);
+            if (queue != null && flow.share.load(nowNanos) < least) {
+                least = flow.share.load(nowNanos);
+                best = flow;
+                bestQueue = queue;
+            }
+        }
+        return best == null || bestQueue == null ? null : start(best, bestQueue.remove(), nowNanos);
+    }
+
+    /** Counts the active requests of each flow and the long ones of each level. Returns the runnable requests. */
+    private int countRunning(long nowNanos, Map<String, Integer> longByLevel) {
+        for (Running<T> one : running) {
+            one.flow.active = 0;
+            one.flow.activeLong = 0;
+        }
+        int runnable = 0;
+        for (Running<T> one : running) {
+            runnable += one.entry.isRunnable() ? 1 : 0;
+            if (one.entry.stalledNanos(nowNanos) == 0) {
+                one.flow.active++;
+                if (one.entry.isLong()) {
+                    one.flow.activeLong++;
+                    longByLevel.merge(one.flow.share.terms().level(), 1, Integer::sum);
+                }
+            }
+        }
+        return runnable;
+    }
+
+    /** Returns the flow's queue from which a request may start, or null. */
+    private @Nullable ArrayDeque<T> startable(FlowState<T> flow, boolean busy, Map<String, Integer> longByLevel,
+            long nowNanos) {
+        Share share = flow.share;
+        boolean longFits = !flow.longOnes.isEmpty() && flow.activeLong < (busy ? 1 : LONG_PER_CORE_AND_FLOW * cores)
+                && longByLevel.getOrDefault(share.terms().level(), 0) < LONG_PER_CORE_AND_LEVEL * cores;
+        if ((!longFits && flow.shortOnes.isEmpty()) || flow.running >= MAX_RUNNING_PER_FLOW
+                || (share.isLimited() && (flow.active > 0 || share.pauseNanos() > 0))
+                || (busy && isHeavy(share, nowNanos) && nowNanos - flow.nextStartNanos < 0)) {
+            return null;
+        }
+        return longFits && (flow.shortOnes.isEmpty() || flow.activeLong == 0) ? flow.longOnes : flow.shortOnes;
+    }
+
+    private T start(FlowState<T> flow, T entry, long nowNanos) {
+        waiting--;
+        flow.running++;
+        flow.nextStartNanos = nowNanos + HEAVY_INTERVAL_NANOS;
+        running.add(new Running<>(entry, flow));
+        // Flows with equal loads start in turns.
+        flows.remove(flow.share);
+        flows.put(flow.share, flow);
+        return entry;
+    }
+
+    int waiting() {
+        return waiting;
+    }
+
+    int running() {
+        return running.size();
+    }
+}

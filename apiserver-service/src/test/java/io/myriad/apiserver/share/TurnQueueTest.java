@@ -1,0 +1,157 @@
+package io.myriad.apiserver.share;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A server with one core. Started requests block at once, unless a test says otherwise. */
+final class TurnQueueTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    private final TurnQueue<Request> queue = new TurnQueue<>(1);
+    private long now;
+
+    private static final class Request implements TurnQueue.Entry {
+        final Share share;
+        final boolean isLong;
+        boolean runnable;
+        boolean hasThread = true;
+        long stalledNanos;
+
+        Request(Share share, boolean isLong) {
+            this.share = share;
+            this.isLong = isLong;
+        }
+
+        @Override
+        public Share share() {
+            return share;
+        }
+
+        @Override
+        public boolean isLong() { return isLong; }
+
+        @Override
+        public boolean isRunnable() { return runnable; }
+
+        @Override
+        public long stalledNanos(long nowNanos) {
+            return stalledNanos;
+        }
+
+        @Override
+        public boolean hasThread() {
+            return hasThread;
+        }
+    }
+
+    private Share flow(String name, String level, double limitCores) {
+        return new Share(name, new Share.Terms(level, 10, limitCores), () -> now);
+    }
+
+    private Share flow(String name) {
+        return flow(name, "workload-low", Double.POSITIVE_INFINITY);
+    }
+
+    private Share heavy(String name) {
+        Share share = flow(name);
+        share.charge(SECOND, 0);
+        now += SECOND;
+        return share;
+    }
+
+    private List<Request> add(Share share, boolean isLong, int count) {
+        List<Request> requests = IntStream.range(0, count).mapToObj(_ -> new Request(share, isLong)).toList();
+        requests.forEach(request -> assertThat(queue.add(request, false, now)).isTrue());
+        return requests;
+    }
+
+    private List<Request> start(boolean congested) {
+        List<Request> started = new ArrayList<>();
+        for (Request next = queue.poll(now, congested); next != null; next = queue.poll(now, congested)) {
+            started.add(next);
+        }
+        return started;
+    }
+
+    @Test
+    void fewListsOfAFlowRunAndTheNextFollowsWhenOneEnds() {
+        List<Request> lists = add(flow("storm"), true, 100);
+        assertThat(start(false)).isEqualTo(lists.subList(0, TurnQueue.LONG_PER_CORE_AND_FLOW));
+        queue.end(lists.getFirst());
+        assertThat(start(false)).containsExactly(lists.get(TurnQueue.LONG_PER_CORE_AND_FLOW));
+    }
+
+    @Test
+    void theFlowWithTheLeastLoadGetsTheNextTurnOfAFullLevel() {
+        List<Request> first = add(heavy("a"), true, 10);
+        add(heavy("b"), true, 10);
+        assertThat(start(false)).hasSize(TurnQueue.LONG_PER_CORE_AND_LEVEL);
+        List<Request> bystander = add(flow("bystander"), true, 1);
+        List<Request> otherLevel = add(flow("node", "system", Double.POSITIVE_INFINITY), true, 1);
+        assertThat(start(false)).isEqualTo(otherLevel);
+        queue.end(first.getFirst());
+        assertThat(start(false)).isEqualTo(bystander);
+    }
+
+    @Test
+    void whileTheProcessorsAreBusyAHeavyFlowGetsOnlyAMinimum() {
+        List<Request> flood = add(heavy("flood"), false, 100);
+        List<Request> light = add(flow("light"), false, 3);
+        assertThat(start(true)).isEqualTo(light);
+        now += TurnQueue.HEAVY_INTERVAL_NANOS;
+        assertThat(start(true)).containsExactly(flood.getFirst());
+        assertThat(start(false)).hasSize(TurnQueue.MAX_RUNNING_PER_FLOW - 1);
+    }
+
+    @Test
+    void aRunnableRequestOccupiesItsCore() {
+        List<Request> scans = add(heavy("scans"), true, 10);
+        scans.forEach(scan -> scan.runnable = true);
+        assertThat(start(false)).containsExactly(scans.getFirst());
+        List<Request> bystander = add(flow("bystander"), true, 1);
+        assertThat(start(false)).isEqualTo(bystander);
+    }
+
+    @Test
+    void clientsThatDoNotReadDoNotHoldUpTheirFlow() {
+        add(flow("watches"), true, 1_000);
+        List<Request> running = new ArrayList<>();
+        for (List<Request> started = start(false); !started.isEmpty(); started = start(false)) {
+            started.forEach(request -> request.stalledNanos = 60 * SECOND);
+            running.addAll(started);
+        }
+        assertThat(running).hasSize(TurnQueue.MAX_RUNNING_PER_FLOW);
+        running.forEach(request -> request.hasThread = false);
+        assertThat(start(false)).hasSize(TurnQueue.LONG_PER_CORE_AND_FLOW);
+    }
+
+    @Test
+    void aLimitedFlowPaysForItsWorkBeforeItGetsMore() {
+        Share limited = flow("limited", "catch-all", 0.1);
+        List<Request> requests = add(limited, false, 3);
+        assertThat(start(false)).containsExactly(requests.getFirst());
+        limited.charge(SECOND, 0);
+        queue.end(requests.getFirst());
+        now += 8 * SECOND;
+        assertThat(start(false)).isEmpty();
+        now += 2 * SECOND;
+        assertThat(start(false)).containsExactly(requests.get(1));
+    }
+
+    @Test
+    void aFullQueueStillTakesFurtherPagesWhichGoFirst() {
+        Share share = flow("pages");
+        List<Request> lists = add(share, true, TurnQueue.MAX_WAITING_PER_FLOW);
+        assertThat(queue.add(new Request(share, true), false, now)).isFalse();
+        Request page = new Request(share, true);
+        assertThat(queue.add(page, true, now)).isTrue();
+        assertThat(queue.cancel(lists.getFirst())).isTrue();
+        assertThat(start(false)).containsExactly(page, lists.get(1));
+        assertThat(queue.cancel(page)).isFalse();
+    }
+}
