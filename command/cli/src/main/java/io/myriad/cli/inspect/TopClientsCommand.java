@@ -34,10 +34,11 @@ public final class TopClientsCommand implements Action {
 
     /** The constants' names are the values of {@code --sort-by}. */
     enum Column {
-        requests, bytes, scanned, watches, rejected;
+        cpu, requests, bytes, scanned, watches, rejected;
 
         double of(ClientCost cost) {
             return switch (this) {
+                case cpu -> cost.cpuCores();
                 case requests -> cost.requestsPerSecond();
                 case bytes -> cost.bytesPerSecond();
                 case scanned -> cost.scannedPerSecond();
@@ -53,13 +54,13 @@ public final class TopClientsCommand implements Action {
                         .addTo(command(new TopClientsCommand(),
                                 "Show what the largest clients have cost the API servers over the last minute."))
                         .addOption(OptionSpec.builder(SORT_BY).type(Column.class).paramLabel("COLUMN")
-                                .description("requests, bytes, scanned, watches or rejected (requests)").build())
+                                .description("cpu, requests, bytes, scanned, watches or rejected (cpu)").build())
                         .addOption(outputOption()));
     }
 
     @Override
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        Column column = arguments.matchedOptionValue(SORT_BY, Column.requests);
+        Column column = arguments.matchedOptionValue(SORT_BY, Column.cpu);
         try (Installation installation = InstallationOptions.open(arguments, session)) {
             List<ClientCost> clients = ClientCost.sum(reports(installation, session)).stream()
                     .sorted(Comparator.comparingDouble(column::of).reversed()).toList();
@@ -87,12 +88,12 @@ public final class TopClientsCommand implements Action {
     }
 
     private static String table(List<ClientCost> clients) {
-        TextTable table = new TextTable("USER", "REQUESTS/S", "KIB/S", "SCANNED/S", "WATCHES", "REJECTED/S",
-                "USER AGENT");
+        TextTable table = new TextTable("USER", "CPU", "REQUESTS/S", "KIB/S", "SCANNED/S", "WATCHES", "REJECTED/S",
+                "USER AGENT", "COSTLIEST");
         clients.forEach(client -> table.row(client.user().isEmpty() ? "(others)" : client.user(),
-                rate(client.requestsPerSecond()),
+                Math.round(client.cpuCores() * 1000) + "m", rate(client.requestsPerSecond()),
                 rate(client.bytesPerSecond() / 1024), rate(client.scannedPerSecond()), Long.toString(client.watches()),
-                rate(client.rejectedPerSecond()), client.userAgent()));
+                rate(client.rejectedPerSecond()), client.userAgent(), client.costliest()));
         return table.toString();
     }
 

@@ -93,17 +93,18 @@ public final class ComposeProject extends ContainerInstallation {
     }
 
     @Override
-    public InetSocketAddress storeAddress(Instance member) throws IOException, InterruptedException {
-        if (container(member.name()).at("/HostConfig/PortBindings").path(STORE_PORT + "/tcp").isEmpty()) {
+    public InetSocketAddress address(Instance instance) throws IOException, InterruptedException {
+        if (container(instance.name()).at("/HostConfig/PortBindings").path(clientPort(instance) + "/tcp").isEmpty()) {
             throw new UserError(description() + " does not publish the stores' client ports;"
                     + " upgrade it with docker/rolling-update");
         }
-        JsonNode binding = JsonMapper.shared().readTree(docker.run("inspect", id(member.name()))).path(0)
-                .at("/NetworkSettings/Ports").path(STORE_PORT + "/tcp").path(0);
+        JsonNode binding = JsonMapper.shared().readTree(docker.run("inspect", id(instance.name()))).path(0)
+                .at("/NetworkSettings/Ports").path(clientPort(instance) + "/tcp").path(0);
         if (binding.isMissingNode()) {
             throw new IOException("its container is not running");
         }
-        return new InetSocketAddress(InetAddress.ofLiteral(Cluster.ADDRESS),
+        InetAddress published = InetAddress.ofLiteral(binding.path("HostIp").asString(Cluster.ADDRESS));
+        return new InetSocketAddress(published.isAnyLocalAddress() ? InetAddress.ofLiteral(Cluster.ADDRESS) : published,
                 Integer.parseInt(binding.path("HostPort").asString()));
     }
 

@@ -26,7 +26,8 @@ abstract sealed class ContainerInstallation implements Installation permits Comp
     /** The dashboard is not part of the control plane, but has to restart when the keys change. */
     static final String DASHBOARD = "dashboard";
 
-    static final int STORE_PORT = 2379;
+    private static final int STORE_PORT = 2379;
+    private static final int API_PORT = 6443;
     /** The time limit for one request to Docker or to the host cluster. */
     static final Duration REQUEST_LIMIT = Duration.ofMinutes(1);
     /** The number of lines of each container's log that are collected. */
@@ -35,6 +36,11 @@ abstract sealed class ContainerInstallation implements Installation permits Comp
     private static final String GET = "exec 3<> /dev/tcp/127.0.0.1/$0"
             + " && printf 'GET /actuator/%s HTTP/1.0\\r\\nAccept: %s\\r\\n\\r\\n' \"$1\" \"$2\" >&3 && cat <&3";
     private static final String END_OF_HEADERS = "\r\n\r\n";
+
+    /** Returns the port in its container for the clients of a store member or an API server. */
+    static int clientPort(Instance instance) {
+        return instance.kind() == ServiceKind.STORE ? STORE_PORT : API_PORT;
+    }
 
     /** Runs a command in an instance's container, and returns its output. */
     abstract byte[] exec(Instance instance, String... command) throws IOException, InterruptedException;

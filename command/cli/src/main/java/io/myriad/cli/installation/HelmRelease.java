@@ -122,14 +122,15 @@ public final class HelmRelease extends ContainerInstallation {
     }
 
     @Override
-    public InetSocketAddress storeAddress(Instance member) throws IOException {
-        LocalPortForward forward = forwards.remove(member.name());
+    public InetSocketAddress address(Instance instance) throws IOException {
+        LocalPortForward forward = forwards.remove(instance.name());
         if (forward != null) {
             forward.close();
         }
-        forward = host.call("forward a port to pod " + member.name(), client -> client.pods().withName(member.name())
-                .portForward(STORE_PORT, InetAddress.getLoopbackAddress(), 0));
-        forwards.put(member.name(), forward);
+        forward = host.call("forward a port to pod " + instance.name(),
+                client -> client.pods().withName(instance.name())
+                        .portForward(clientPort(instance), InetAddress.getLoopbackAddress(), 0));
+        forwards.put(instance.name(), forward);
         return new InetSocketAddress(forward.getLocalAddress(), forward.getLocalPort());
     }
 

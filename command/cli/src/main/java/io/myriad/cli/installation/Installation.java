@@ -45,8 +45,8 @@ public interface Installation extends AutoCloseable {
         return instances().stream().filter(instance -> instance.kind() == kind).toList();
     }
 
-    /** Returns the address on this machine of a store member's client port. It may change when the member restarts. */
-    InetSocketAddress storeAddress(Instance member) throws IOException, InterruptedException;
+    /** Returns the address on this machine for the clients of a store member or an API server. A restart may change it. */
+    InetSocketAddress address(Instance instance) throws IOException, InterruptedException;
 
     /** Returns the certificates and keys. They are copied to the given directory unless they are on this machine. */
     Pki pki(Path scratch) throws IOException, InterruptedException;

@@ -20,6 +20,7 @@ import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.FlagFiles;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.Port;
+import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.settings.ConfigFile;
 import io.myriad.local.settings.ExtraFlags;
 import io.myriad.local.settings.PoolSettings;
@@ -64,12 +65,13 @@ public final class LocalInstallation implements Installation {
     }
 
     @Override
-    public InetSocketAddress storeAddress(Instance member) throws IOException {
+    public InetSocketAddress address(Instance instance) throws IOException {
         if (cluster.directory().supervisor().supervisor().isEmpty()) {
             throw new UserError(description() + " is not running; start it with 'myriad start --name " + cluster.name()
                     + "', or replace a damaged one with 'myriad create cluster --from-snapshot FILE'");
         }
-        return new InetSocketAddress(InetAddress.ofLiteral(Cluster.ADDRESS), port(member, Port.CLIENT));
+        return new InetSocketAddress(InetAddress.ofLiteral(Cluster.ADDRESS),
+                port(instance, instance.kind() == ServiceKind.STORE ? Port.CLIENT : Port.SECURE));
     }
 
     private int port(Instance instance, Port port) {

@@ -76,7 +76,7 @@ public final class StoreClient implements AutoCloseable {
 
     public static StoreClient connect(Installation installation, Installation.Instance member, Pki pki)
             throws IOException, InterruptedException {
-        InetSocketAddress address = installation.storeAddress(member);
+        InetSocketAddress address = installation.address(member);
         return new StoreClient(member.name(), NettyChannelBuilder.forAddress(address.getAddress().getHostAddress(),
                 address.getPort(), TlsChannelCredentials.newBuilder()
                         .keyManager(SingleKeyManager.of(CredentialChain.read(pki.certificate(Pki.Identity.STORE_CLIENT),
