@@ -27,8 +27,11 @@ public enum Load {
             LoadOption.CONNECTIONS, "4", LoadOption.TIMEOUT, "30m")),
     WATCH("Watch ConfigMaps while they are updated, and measure the event latency.", Map.of(LoadOption.WATCHES,
             "100", LoadOption.RATE, "20", LoadOption.DURATION, "10s", LoadOption.CONNECTIONS, "4")),
-    STORM("Open many per-node pod watches at once, as kubelets do after an outage.", Map.of(
-            LoadOption.WATCHES, "1000", LoadOption.CONNECTIONS, "12")),
+    STORM("Let many clients overload a cluster, and report what others notice. Without a storm's name or --agent, open "
+            + "many per-node pod watches at once, as kubelets do after an outage.",
+            Map.of(LoadOption.WATCHES, "1000", LoadOption.CONNECTIONS, "12", LoadOption.NODES, "100", LoadOption.PODS,
+                    "1000", LoadOption.CLIENTS, Load.OF_EACH, LoadOption.RATE, "10", LoadOption.DURATION, "2m",
+                    LoadOption.TIMEOUT, "30m", LoadOption.LINGER, "30s")),
     BOOKMARKS("Restart a local cluster's API server, and count the events that watches get again, with and without "
             + "bookmarks.",
             Map.of(LoadOption.NODES, "500", LoadOption.PODS, "10000", LoadOption.RATE, "100",

@@ -24,12 +24,13 @@ public enum LoadOption {
     ROUNDS(1, 1_000, "number of rounds of all loads"),
     RATE(1, 20_000, "operations per second"),
     WATCHES(1, 20_000, "number of concurrent watches"),
+    CLIENTS(1, 20_000, "number of clients in a storm, each with a connection"),
     CONNECTIONS(1, 1_000, "number of connections to the API server"),
     DURATION(1, Duration.ofHours(24).toMillis(), "duration of the measurement, such as 30s"),
     TIMEOUT(1, Duration.ofHours(24).toMillis(), "time limit for each phase, such as for all pods to become ready"),
     SETTLE(1, Duration.ofHours(24).toMillis(), "time limit for the number of Events to stop growing"),
     LINGER(1, Duration.ofHours(24).toMillis(),
-            "how long to wait for late effects: after the last process is ready, a zone is NotReady, or a deletion"),
+            "how long to wait for late effects: after the last process is ready, a zone is NotReady, a deletion, or a storm"),
     COMPACTION(1, Duration.ofHours(24).toMillis(),
             "with --shape production: time limit for compacting and defragmenting a local store");
 

@@ -35,6 +35,10 @@ public final class Settings {
     public static final String CLUSTERS = "clusters";
     /** The file to which a run of a comparison writes its result, instead of printing a report. */
     public static final String RESULT = "result";
+    /** The names of the built-in storms to run, one per line. */
+    public static final String STORMS = "storms";
+    /** The file that describes the clients of a further storm. */
+    public static final String AGENT = "agent";
     /** {@code true} to kill the processes instead of upgrading them. */
     public static final String KILL = "kill";
     /** The shell command that upgrades the cluster. */

@@ -15,6 +15,7 @@ import io.myriad.api.StatusException;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ClientOptions;
+import io.myriad.control.client.Credentials;
 import io.myriad.local.kubeconfig.UserKubeconfig;
 
 /** The API server under test. */
@@ -52,6 +53,13 @@ public final class Target implements AutoCloseable {
         }
         return new Target(kubeconfig,
                 ClientOptions.of(servers, options.credentials(), USER_AGENT).withRoute(options.route()), random);
+    }
+
+    /** Returns the same cluster for the user of a bearer token. */
+    public Target as(String token) {
+        return new Target(kubeconfig,
+                options.withCredentials(new Credentials(() -> null, options.credentials().trust(), () -> token)),
+                random);
     }
 
     public URI server() {

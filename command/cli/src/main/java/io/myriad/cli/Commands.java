@@ -39,6 +39,7 @@ import io.myriad.cli.nodes.ScaleNodesCommand;
 import io.myriad.cli.snapshot.SnapshotCommands;
 import io.myriad.cli.store.FinalizeUpgradeCommand;
 import io.myriad.cli.store.RecoverCommand;
+import io.myriad.cli.throttle.ThrottleCommand;
 import io.myriad.cli.token.TokenCommands;
 import io.myriad.cli.whatif.CheckManifestsCommand;
 import io.myriad.cli.whatif.WhatIfCommand;
@@ -80,6 +81,8 @@ final class Commands {
                     List.of("myriad dashboard", "myriad dashboard --actions",
                             "myriad dashboard --context prod --no-browser")),
             Map.entry("top clients", List.of("myriad top clients", "myriad top clients --sort-by scanned --compose")),
+            Map.entry("throttle", List.of("myriad throttle system:serviceaccount:monitoring:agent",
+                    "myriad throttle jane --block --release myriad", "myriad throttle jane --undo", "myriad throttle")),
             Map.entry("resume", List.of("myriad resume --name prod")),
             Map.entry("snapshot save", List.of("myriad snapshot save backup.zip",
                     "myriad snapshot save backup.zip --compose",
@@ -116,6 +119,10 @@ final class Commands {
                     "myriad bench rollout --deployments 200 --replicas 1000 --timeout 1h --skip-update --keep")),
             Map.entry("bench upgrade", List.of("myriad bench upgrade --nodes 10000 --pods 40000 --shape production",
                     "myriad bench upgrade --kill", "myriad bench upgrade --kubeconfig ~/.kube/config --pods 0")),
+            Map.entry("bench storm",
+                    List.of("myriad bench storm scans lists --nodes 10000 --pods 40000 --shape production",
+                            "myriad bench storm --agent agent.yaml --nodes 10000",
+                            "myriad bench storm --watches 5000")),
             Map.entry("bench idle", List.of("myriad bench idle --duration 30s")),
             Map.entry("bench compare", List.of("myriad bench compare list watch --pods 50000",
                     "myriad bench compare rollout --nodes 1000 --chart rollout.svg")),
@@ -142,6 +149,7 @@ final class Commands {
         root.addSubcommand("status", StatusCommand.spec());
         root.addSubcommand("dashboard", DashboardCommand.spec());
         root.addSubcommand("top", TopClientsCommand.spec());
+        root.addSubcommand("throttle", ThrottleCommand.spec());
         root.addSubcommand("logs", LogsCommand.spec());
         root.addSubcommand("kubectl", named(group("kubectl",
                 "Run kubectl against a cluster, regardless of the current context. Further arguments are passed to kubectl.")));

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.myriad.testing.Await;
 import io.myriad.testing.Peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -148,6 +149,27 @@ class BenchTest {
         assertThat(report.path("figures").valueStream().filter(figure -> figure.has("ratio")))
                 .map(figure -> figure.path("name").asString()).contains("fill, all pods ready", "idle, cores",
                         "update, a tenth of the teams updated", "deletion, a tenth of the teams deleted");
+    }
+
+    @Test
+    void runsStormsAndRemovesTheirPermissions() throws IOException, InterruptedException {
+        String kubeconfig = cluster.file("storm.kubeconfig", cluster.kubectl().run("config", "view", "--raw"));
+        assertThat(
+                bench("storm", "pages", "patches", "kube-proxy", "--kubeconfig", kubeconfig, "--pods", "0", "--clients",
+                        "5", "--duration", "3s", "--linger", "1ms"))
+                .contains("\"name\": \"pages, storm, complete responses\"", "\"name\": \"patches, write, p99\"",
+                        "\"name\": \"kube-proxy, storm, delay of events, p99\"")
+                .doesNotContain("failed (");
+        assertThat(cluster.kubectl().run("get", "clusterroles,clusterrolebindings")).doesNotContain("myriad-bench");
+    }
+
+    @Test
+    void aUserIsBlockedListedAndReleased() throws IOException, InterruptedException {
+        assertThat(cluster.myriad("throttle", "mallory", "--block").output()).contains("mallory is blocked");
+        Await.until("the status has the throttle",
+                () -> cluster.myriad("status").output().contains("mallory is blocked"));
+        assertThat(cluster.myriad("throttle", "mallory", "--undo").output()).contains("No user is throttled");
+        assertThat(cluster.myriad("throttle", "mallory", "--undo").exitCode()).isOne();
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 import io.myriad.api.StatusException;
 import io.myriad.bench.Figure;
+import io.myriad.bench.ServiceLevel;
 import io.myriad.bench.Target;
 import io.myriad.bench.Waiting;
 import io.myriad.bench.Workspace;
@@ -119,6 +120,17 @@ public final class Bystanders implements AutoCloseable {
         figures.add(Figure.of("missed events", writes.missed(), relists > 0 ? noticed : Figure.Unit.FAILURES));
         if (runsPods) {
             figures.add(Figure.of("nodes that became NotReady", nodes.takeFailed(), Figure.Unit.FAILURES));
+        }
+        return figures;
+    }
+
+    /** Like {@link #take} for a seamless phase, with the objectives for the latency of writes and of new pods. */
+    public List<Figure> takeWithObjectives() throws InterruptedException {
+        List<Figure> figures = new ArrayList<>(List.of(writers.takeLatency()));
+        for (Figure figure : take(true)) {
+            figures.add(figure.name().equals(PodProbes.SLOWEST) && figure.unit() == Figure.Unit.SECONDS
+                    ? new Figure(figure.name(), figure.value() * 1e3, Figure.Unit.MILLIS, ServiceLevel.POD_START)
+                    : figure);
         }
         return figures;
     }

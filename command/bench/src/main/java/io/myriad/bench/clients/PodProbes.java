@@ -32,6 +32,8 @@ import io.myriad.local.cluster.ServiceKind;
  * scheduler and a node, so it shows when any of them pauses.
  */
 public final class PodProbes implements AutoCloseable {
+    static final String SLOWEST = "new pod ready, slowest";
+
     private static final long TICK_MILLIS = 100;
     private static final int TICKS_PER_PROBE = 10;
     private static final int MAX_PENDING = 300;
@@ -169,7 +171,7 @@ public final class PodProbes implements AutoCloseable {
     List<Figure> take() throws InterruptedException {
         Set<String> due = Set.copyOf(pending.keySet());
         Waiting.until(READY_LIMIT, () -> due.stream().noneMatch(pending::containsKey));
-        List<Figure> figures = List.of(latency("p50", 50), latency("slowest", 100),
+        List<Figure> figures = List.of(latency("new pod ready, p50", 50), latency(SLOWEST, 100),
                 Figure.of("new pods that did not become ready",
                         (double) due.stream().filter(pending::containsKey).count(),
                         Figure.Unit.FAILURES));
@@ -180,8 +182,8 @@ public final class PodProbes implements AutoCloseable {
 
     private Figure latency(String name, double percentile) {
         return latencies.count() == 0
-                ? Figure.unknown("new pod ready, " + name)
-                : Figure.of("new pod ready, " + name, latencies.millis(percentile) / 1e3, Figure.Unit.SECONDS);
+                ? Figure.unknown(name)
+                : Figure.of(name, latencies.millis(percentile) / 1e3, Figure.Unit.SECONDS);
     }
 
     @Override

@@ -13,6 +13,9 @@ import java.util.stream.IntStream;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.bench.Figure;
+import io.myriad.bench.Latencies;
+import io.myriad.bench.ServiceLevel;
 import io.myriad.bench.Waiting;
 import io.myriad.bench.Workspace;
 import io.myriad.control.client.ApiClient;
@@ -41,6 +44,7 @@ final class Writers implements AutoCloseable {
     private final ApiPath path;
     private final long turnNanos;
     private final WriteJournal journal = new WriteJournal(System::nanoTime);
+    private final Latencies latencies = new Latencies();
     private final AtomicInteger objects = new AtomicInteger();
     private final CountDownLatch warm = new CountDownLatch(WRITERS);
     private final CountDownLatch stopped = new CountDownLatch(1);
@@ -70,6 +74,7 @@ final class Writers implements AutoCloseable {
         IntStream.range(0, WRITERS).forEach(writer -> threads.add(Thread.startVirtualThread(() -> run(writer))));
         warm.await();
         journal.take(0);
+        latencies.reset();
     }
 
     private void run(int writer) {
@@ -113,6 +118,7 @@ final class Writers implements AutoCloseable {
                 : workspace.replacement(Resources.CONFIG_MAPS, map);
         long sentNanos = System.nanoTime();
         Optional<Long> written = requests.send(writer, request).map(response -> version(response.object()));
+        latencies.add(System.nanoTime() - sentNanos);
         written.ifPresent(now -> journal.acknowledged(name(number), now, sentNanos));
         return written.orElse(0L);
     }
@@ -132,6 +138,13 @@ final class Writers implements AutoCloseable {
         Lists.all(client, path, Selection.METADATA, map -> Map.entry(map.name(), version(map)))
                 .forEach(map -> stored.put(map.getKey(), map.getValue()));
         acknowledged.forEach((name, version) -> journal.read(name, version, stored.getOrDefault(name, 0L)));
+    }
+
+    /** Returns the 99th percentile of the latencies since the last call. */
+    Figure takeLatency() {
+        Figure figure = new Figure("write, p99", latencies.millis(99), Figure.Unit.MILLIS, ServiceLevel.WRITE);
+        latencies.reset();
+        return figure;
     }
 
     /** Waits for the events of the writes so far, and ends a phase. */

@@ -21,6 +21,7 @@ import io.myriad.bench.day.DayResult;
 import io.myriad.bench.rollout.ProductionNodes;
 import io.myriad.bench.rollout.RolloutLoad;
 import io.myriad.bench.rollout.RolloutResult;
+import io.myriad.bench.storm.Storms;
 import io.myriad.bench.upgrade.UpgradeLoad;
 import io.myriad.control.client.TransportException;
 import io.myriad.terminal.Progress;
@@ -95,15 +96,21 @@ public final class Bench {
                 case UPGRADE -> new UpgradeLoad(settings, terminal, consent).run(target);
                 case DAY -> day(target);
                 case COMPARE -> compare(target);
-                default -> Report.of(target.server().toString(), load,
-                        progress.step(load.key() + ": " + target.server(),
-                                step -> LoadGenerators.of(load).run(target, settings, step)));
+                case STORM -> settings.has(Settings.STORMS)
+                        ? new Storms(settings, progress).run(target, consent)
+                        : generate(load, target);
+                default -> generate(load, target);
             };
             if (load != Load.CLEAN && !settings.has(Settings.RESULT)) {
                 terminal.out().print(report.text(settings.isSet(Settings.JSON)));
             }
             return report.isMet() || settings.has(Settings.RESULT); // A comparison judges its runs at its end.
         }
+    }
+
+    private Report generate(Load load, Target target) throws IOException, InterruptedException {
+        return Report.of(target.server().toString(), load, progress.step(load.key() + ": " + target.server(),
+                step -> LoadGenerators.of(load).run(target, settings, step)));
     }
 
     private Report rollout(Target target) throws IOException, InterruptedException {

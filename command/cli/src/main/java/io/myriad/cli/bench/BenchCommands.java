@@ -11,6 +11,7 @@ import io.myriad.bench.Load;
 import io.myriad.bench.LoadOption;
 import io.myriad.bench.peer.KwokCluster;
 import io.myriad.bench.rollout.Shape;
+import io.myriad.bench.storm.Storm;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.command.CommandRunner;
 
@@ -45,6 +46,7 @@ public final class BenchCommands {
                 case COMPARE -> new BenchCompareCommand(myriad);
                 case UPGRADE -> new BenchUpgradeCommand(myriad);
                 case DAY -> new BenchDayCommand(myriad);
+                case STORM -> new BenchStormCommand(myriad);
                 default -> new BenchCommand(load);
             }, load.description());
             addLoadOptions(spec, load, "");
@@ -55,6 +57,7 @@ public final class BenchCommands {
                         .addOption(flag(KEEP, "keep the Deployments in the cluster"));
                 case UPGRADE -> addUpgradeOptions(spec);
                 case DAY -> addDayOptions(spec);
+                case STORM -> addStormOptions(spec);
                 case COMPARE -> addCompareOptions(spec);
                 default -> {
                     // The other loads have only the common options.
@@ -65,7 +68,9 @@ public final class BenchCommands {
                             .description("kubeconfig file whose current context is the cluster under test ("
                                     + (load == Load.COMPARE || load == Load.UPGRADE || load == Load.DAY
                                             ? "a new cluster"
-                                            : "the files of $KUBECONFIG, merged, or ~/.kube/config")
+                                            : (load == Load.STORM
+                                                    ? "for a storm or --agent a new cluster, otherwise "
+                                                    : "") + "the files of $KUBECONFIG, merged, or ~/.kube/config")
                                     + ")")
                             .build())
                     .addOption(flag(YES, "do not ask for confirmation before putting load on a remote server"))
@@ -106,6 +111,15 @@ public final class BenchCommands {
                 .addOption(flag(COMPARE,
                         "use only stores and API servers, and compare with three members of etcd and two kube-apiservers"))
                 .addOption(program(ETCD)).addOption(program(KUBE_APISERVER));
+    }
+
+    private static void addStormOptions(CommandSpec spec) {
+        spec.addPositional(PositionalParamSpec.builder().paramLabel("STORM").type(List.class)
+                .auxiliaryTypes(String.class).index("0..*").arity("0..*")
+                .description("the storms to run, one after the other: " + Storm.keys()).build())
+                .addOption(OptionSpec.builder(BenchStormCommand.AGENT).type(Path.class).paramLabel("FILE")
+                        .description("YAML file with the requests of an agent, of which each node gets a copy").build())
+                .addOption(shape("")).addOption(flag(KEEP, "keep the pods in the cluster of --kubeconfig"));
     }
 
     private static void addDayOptions(CommandSpec spec) {

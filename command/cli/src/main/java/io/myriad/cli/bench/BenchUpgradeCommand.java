@@ -97,7 +97,13 @@ final class BenchUpgradeCommand implements Action {
             return List.of("--stores=3", "--apiservers=2", "--controllers=0", "--schedulers=0", "--wait=30m",
                     "--nodes=" + Math.min(nodes, JavaCommand.SMALL_CLUSTER_NODES + 1L));
         }
-        long pods = BenchCommand.value(Load.UPGRADE, arguments, LoadOption.PODS);
+        return replicatedCluster(Load.UPGRADE, arguments);
+    }
+
+    /** Returns the flags of {@code create cluster} for a replicated cluster with room for a load's pods. */
+    static List<String> replicatedCluster(Load load, ParseResult arguments) {
+        long nodes = BenchCommand.value(load, arguments, LoadOption.NODES);
+        long pods = BenchCommand.value(load, arguments, LoadOption.PODS);
         if (pods >= nodes * WholeClusters.PODS_PER_NODE) {
             throw new UserError(pods + " pods need at least --nodes " + (pods / WholeClusters.PODS_PER_NODE + 1));
         }
