@@ -158,7 +158,7 @@ final class CacheMemory {
      */
     void requireShare(String groupResource, long resourceBytes, long bytes) {
         Expiring events = expiring;
-        if (events != null) {
+        if (events != null && objects.get() + bytes > objectLimit / 100 * EXPIRING_TOTAL_PERCENT) {
             events.makeRoom(bytes);
         }
         long free = objectLimit - objects.get() - reserved.get() - bytes;

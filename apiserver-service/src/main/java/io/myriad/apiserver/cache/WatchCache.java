@@ -95,6 +95,9 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
         this.lists = new ListReader(groupResource, store, core);
         this.loader = new CacheLoader(store);
         this.eviction = new EventEviction(core, storeWatcher.memory());
+        if (groupResource.equals("events")) {
+            storeWatcher.memory().expiring(eviction);
+        }
         metrics.gauge("apiserver_watch_cache_capacity", this, cache -> cache.core.history().capacity());
         metrics.gauge("apiserver_watch_cache_resource_version", this, cache -> cache.core.state().revision());
         metrics.gauge("apiserver_watch_cache_topics", this, cache -> cache.core.topics().size());
@@ -495,7 +498,6 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
             awaitInitialized(); // only an initialized cache counts its objects
         }
         if (ttlSeconds > 0) {
-            memory.expiring(eviction);
             eviction.makeRoom(bytes);
         } else {
             memory.requireShare(groupResource, core.objectBytes(), bytes);

@@ -146,7 +146,9 @@ public final class Swarm {
             Thread.sleep(Duration.ofNanos(ThreadLocalRandom.current().nextLong(everyNanos + 1)));
             while (true) {
                 long startNanos = System.nanoTime();
-                try (ApiClient fresh = request.newConnection() ? ApiClient.create(own, new CompositeMeterRegistry()) : null) {
+                try (ApiClient fresh = request.newConnection()
+                        ? ApiClient.create(own, new CompositeMeterRegistry())
+                        : null) {
                     attempt(copy, request, fresh == null ? shared : fresh, watch);
                 } catch (StatusException | TransportException e) {
                     failed(e);
