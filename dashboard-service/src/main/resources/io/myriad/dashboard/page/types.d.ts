@@ -4,7 +4,7 @@ type Child = import("preact").ComponentChildren;
 type Counts<K extends string> = Partial<Record<K, number>>;
 /** Any object that has a panel. */
 type Reference = Workload;
-type Cost = Exclude<keyof ClientCost, "user" | "userAgent">;
+type Cost = Exclude<keyof ClientCost, "user" | "userAgent" | "costliest">;
 type Resource = "cpu" | "memory" | "gpus" | "pods";
 type MapCell = Record<Resource | "podCount" | "podCapacity", number> & {
   name: string;

@@ -30,7 +30,11 @@ public record Agent(JsonNode source, int accounts, List<AgentRequest> requests, 
     private static final int MAX_ACCOUNTS = 10_000;
     private static final int MAX_REQUESTS = 50;
 
-    /** @throws UserError if the file cannot be read or is invalid */
+    /**
+     * Reads the description of an agent.
+     *
+     * @throws UserError if the file cannot be read or is invalid
+     */
     public static Agent read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] text = in.readNBytes(MAX_FILE_BYTES + 1);

@@ -45,7 +45,11 @@ public enum Storm {
         return Stream.of(values()).map(Storm::key).collect(Collectors.joining(", "));
     }
 
-    /** @throws UserError if there is no such storm */
+    /**
+     * Returns the storm with a name.
+     *
+     * @throws UserError if there is no such storm
+     */
     public static Storm parse(String key) {
         return Stream.of(values()).filter(storm -> storm.key().equals(key)).findFirst()
                 .orElseThrow(() -> new UserError("there is no storm '" + key + "'; choose from: " + keys()));

@@ -30,7 +30,11 @@ public record Throttle(String user, Quantity cpu) {
         return schema.path("metadata").path("annotations").optional(ANNOTATION).map(text -> parse(text.asString("")));
     }
 
-    /** @throws IllegalArgumentException if the text is not a quantity, or is negative */
+    /**
+     * Parses a CPU limit.
+     *
+     * @throws IllegalArgumentException if the text is not a quantity, or is negative
+     */
     public static Quantity parse(String limit) {
         Quantity cpu = Quantity.parse(limit);
         if (cpu.signum() < 0) {
