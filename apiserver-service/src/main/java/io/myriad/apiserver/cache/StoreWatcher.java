@@ -240,11 +240,11 @@ final class StoreWatcher implements AutoCloseable {
             for (int i = 0; i < touched.size(); i++) {
                 touched.get(i).publish(complete);
             }
+            trim();
             advance(complete);
             for (int i = 0; i < touched.size(); i++) {
                 touched.get(i).wake();
             }
-            trim();
         } catch (RuntimeException | Error e) {
             log.error("Failed to apply events up to revision {} (head {}), reinitializing all watch caches", complete,
                     head, e);

@@ -20,7 +20,7 @@ record Query(String source, String name, String expression, String legend) {
     private static final Pattern NOT_METRICS = Pattern
             .compile("\\b(by|without|on|ignoring)\\s*\\([^)]*\\)|\"[^\"]*\"|\\[[^\\]]*\\]|, \\w+\\)$");
     private static final Pattern SELECTOR = Pattern.compile("\\b([a-z][\\w:]*+)(?!\\s*\\()(\\{[^}]*\\})?");
-    private static final Set<String> OPERATORS = Set.of("or", "and", "unless");
+    private static final Set<String> OPERATORS = Set.of("or", "and", "unless", "group_left");
     private static final Pattern JOB = Pattern.compile("[{,]job(?:=\"([a-z-]+)\"|=~\"([a-z|-]+)\")");
 
     /** A metric with its label matchers, including their braces; they are empty if it has none. */
