@@ -5,7 +5,7 @@ import textwrap
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
-from parts import BENCHMARKS, STORE_LOADS
+from parts import BENCHMARKS, STORE_LOADS, STORMS
 from record import Attempt, Figure, Measurement, Record
 
 ONE_PROCESS = "all services in one process"
@@ -33,6 +33,10 @@ DETAILS = re.compile(r".*: (size of .*|pods|objects|.*first tenth.*|kubectl crea
 # What the clients of a working day report for each step. Of these, the manual has only the slowest pod and any failure.
 DAY_DETAILS = re.compile(r".*, (new pod ready, p50|new pods that .*|acknowledged writes.*|failed requests|longest pause of writes|slowest write"
                          r"|relists|missed events|nodes that became NotReady)")
+STORM_COLUMNS = {"write, p99": "another team's write, p99", "new pod ready, slowest": "its slowest new pod", "failed requests": "its failed requests",
+                 "administrator on a new connection, p99": "administrator, p99", "storm, complete responses": "the storm's responses",
+                 "storm, responses relative to a few clients": "relative to four clients", "storm, delay of events, p99": "its events, p99",
+                 "initial events of all watches": "its initial events"}
 STORE_METRICS = {"RATE": "per second", "MEGABYTES_PER_SECOND": "MB/s", "SERVER_MICROS": "server CPU per request, µs",
                  "P99_MILLIS": "p99, ms", "MEMORY": "resident memory, MiB", "EXTRA_MEMORY": "peak memory growth, MiB",
                  "SECONDS": "seconds until reads are served"}
@@ -144,6 +148,18 @@ def day(attempts: list[Attempt]) -> list[str]:
 
 def compared_day(attempts: list[Attempt]) -> list[str]:
     return table(attempts, ("step and quantity", "Myriad", "real programs with KWOK", "ratio"), day_rows("value", "upstream", "ratio"), ONE_PROCESS)
+
+
+def storms(attempts: list[Attempt], configuration: str, *keys: str) -> list[str]:
+    """Returns a row for each storm that has run. A cell has the figure's numbers for all keys, with a dash for a missing one."""
+    def cell(figure: Figure) -> str:
+        return " · ".join(text or "-" for text in numbers(figure, *keys)) if figure else ""
+
+    def rows(figures: Figures) -> list[str]:
+        return [row(f"`{storm}`", *(cell(figures.get(f"storm: {storm}, {name}", {})) for name in STORM_COLUMNS))
+                for storm in STORMS if any(name.startswith(f"storm: {storm}, ") for name in figures)]
+
+    return table(attempts, ("storm", *STORM_COLUMNS.values()), rows, configuration)
 
 
 def custom_resources(attempts: list[Attempt]) -> list[str]:

@@ -104,7 +104,10 @@ def generated(root: Path, record: Record, exceptions: Exceptions) -> dict[Path, 
                                                 figures.clusterloader(of("clusterloader"))],
                 "docs/performance/failover.md": [figures.loads(of("bench-upgrade"), REPLICATED, "upgrade"),
                                                  figures.compared_upgrade(of("bench-upgrade-compare"))],
-                "docs/performance/bench.md": [figures.requests(of("bench-requests")), figures.custom_resources(of("bench-custom"))],
+                "docs/performance/bench.md": [[*figures.storms(of("bench-storm"), REPLICATED, "value"), "",
+                                               *figures.storms(of("bench-storm-lists"), f"10,000 clients and {REPLICATED}", "value")],
+                                              figures.storms(of("bench-storm-compare"), figures.ONE_PROCESS, "value", "upstream"),
+                                              figures.requests(of("bench-requests")), figures.custom_resources(of("bench-custom"))],
                 "docs/performance/store.md": [figures.store(of("bench-store"))]}
     return {root / page: with_passages(root / page, texts) for page, texts in passages.items()}
 

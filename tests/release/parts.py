@@ -34,6 +34,8 @@ STORE_LOADS = {
 
 PRODUCTION = ("--shape", "production", "--skip-update")
 UPGRADED = ("--nodes", "10000", "--pods", "40000", "--shape", "production")
+STORMS = ("scans", "accounts", "lists", "gzip", "pages", "initial-events", "rewrites", "patches", "applies", "large-object", "events",
+          "connections", "gets", "openapi", "kube-proxy", "waves", "endpoints", "dead-webhook", "conversion")
 KUBECTL = ("--kubectl", str(PEERS / "bin/kubectl"))
 ROLLOUT_LIMITS = ("--timeout", "--settle", "--compaction")
 """The time limits of a rollout. Like `--rounds`, each can be set with a variable, such as BENCH_SETTLE."""
@@ -228,6 +230,10 @@ def upgrade(*arguments: str) -> Callable[[Workspace], Measurement]:
     return lambda work: run_bench(work, ("upgrade", *arguments), chosen("--timeout"))
 
 
+def storm(*arguments: str) -> Callable[[Workspace], Measurement]:
+    return lambda work: run_bench(work, ("storm", *arguments), chosen("--timeout", "--duration", "--linger"))
+
+
 def techniques(work: Workspace) -> Measurement:
     # With fewer nodes, the services' JVMs are tuned for startup time rather than throughput.
     with work.cluster("--nodes", "201", "--separate", "--controllers", "0", "--schedulers", "0", "--wait", "5m") as cluster:
@@ -321,6 +327,11 @@ BENCHMARKS = {
                                upgrade(*UPGRADED, "--kill")),
     "bench-upgrade-compare": Part("a rolling restart of three stores and two API servers, beside etcd and kube-apiserver", ("etcd", "kube-apiserver"),
                                   upgrade("--compare", "--nodes", "1000", "--pods", "10000")),
+    "bench-storm": Part("storms of clients on a replicated cluster with 40,000 production-sized pods on 10,000 nodes", (), storm(*STORMS, *UPGRADED)),
+    "bench-storm-lists": Part("the same with 10,000 clients that list all pods", (), storm("lists", "--clients", "10000", *UPGRADED)),
+    "bench-storm-compare": Part("storms of clients on 200 nodes, beside the real programs with KWOK", KWOK,
+                                lambda work: run_bench(work, ("storm", *STORMS, "--compare", "--nodes", "200", "--pods", "1000", "--shape", "production",
+                                                              "--duration", "15s", "--linger", "3s", *KUBECTL), chosen("--objects"))),
     "bench-requests": Part("requests and lists with 50,000 pods, beside kube-apiserver", ("etcd", "kube-apiserver", "kubectl"),
                            compare("--pods", "50000", "--nodes", "5000")),
     "bench-custom": Part("100,000 custom resources, beside kube-apiserver", ("etcd", "kube-apiserver"), compare("custom", limits=("--timeout",))),

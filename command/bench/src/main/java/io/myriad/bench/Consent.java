@@ -41,7 +41,7 @@ public record Consent(boolean given, PrintStream questions, BufferedReader answe
      * Whether the URL names the loopback interface. Other host names are not resolved, since their addresses can
      * change.
      */
-    private static boolean isLoopback(URI server) {
+    public static boolean isLoopback(URI server) {
         String host = server.getHost();
         if (host == null) {
             return false;

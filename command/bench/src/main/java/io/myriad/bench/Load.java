@@ -30,7 +30,8 @@ public enum Load {
     STORM("Let many clients overload a cluster, and report what others notice. Without a storm's name or --agent, open "
             + "many per-node pod watches at once, as kubelets do after an outage.",
             Map.of(LoadOption.WATCHES, "1000", LoadOption.CONNECTIONS, "12", LoadOption.NODES, "100", LoadOption.PODS,
-                    "1000", LoadOption.CLIENTS, Load.OF_EACH, LoadOption.RATE, "10", LoadOption.DURATION, "2m",
+                    "1000", LoadOption.CLIENTS, Load.OF_EACH, LoadOption.OBJECTS, "50000", LoadOption.RATE, "10",
+                    LoadOption.DURATION, "2m",
                     LoadOption.TIMEOUT, "30m", LoadOption.LINGER, "30s")),
     BOOKMARKS("Restart a local cluster's API server, and count the events that watches get again, with and without "
             + "bookmarks.",

@@ -1,4 +1,4 @@
-package io.myriad.bench.day;
+package io.myriad.bench;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,14 +7,10 @@ import java.util.List;
 
 import tools.jackson.databind.json.JsonMapper;
 
-import io.myriad.bench.Figure;
-import io.myriad.bench.Load;
-import io.myriad.bench.Report;
-
-/** The result of one run of the {@link DayLoad}. */
-public record DayResult(String server, List<Figure> figures) {
-    public static DayResult read(Path file) throws IOException {
-        return JsonMapper.shared().readValue(Files.readAllBytes(file), DayResult.class);
+/** The figures of one run of a load, which a comparison passes between processes as a file. */
+public record LoadResult(Load load, String server, List<Figure> figures) {
+    public static LoadResult read(Path file) throws IOException {
+        return JsonMapper.shared().readValue(Files.readAllBytes(file), LoadResult.class);
     }
 
     public void write(Path file) throws IOException {
@@ -22,11 +18,11 @@ public record DayResult(String server, List<Figure> figures) {
     }
 
     public Report report() {
-        return Report.of(server, Load.DAY, figures);
+        return Report.of(server, load, figures);
     }
 
     /** Returns a report that compares these figures with those of upstream's programs. */
-    public Report beside(DayResult upstream) {
-        return new Report(server, Report.compared(Load.DAY, figures, upstream.figures));
+    public Report beside(LoadResult upstream) {
+        return new Report(server, Report.compared(load, figures, upstream.figures));
     }
 }

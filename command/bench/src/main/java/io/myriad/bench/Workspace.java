@@ -1,5 +1,6 @@
 package io.myriad.bench;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,7 @@ import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.Lists;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
+import io.myriad.terminal.UserError;
 
 /**
  * The namespace of one load. Every object that the load creates, including cluster-scoped ones, has the label
@@ -89,6 +91,26 @@ public final class Workspace implements AutoCloseable {
     /** Returns the builder of objects for this namespace. */
     public StoredObjects objects() {
         return objects;
+    }
+
+    /** Builds a cluster-scoped object that the namespace owns, so that it is collected if this process is killed. */
+    public ObjectNode owned(String apiVersion, String kind) {
+        ObjectNode object = objects.object(apiVersion, kind, name);
+        object.withObjectProperty("metadata").putArray("ownerReferences").addObject().put("apiVersion", "v1")
+                .put("kind", "Namespace").put("name", name)
+                .put("uid", client.get(ApiPath.of(Resources.NAMESPACES).named(name)).at("/metadata/uid").asString());
+        return object;
+    }
+
+    /** Creates a CustomResourceDefinition, and waits until it is established. */
+    public void define(ObjectNode definition, Duration limit) throws InterruptedException {
+        ApiPath definitions = ApiPath.of(Resources.CUSTOM_RESOURCE_DEFINITIONS);
+        ApiPath created = definitions.named(client.create(definitions, definition).at("/metadata/name").asString());
+        if (!Waiting.until(limit, () -> client.get(created).at("/status/conditions").valueStream()
+                .anyMatch(condition -> condition.path("type").asString("").equals("Established")
+                        && condition.path("status").asString("").equals("True")))) {
+            throw new UserError("the CustomResourceDefinition was not established");
+        }
     }
 
     /** Returns the path of a collection: within the namespace, except for nodes. */

@@ -155,12 +155,15 @@ class BenchTest {
     void runsStormsAndRemovesTheirPermissions() throws IOException, InterruptedException {
         String kubeconfig = cluster.file("storm.kubeconfig", cluster.kubectl().run("config", "view", "--raw"));
         assertThat(
-                bench("storm", "pages", "patches", "kube-proxy", "--kubeconfig", kubeconfig, "--pods", "0", "--clients",
+                bench("storm", "waves", "patches", "kube-proxy", "conversion", "--objects", "300", "--kubeconfig",
+                        kubeconfig, "--pods", "0", "--clients",
                         "5", "--duration", "3s", "--linger", "1ms"))
-                .contains("\"name\": \"pages, storm, complete responses\"", "\"name\": \"patches, write, p99\"",
+                .contains("\"name\": \"waves, storm, complete responses\"",
+                        "\"name\": \"conversion, calls of the webhook\"", "\"name\": \"patches, write, p99\"",
                         "\"name\": \"kube-proxy, storm, delay of events, p99\"")
                 .doesNotContain("failed (");
-        assertThat(cluster.kubectl().run("get", "clusterroles,clusterrolebindings")).doesNotContain("myriad-bench");
+        assertThat(cluster.kubectl().run("get", "clusterroles,clusterrolebindings,crds")).doesNotContain("myriad-bench",
+                "bench.myriad.io");
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.myriad.bench.Figure;
 import io.myriad.bench.Kubectl;
 import io.myriad.bench.Load;
 import io.myriad.bench.LoadOption;
+import io.myriad.bench.LoadResult;
 import io.myriad.bench.Report;
 import io.myriad.bench.Settings;
 import io.myriad.bench.Target;
@@ -71,7 +72,7 @@ public final class DayLoad {
         this.local = LocalCluster.find(settings, target.server());
     }
 
-    public DayResult run() throws IOException, InterruptedException {
+    public LoadResult run() throws IOException, InterruptedException {
         List<Workspace> workspaces = new ArrayList<>();
         try (PeakMemory memory = new PeakMemory(processes); DiskUsage disk = local.map(DiskUsage::new).orElse(null)) {
             workspaces.add(target.workspace());
@@ -87,7 +88,7 @@ public final class DayLoad {
                 Cleanup.of(client, workspaces, true).ifPresent(report::add);
             }
         }
-        return new DayResult(target.server().toString(), report);
+        return new LoadResult(Load.DAY, target.server().toString(), report);
     }
 
     private boolean runSteps(Workspace ofCompany, Workspace ofClients) throws IOException, InterruptedException {

@@ -12,12 +12,12 @@ import java.util.concurrent.TimeUnit;
 import io.myriad.api.StatusException;
 import io.myriad.bench.Consent;
 import io.myriad.bench.Load;
+import io.myriad.bench.LoadResult;
 import io.myriad.bench.Report;
 import io.myriad.bench.Settings;
 import io.myriad.bench.Target;
 import io.myriad.bench.Workspace;
 import io.myriad.bench.day.DayLoad;
-import io.myriad.bench.day.DayResult;
 import io.myriad.bench.rollout.ProductionNodes;
 import io.myriad.bench.rollout.RolloutLoad;
 import io.myriad.bench.rollout.RolloutResult;
@@ -94,10 +94,10 @@ public final class Bench {
                 }
                 case ROLLOUT -> rollout(target);
                 case UPGRADE -> new UpgradeLoad(settings, terminal, consent).run(target);
-                case DAY -> day(target);
+                case DAY -> saved(new DayLoad(target, settings, progress).run());
                 case COMPARE -> compare(target);
                 case STORM -> settings.has(Settings.STORMS)
-                        ? new Storms(settings, progress).run(target, consent)
+                        ? saved(new Storms(settings, progress).run(target, consent))
                         : generate(load, target);
                 default -> generate(load, target);
             };
@@ -122,8 +122,7 @@ public final class Bench {
         return result.report();
     }
 
-    private Report day(Target target) throws IOException, InterruptedException {
-        DayResult result = new DayLoad(target, settings, progress).run();
+    private Report saved(LoadResult result) throws IOException {
         if (settings.has(Settings.RESULT)) {
             result.write(settings.file(Settings.RESULT));
         }

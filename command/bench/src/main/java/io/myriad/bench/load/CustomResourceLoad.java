@@ -27,7 +27,6 @@ import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.control.client.TransportException;
 import io.myriad.terminal.Progress;
-import io.myriad.terminal.UserError;
 
 /**
  * Creates custom resources as fast as the server accepts them. Like an operator, it sends each response back to the
@@ -46,10 +45,7 @@ final class CustomResourceLoad implements LoadGenerator {
         boolean keep = false;
         List<Figure> figures;
         try {
-            target.client().create(DEFINITIONS, databases.definition());
-            if (!Waiting.until(limit, () -> isEstablished(target.client().get(definition)))) {
-                throw new UserError("the CustomResourceDefinition was not established");
-            }
+            workspace.define(databases.definition(), limit);
             figures = measure(target, workspace, databases, settings, step);
             keep = settings.isSet(Settings.KEEP);
         } finally {
@@ -63,12 +59,6 @@ final class CustomResourceLoad implements LoadGenerator {
             figures.add(Figure.of("CRDs that were not deleted", 1, Figure.Unit.FAILURES));
         }
         return figures;
-    }
-
-    private static boolean isEstablished(ObjectNode definition) {
-        return definition.path("status").path("conditions").valueStream()
-                .anyMatch(condition -> condition.path("type").asString("").equals("Established")
-                        && condition.path("status").asString("").equals("True"));
     }
 
     private static List<Figure> measure(Target target, Workspace workspace, Databases databases, Settings settings,

@@ -39,7 +39,7 @@ final class Accounts implements AutoCloseable {
     }
 
     private void grant(String kind, String namespace, List<GroupVersionResource> resources, List<String> verbs) {
-        ObjectNode role = object(kind);
+        ObjectNode role = workspace.owned(RBAC + "/v1", kind);
         ArrayNode rules = role.putArray("rules");
         for (GroupVersionResource resource : resources) {
             ObjectNode rule = rules.addObject();
@@ -48,20 +48,11 @@ final class Accounts implements AutoCloseable {
             verbs.forEach(rule.putArray("verbs")::add);
         }
         client.create(path(kind).in(namespace), role);
-        ObjectNode binding = object(kind + "Binding");
+        ObjectNode binding = workspace.owned(RBAC + "/v1", kind + "Binding");
         binding.putObject("roleRef").put("apiGroup", RBAC).put("kind", kind).put("name", workspace.name());
         binding.putArray("subjects").addObject().put("apiGroup", RBAC).put("kind", "Group").put("name",
                 "system:serviceaccounts:" + workspace.name());
         client.create(path(kind + "Binding").in(namespace), binding);
-    }
-
-    /** The namespace owns the object, so that it is collected if this process is killed. */
-    private ObjectNode object(String kind) {
-        ObjectNode object = workspace.objects().object(RBAC + "/v1", kind, workspace.name());
-        object.withObjectProperty("metadata").putArray("ownerReferences").addObject().put("apiVersion", "v1")
-                .put("kind", "Namespace").put("name", workspace.name()).put("uid", client
-                        .get(ApiPath.of(Resources.NAMESPACES).named(workspace.name())).at("/metadata/uid").asString());
-        return object;
     }
 
     private static ApiPath path(String kind) {

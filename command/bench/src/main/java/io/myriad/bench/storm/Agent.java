@@ -23,11 +23,14 @@ import io.myriad.terminal.UserError;
  *
  * @param source the tree that it was read from
  * @param accounts the number of service accounts among which the copies are divided
+ * @param waves the number of groups of copies, which start one after the other
  * @param change a write that an administrator repeats meanwhile, and whose events are timed
  */
-public record Agent(JsonNode source, int accounts, List<AgentRequest> requests, Optional<AgentRequest> change) {
+public record Agent(JsonNode source, int accounts, int waves, List<AgentRequest> requests,
+        Optional<AgentRequest> change) {
     private static final int MAX_FILE_BYTES = 1 << 20;
     private static final int MAX_ACCOUNTS = 10_000;
+    private static final int MAX_WAVES = 1_000;
     private static final int MAX_REQUESTS = 50;
 
     /**
@@ -58,7 +61,7 @@ public record Agent(JsonNode source, int accounts, List<AgentRequest> requests, 
     }
 
     static Agent of(JsonNode tree) {
-        Fields fields = new Fields(tree, "", Set.of("accounts", "requests", "change"));
+        Fields fields = new Fields(tree, "", Set.of("accounts", "waves", "requests", "change"));
         JsonNode requests = tree.path("requests");
         if (!requests.isArray() || requests.isEmpty() || requests.size() > MAX_REQUESTS) {
             throw fields.invalid("requests", "must be a list of 1 to " + MAX_REQUESTS + " requests");
@@ -67,8 +70,10 @@ public record Agent(JsonNode source, int accounts, List<AgentRequest> requests, 
         if (change.filter(write -> !write.verb().writes() || write.every().isZero()).isPresent()) {
             throw fields.invalid("change", "must be a write with the field 'every'");
         }
-        return new Agent(tree, fields.number("accounts", 1, MAX_ACCOUNTS), IntStream.range(0, requests.size())
-                .mapToObj(index -> AgentRequest.of(requests.get(index), "requests[" + index + "].")).toList(), change);
+        return new Agent(tree, fields.number("accounts", 1, MAX_ACCOUNTS), fields.number("waves", 1, MAX_WAVES),
+                IntStream.range(0, requests.size())
+                        .mapToObj(index -> AgentRequest.of(requests.get(index), "requests[" + index + "].")).toList(),
+                change);
     }
 
     /** Whether it repeats a request as fast as it can, so that a few copies show the server's capacity. */

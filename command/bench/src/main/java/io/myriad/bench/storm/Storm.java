@@ -1,6 +1,7 @@
 package io.myriad.bench.storm;
 
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,7 +23,11 @@ public enum Storm {
     CONNECTIONS(300),
     GETS(4_000),
     OPENAPI(300),
-    KUBE_PROXY(Storm.ONE_PER_NODE);
+    KUBE_PROXY(Storm.ONE_PER_NODE),
+    WAVES(Storm.ONE_PER_NODE),
+    ENDPOINTS(3_000),
+    DEAD_WEBHOOK(1),
+    CONVERSION(4);
 
     static final int ONE_PER_NODE = 0;
 
@@ -35,6 +40,14 @@ public enum Storm {
     /** Returns the default number of clients. */
     int clients() {
         return clients;
+    }
+
+    Optional<Webhook.Installer> webhook() {
+        return switch (this) {
+            case DEAD_WEBHOOK -> Optional.of(DeadWebhook::install);
+            case CONVERSION -> Optional.of(SlowConversion::install);
+            default -> Optional.empty();
+        };
     }
 
     public String key() {

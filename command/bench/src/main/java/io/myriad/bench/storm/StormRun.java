@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 import io.myriad.api.GroupVersionResource;
 import io.myriad.bench.Figure;
@@ -30,27 +31,34 @@ final class StormRun {
     /** The least part of the few clients' rate that the storm has to get. */
     private static final double MIN_RATIO = 0.5;
 
+    /** @param clients the default number of clients, or {@link Storm#ONE_PER_NODE} */
+    record Plan(String name, Agent agent, int clients, Optional<Webhook.Installer> webhook) {}
+
     private final Target target;
     private final Settings settings;
     private final Witnesses witnesses;
     private final Progress progress;
+    private final Plan plan;
     private final String name;
     private final Agent agent;
     private final Duration duration;
-    private final List<Figure> figures = new ArrayList<>();
+    private final Consumer<Figure> figures;
 
-    StormRun(Target target, Settings settings, Witnesses witnesses, Progress progress, String name, Agent agent) {
+    StormRun(Target target, Settings settings, Witnesses witnesses, Progress progress, Plan plan,
+            Consumer<Figure> figures) {
         this.target = target;
         this.settings = settings;
         this.witnesses = witnesses;
         this.progress = progress;
-        this.name = name;
-        this.agent = agent;
+        this.plan = plan;
+        this.name = plan.name;
+        this.agent = plan.agent;
+        this.figures = figures;
         this.duration = Duration.ofMillis(settings.get(LoadOption.DURATION));
     }
 
-    /** @param clients the number of clients, or {@link Storm#ONE_PER_NODE} */
-    List<Figure> run(int clients) throws IOException, InterruptedException {
+    void run() throws IOException, InterruptedException {
+        int clients = settings.count(LoadOption.CLIENTS) == 0 ? plan.clients : settings.count(LoadOption.CLIENTS);
         List<String> nodes = Lists.all(target.client(), ApiPath.of(Resources.NODES), Selection.METADATA,
                 node -> node.name());
         int copies = clients == Storm.ONE_PER_NODE ? Math.max(1, nodes.size()) : clients;
@@ -59,13 +67,21 @@ final class StormRun {
             Swarm.Order all = new Swarm.Order(settings.files(Settings.KUBECONFIG).stream().map(Path::toString).toList(),
                     target.client().servers().stream().map(URI::toString).toList(),
                     accounts.create(Math.min(agent.accounts(), copies)), nodes, workspace.name(), agent.source(),
-                    copies);
+                    copies, duration.toMillis() / 2 / agent.waves());
             progress.line(name + ": the clients are system:serviceaccount:" + workspace.name() + ":agent-0"
                     + (all.tokens().size() > 1 ? " and others" : ""));
             Optional<Double> capacity = agent.isUnpaced() && copies > FEW_CLIENTS
                     ? Optional.of(progress.step(name + ": " + FEW_CLIENTS + " clients", _ -> capacity(all)))
                     : Optional.empty();
-            progress.step(name + ": " + copies + " clients", _ -> storm(all, capacity));
+            try (Webhook webhook = plan.webhook.isEmpty()
+                    ? null
+                    : progress.step(name + ": installing a webhook",
+                            _ -> plan.webhook.get().install(target, workspace, settings))) {
+                progress.step(name + ": " + copies + " clients", _ -> storm(all, capacity));
+                if (webhook != null) {
+                    add("", webhook.figures());
+                }
+            }
             progress.step(name + ": afterwards", _ -> {
                 Thread.sleep(settings.get(LoadOption.LINGER));
                 List<Figure> late = witnesses.take().stream()
@@ -76,7 +92,6 @@ final class StormRun {
                 return add("afterwards", after.end());
             });
         }
-        return figures;
     }
 
     private List<GroupVersionResource> resources(boolean written) {
@@ -86,7 +101,7 @@ final class StormRun {
     }
 
     private boolean add(String phase, List<Figure> measured) {
-        measured.forEach(figure -> figures.add(new Figure(
+        measured.forEach(figure -> figures.accept(new Figure(
                 name + (phase.isEmpty() ? "" : ", " + phase) + ", " + figure.name(), figure.value(), figure.unit(),
                 figure.level())));
         return true;
@@ -101,7 +116,7 @@ final class StormRun {
     private double capacity(Swarm.Order all) throws IOException, InterruptedException {
         try (SwarmProcess swarm = newSwarm()) {
             swarm.start(new Swarm.Order(all.kubeconfig(), all.servers(), all.tokens().subList(0, 1), all.nodes(),
-                    all.namespace(), all.agent(), FEW_CLIENTS));
+                    all.namespace(), all.agent(), FEW_CLIENTS, 0));
             long startNanos = System.nanoTime();
             Thread.sleep(duration.dividedBy(SHORT_PHASE_DIVISOR));
             return (double) swarm.stop().complete() / secondsSince(startNanos);
@@ -127,14 +142,15 @@ final class StormRun {
             }
             long startNanos = System.nanoTime();
             Copy administrator = new Copy(0, "", order.namespace());
-            try (Repeated _ = agent.change()
+            Optional<Repeated> change = agent.change()
                     .map(write -> new Repeated(write.every(),
-                            count -> administrator.send(target.client(), write, count)))
-                    .orElse(null)) {
+                            count -> administrator.send(target.client(), write, count)));
+            try (Repeated _ = change.orElse(null)) {
                 Thread.sleep(duration);
             }
             tally = swarm.stop();
             seconds = secondsSince(startNanos);
+            change.ifPresent(writes -> add("storm", writes.figures("change")));
         }
         add("", during.end());
         return add("storm", results(tally, seconds, capacity));

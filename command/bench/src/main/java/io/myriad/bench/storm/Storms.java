@@ -4,13 +4,21 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.myriad.api.StatusException;
+import io.myriad.bench.ClusterProcesses;
 import io.myriad.bench.Consent;
 import io.myriad.bench.Figure;
 import io.myriad.bench.Load;
 import io.myriad.bench.LoadOption;
+import io.myriad.bench.LoadResult;
 import io.myriad.bench.Report;
 import io.myriad.bench.Settings;
 import io.myriad.bench.Target;
@@ -23,14 +31,18 @@ import io.myriad.control.client.TransportException;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
 
-/** Fills a cluster, and runs storms on it one after the other. A failure does not cost the figures before it. */
+/**
+ * Fills a cluster, and runs storms on it one after the other. A failure or the exit of a process ends the run, but does
+ * not cost the figures before it.
+ */
 public final class Storms {
-    private record Planned(String name, Agent agent, int clients) {}
+    /** The name of the storm that the file of an agent describes. */
+    private static final String AGENT = "agent";
 
     private final Settings settings;
     private final Progress progress;
     private final Duration limit;
-    private final List<Planned> planned = new ArrayList<>();
+    private final List<StormRun.Plan> planned = new ArrayList<>();
     private final List<Figure> figures = new ArrayList<>();
 
     /** @throws UserError if the file of an agent is invalid */
@@ -39,13 +51,38 @@ public final class Storms {
         this.progress = progress;
         this.limit = Duration.ofMillis(settings.get(LoadOption.TIMEOUT));
         settings.text(Settings.STORMS, "").lines().map(Storm::parse)
-                .forEach(storm -> planned.add(new Planned(storm.key(), Agent.of(storm), storm.clients())));
+                .forEach(storm -> planned
+                        .add(new StormRun.Plan(storm.key(), Agent.of(storm), storm.clients(), storm.webhook())));
         if (settings.has(Settings.AGENT)) {
-            planned.add(new Planned("agent", Agent.read(settings.file(Settings.AGENT)), Storm.ONE_PER_NODE));
+            planned.add(new StormRun.Plan(AGENT, Agent.read(settings.file(Settings.AGENT)), Storm.ONE_PER_NODE,
+                    Optional.empty()));
         }
     }
 
-    public Report run(Target given, Consent consent) throws IOException, InterruptedException {
+    /** Runs storms with these settings on a new cluster. */
+    public interface OnNewCluster {
+        LoadResult run(Map<String, String> settings) throws IOException, InterruptedException;
+    }
+
+    /** Runs the storms of these settings. When one has ended a run, the later ones get a new cluster. */
+    public static LoadResult runAll(Map<String, String> settings, OnNewCluster cluster)
+            throws IOException, InterruptedException {
+        LoadResult result = cluster.run(settings);
+        Predicate<String> hasRun = name -> result.figures().stream()
+                .anyMatch(figure -> figure.name().startsWith(name + ", "));
+        String all = settings.getOrDefault(Settings.STORMS, "");
+        String left = all.lines().filter(hasRun.negate()).collect(Collectors.joining("\n"));
+        // The agent runs last.
+        if (left.equals(all) || (left.isEmpty() && (!settings.containsKey(Settings.AGENT) || hasRun.test(AGENT)))) {
+            return result;
+        }
+        Map<String, String> rest = new HashMap<>(settings);
+        rest.put(Settings.STORMS, left);
+        return new LoadResult(Load.STORM, result.server(),
+                Stream.concat(result.figures().stream(), runAll(rest, cluster).figures().stream()).toList());
+    }
+
+    public LoadResult run(Target given, Consent consent) throws IOException, InterruptedException {
         List<URI> servers = LocalCluster.find(settings, given.server())
                 .map(local -> local.cluster().apiServerUrls().stream().map(URI::create).toList())
                 .orElse(List.of(given.server()));
@@ -71,7 +108,7 @@ public final class Storms {
                 }
             }
         }
-        return Report.of(given.server().toString(), Load.STORM, figures);
+        return new LoadResult(Load.STORM, given.server().toString(), figures);
     }
 
     private void measure(Target target, Workloads workloads, Witnesses witnesses) throws InterruptedException {
@@ -84,14 +121,23 @@ public final class Storms {
                 fill.end().stream().filter(figure -> figure.level() == null).forEach(
                         figure -> figures.add(Figure.of("fill, " + figure.name(), figure.value(), figure.unit())));
             }
-            int clients = settings.count(LoadOption.CLIENTS);
-            for (Planned storm : planned) {
-                step = storm.name;
-                List<Figure> measured = new StormRun(target, settings, witnesses, progress, storm.name, storm.agent)
-                        .run(clients == 0 ? storm.clients : clients);
-                figures.addAll(measured);
+            ClusterProcesses processes = new ClusterProcesses(settings.processes(target.server()));
+            for (StormRun.Plan storm : planned) {
+                step = storm.name();
+                int before = figures.size();
+                try {
+                    new StormRun(target, settings, witnesses, progress, storm, figures::add).run();
+                } finally {
+                    if (processes.exited() > 0) {
+                        figures.add(Figure.of(step + ", processes that have exited", processes.exited(),
+                                Figure.Unit.FAILURES));
+                    }
+                }
                 if (planned.size() > 1) {
-                    progress.line(Report.of("", Load.STORM, measured).table());
+                    progress.line(Report.of("", Load.STORM, figures.subList(before, figures.size())).table());
+                }
+                if (processes.exited() > 0) {
+                    return;
                 }
             }
         } catch (UserError | StatusException | TransportException | IOException e) {

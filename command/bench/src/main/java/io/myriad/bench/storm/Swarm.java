@@ -53,9 +53,14 @@ public final class Swarm {
     private static final Duration SYNC_LIMIT = Duration.ofMinutes(2);
     private static final int MAX_DISTINCT_ERRORS = 5;
 
-    /** @param tokens one for each service account */
+    /**
+     * The clients to run.
+     *
+     * @param tokens one for each service account
+     * @param waveMillis the time between the starts of two of the agent's waves
+     */
     record Order(List<String> kubeconfig, List<String> servers, List<String> tokens, List<String> nodes,
-            String namespace, JsonNode agent, int copies) {}
+            String namespace, JsonNode agent, int copies, long waveMillis) {}
 
     /**
      * The results of all clients.
@@ -142,6 +147,7 @@ public final class Swarm {
         Events watch = new Events(request);
         long everyNanos = request.every().toNanos();
         try {
+            Thread.sleep(order.waveMillis() * (copy.index() * (long) agent.waves() / order.copies()));
             // The copies of a DaemonSet have started at different times.
             Thread.sleep(Duration.ofNanos(ThreadLocalRandom.current().nextLong(everyNanos + 1)));
             while (true) {

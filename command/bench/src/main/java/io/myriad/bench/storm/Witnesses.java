@@ -52,7 +52,8 @@ final class Witnesses implements AutoCloseable {
     }
 
     void start(Duration limit) throws InterruptedException {
-        bystanders.start(0, limit);
+        // The nodes of a comparison's new cluster may still be starting.
+        bystanders.start(settings.has(Settings.RESULT) ? settings.count(LoadOption.NODES) : 0, limit);
     }
 
     /** Returns the experience of the team, the nodes and the leaders since the last call. */

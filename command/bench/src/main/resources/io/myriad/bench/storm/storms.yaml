@@ -63,3 +63,17 @@ kube-proxy:
     name: changing
     every: 5s
     object: {kind: EndpointSlice, addressType: IPv4, endpoints: [{addresses: [192.0.2.1], hostname: pod-$(COUNT)}]}
+waves:
+  waves: 5
+  requests:
+    - {verb: list, resource: pods, limit: 500}
+endpoints:
+  requests:
+    - {verb: watch, resource: configmaps, namespace: $(NAMESPACE)}
+  change: {verb: create, resource: configmaps, name: endpoint-$(COUNT), every: 5ms, paddingBytes: 1000, object: {kind: ConfigMap, data: {padding: $(PADDING)}}}
+dead-webhook:
+  requests:
+    - {verb: update, apiVersion: coordination.k8s.io/v1, resource: leases, name: leader-$(INDEX), every: 2s, object: {kind: Lease, spec: {holderIdentity: holder-$(COUNT)}}}
+conversion:
+  requests:
+    - {verb: watch, apiVersion: bench.myriad.io/v2, resource: workloads}

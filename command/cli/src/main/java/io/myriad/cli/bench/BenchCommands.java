@@ -119,7 +119,10 @@ public final class BenchCommands {
                 .description("the storms to run, one after the other: " + Storm.keys()).build())
                 .addOption(OptionSpec.builder(BenchStormCommand.AGENT).type(Path.class).paramLabel("FILE")
                         .description("YAML file with the requests of an agent, of which each node gets a copy").build())
-                .addOption(shape("")).addOption(flag(KEEP, "keep the pods in the cluster of --kubeconfig"));
+                .addOption(shape("")).addOption(flag(KEEP, "keep the pods in the cluster of --kubeconfig"))
+                .addOption(
+                        flag(COMPARE, "run the storms on one process and on a whole cluster of kwokctl, and compare"));
+        KwokCluster.PROGRAMS.forEach(name -> spec.addOption(program("--" + name)));
     }
 
     private static void addDayOptions(CommandSpec spec) {

@@ -8,16 +8,12 @@ import picocli.CommandLine.ParseResult;
 
 import io.myriad.bench.Load;
 import io.myriad.bench.LoadOption;
-import io.myriad.bench.Report;
-import io.myriad.bench.day.DayResult;
-import io.myriad.bench.load.Bench;
+import io.myriad.bench.LoadResult;
 import io.myriad.bench.peer.KwokCluster;
 import io.myriad.bench.rollout.Company;
-import io.myriad.bench.rollout.RolloutComparison.Side;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.command.CommandRunner;
-import io.myriad.cli.command.ProgramFailure;
 import io.myriad.cli.command.Undo;
 import io.myriad.local.lifecycle.Session;
 import io.myriad.terminal.UserError;
@@ -28,9 +24,7 @@ record BenchDayCommand(CommandRunner myriad) implements Action {
     public void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
         BenchUpgradeCommand.require(arguments, Arguments.KUBECONFIG, BenchCommands.KEEP);
         Arguments.refuseBoth(Arguments.KUBECONFIG, LoadOption.NODES.flag(), arguments);
-        Arguments.refuseBoth(BenchCommands.COMPARE, Arguments.KUBECONFIG, arguments);
-        KwokCluster.PROGRAMS.stream().map(name -> "--" + name).filter(flag -> !flag.equals(BenchCommands.KUBECTL))
-                .forEach(flag -> BenchUpgradeCommand.require(arguments, BenchCommands.COMPARE, flag));
+        WholeClusters.validate(arguments, KwokCluster.PROGRAMS.stream().filter(name -> !name.equals("kubectl")));
         Map<String, String> settings = BenchCommand.settings(Load.DAY, arguments);
         BenchCommand.addKubectlIfAny(settings, arguments, session);
         if (Arguments.isSet(arguments, BenchCommands.COMPARE)) {
@@ -46,16 +40,7 @@ record BenchDayCommand(CommandRunner myriad) implements Action {
         try (Undo undo = new Undo()) {
             WholeClusters clusters = new WholeClusters(myriad, arguments, session, Load.DAY, settings,
                     nodes(arguments), undo);
-            DayResult ours = DayResult.read(clusters.run(Side.MYRIAD));
-            Report report = ours.report();
-            try {
-                report = ours.beside(DayResult.read(clusters.run(Side.UPSTREAM)));
-            } finally { // Myriad's results are reported even if the other cluster fails.
-                session.terminal().out().print(report.text(Arguments.output(arguments) == Arguments.OutputFormat.json));
-            }
-            if (!report.isMet()) {
-                throw new ProgramFailure(Bench.MISSED);
-            }
+            clusters.compare(side -> LoadResult.read(clusters.run(side)));
         }
     }
 

@@ -13,12 +13,16 @@ import picocli.CommandLine.ParseResult;
 
 import io.myriad.bench.Load;
 import io.myriad.bench.LoadOption;
+import io.myriad.bench.LoadResult;
 import io.myriad.bench.Settings;
+import io.myriad.bench.peer.KwokCluster;
 import io.myriad.bench.rollout.Shape;
 import io.myriad.bench.storm.Storm;
+import io.myriad.bench.storm.Storms;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.command.CommandRunner;
+import io.myriad.cli.command.Undo;
 import io.myriad.local.lifecycle.Session;
 import io.myriad.terminal.UserError;
 
@@ -34,9 +38,13 @@ record BenchStormCommand(CommandRunner myriad) implements Action {
         List<Storm> storms = arguments.<List<String>>matchedPositionalValue(0, List.of()).stream().map(Storm::parse)
                 .toList();
         Optional<Path> agent = Arguments.file(arguments, AGENT);
+        WholeClusters.validate(arguments, KwokCluster.PROGRAMS.stream());
         if (storms.isEmpty() && agent.isEmpty()) {
-            reject(arguments, Stream.concat(Stream.of(Shape.FLAG, BenchCommands.KEEP), Load.STORM.defaults().keySet()
-                    .stream().filter(option -> !OF_KUBELETS.contains(option)).map(LoadOption::flag)), "needs");
+            reject(arguments,
+                    Stream.concat(Stream.of(Shape.FLAG, BenchCommands.KEEP, BenchCommands.COMPARE),
+                            Load.STORM.defaults().keySet()
+                                    .stream().filter(option -> !OF_KUBELETS.contains(option)).map(LoadOption::flag)),
+                    "needs");
             new BenchCommand(Load.STORM).run(arguments, session);
             return;
         }
@@ -51,8 +59,17 @@ record BenchStormCommand(CommandRunner myriad) implements Action {
             }
             settings.put(Settings.AGENT, agent.get().toString());
         }
-        new DisruptiveLoad(myriad, Load.STORM).run(arguments,
-                () -> BenchUpgradeCommand.replicatedCluster(Load.STORM, arguments), settings, session);
+        if (!Arguments.isSet(arguments, BenchCommands.COMPARE)) {
+            new DisruptiveLoad(myriad, Load.STORM).run(arguments,
+                    () -> BenchUpgradeCommand.replicatedCluster(Load.STORM, arguments), settings, session);
+            return;
+        }
+        settings.put(Settings.BUILD, session.java().get().build().toString());
+        try (Undo undo = new Undo()) {
+            WholeClusters clusters = new WholeClusters(myriad, arguments, session, Load.STORM, settings,
+                    Math.toIntExact(BenchUpgradeCommand.nodes(Load.STORM, arguments)), undo);
+            clusters.compare(side -> Storms.runAll(settings, left -> LoadResult.read(clusters.run(side, left))));
+        }
     }
 
     private static void reject(ParseResult arguments, Stream<String> flags, String verb) {

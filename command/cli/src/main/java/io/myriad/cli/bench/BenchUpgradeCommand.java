@@ -102,11 +102,17 @@ final class BenchUpgradeCommand implements Action {
 
     /** Returns the flags of {@code create cluster} for a replicated cluster with room for a load's pods. */
     static List<String> replicatedCluster(Load load, ParseResult arguments) {
+        return Stream.concat(UpgradeLoad.CLUSTER_FLAGS.stream(),
+                Stream.of("--nodes=" + nodes(load, arguments), "--wait=30m")).toList();
+    }
+
+    /** Returns the number of nodes, which must have room for a load's pods. */
+    static long nodes(Load load, ParseResult arguments) {
         long nodes = BenchCommand.value(load, arguments, LoadOption.NODES);
         long pods = BenchCommand.value(load, arguments, LoadOption.PODS);
         if (pods >= nodes * WholeClusters.PODS_PER_NODE) {
             throw new UserError(pods + " pods need at least --nodes " + (pods / WholeClusters.PODS_PER_NODE + 1));
         }
-        return Stream.concat(UpgradeLoad.CLUSTER_FLAGS.stream(), Stream.of("--nodes=" + nodes, "--wait=30m")).toList();
+        return nodes;
     }
 }

@@ -7,16 +7,21 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.bench.Load;
 import io.myriad.bench.LoadOption;
+import io.myriad.bench.LoadResult;
+import io.myriad.bench.Report;
 import io.myriad.bench.Settings;
+import io.myriad.bench.load.Bench;
 import io.myriad.bench.peer.KwokCluster;
 import io.myriad.bench.rollout.RolloutComparison.Side;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.command.CommandRunner;
+import io.myriad.cli.command.ProgramFailure;
 import io.myriad.cli.command.Undo;
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.lifecycle.Session;
@@ -56,10 +61,40 @@ final class WholeClusters {
         this.root = directory;
     }
 
+    /** Runs a load on one side. */
+    interface Run {
+        LoadResult on(Side side) throws IOException, InterruptedException;
+    }
+
+    /** Refuses the flags that need {@code --compare} without it, and {@code --kubeconfig} with it. */
+    static void validate(ParseResult arguments, Stream<String> programs) {
+        Arguments.refuseBoth(BenchCommands.COMPARE, Arguments.KUBECONFIG, arguments);
+        programs.forEach(name -> BenchUpgradeCommand.require(arguments, BenchCommands.COMPARE, "--" + name));
+    }
+
+    /** Runs both sides, and prints their figures. Myriad's are printed even if the other cluster fails. */
+    void compare(Run run) throws IOException, InterruptedException {
+        LoadResult ours = run.on(Side.MYRIAD);
+        Report report = ours.report();
+        try {
+            report = ours.beside(run.on(Side.UPSTREAM));
+        } finally {
+            session.terminal().out().print(report.text(Arguments.output(arguments) == Arguments.OutputFormat.json));
+        }
+        if (!report.isMet()) {
+            throw new ProgramFailure(Bench.MISSED);
+        }
+    }
+
     /** Runs the load, and returns its {@link Settings#RESULT}. The next run overwrites that file. */
     Path run(Side side) throws IOException, InterruptedException {
+        return run(side, settings);
+    }
+
+    /** Like {@link #run(Side)}, with other settings. */
+    Path run(Side side, Map<String, String> given) throws IOException, InterruptedException {
         Path result = root.resolve("result.json");
-        Map<String, String> own = new HashMap<>(settings);
+        Map<String, String> own = new HashMap<>(given);
         own.put(Settings.RESULT, result.toString());
         own.put(Settings.KEEP, "true"); // The clusters are deleted with their data.
         own.put(LoadOption.NODES.key(), Integer.toString(nodes));
