@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * The control plane has only a few connections, but during a rollout they cause nearly all work.
  */
 final class WorkShare {
-    /** A move has to reduce the difference by this much, since its client opens all its watches again. */
+    /** A move has to reduce the difference by this much, and by half, since its client opens all its watches again. */
     private static final int MIN_GAIN = 50;
     /** A server keeps its clients while the least loaded one has this percentage of its load. */
     private static final int EVEN_PERCENT = 60;
@@ -25,6 +25,8 @@ final class WorkShare {
     private boolean measured;
     private Map<String, Integer> loads = Map.of();
     private int pause;
+    /** The best move of the previous round. A move must be the best twice, so that a short burst causes none. */
+    private Optional<String> candidate = Optional.empty();
     /** Doubles while moves do not even out the loads, as with clients that know only one address. */
     private int nextPause = PAUSE_ROUNDS;
 
@@ -50,6 +52,8 @@ final class WorkShare {
         int own = total();
         int least = otherLoads.stream().mapToInt(Integer::intValue).min().orElse(own);
         int difference = own - least;
+        Optional<String> previous = candidate;
+        candidate = Optional.empty();
         if (pause > 0) {
             pause--;
             return Optional.empty();
@@ -58,14 +62,16 @@ final class WorkShare {
             nextPause = PAUSE_ROUNDS;
             return Optional.empty();
         }
-        Optional<String> chosen = loads.entrySet().stream().filter(user -> movable.test(user.getKey()))
+        candidate = loads.entrySet().stream().filter(user -> movable.test(user.getKey()))
                 .map(user -> Map.entry(user.getKey(), difference - Math.abs(difference - 2 * user.getValue())))
-                .filter(gain -> gain.getValue() >= MIN_GAIN).max(Comparator.comparingInt(Map.Entry::getValue))
+                .filter(gain -> gain.getValue() >= Math.max(MIN_GAIN, difference / 2))
+                .max(Comparator.comparingInt(Map.Entry::getValue))
                 .map(Map.Entry::getKey);
-        if (chosen.isPresent()) {
-            pause = nextPause;
-            nextPause = Math.min(2 * nextPause, MAX_PAUSE_ROUNDS);
+        if (candidate.isEmpty() || !candidate.equals(previous)) {
+            return Optional.empty();
         }
-        return chosen;
+        pause = nextPause;
+        nextPause = Math.min(2 * nextPause, MAX_PAUSE_ROUNDS);
+        return candidate;
     }
 }

@@ -24,22 +24,34 @@ final class WorkShareTest {
         return share.userToMove(List.of(other), user -> !user.equals("tenant"));
     }
 
+    private Optional<String> twoRounds(Map<String, Integer> loads, int other) {
+        assertThat(round(loads, other)).isEmpty();
+        return round(loads, other);
+    }
+
     @Test
     void movesTheComponentThatBestEvensOutTheLoads() {
-        assertThat(round(Map.of("controllers", 300, "nodes", 500, "scheduler", 80, "tenant", 0), 200))
+        assertThat(twoRounds(Map.of("controllers", 300, "nodes", 500, "scheduler", 80, "tenant", 0), 200))
                 .contains("controllers");
     }
 
     @Test
     void keepsItsClientsIfNoMoveHelps() {
-        assertThat(round(Map.of("controllers", 300, "nodes", 500), 600)).isEmpty();
-        assertThat(round(Map.of("nodes", 500), 0)).isEmpty();
-        assertThat(round(Map.of("tenant", 400, "nodes", 5), 0)).isEmpty();
+        assertThat(twoRounds(Map.of("controllers", 300, "nodes", 500), 600)).isEmpty();
+        assertThat(twoRounds(Map.of("nodes", 500), 0)).isEmpty();
+        assertThat(twoRounds(Map.of("tenant", 400, "nodes", 5), 0)).isEmpty();
+        assertThat(twoRounds(Map.of("tenant", 64, "nodes", 250), 19)).isEmpty();
+    }
+
+    @Test
+    void burstsMoveNobody() {
+        assertThat(IntStream.range(0, 10)
+                .filter(number -> round(Map.of("tenant", number % 2 * 300, "nodes", 300), 200).isPresent())).isEmpty();
     }
 
     @Test
     void backsOffIfItsClientsReturn() {
         assertThat(IntStream.range(0, 20).filter(_ -> round(Map.of("controllers", 300, "nodes", 300), 0).isPresent()))
-                .containsExactly(0, 3, 8, 17);
+                .containsExactly(1, 5, 11);
     }
 }
