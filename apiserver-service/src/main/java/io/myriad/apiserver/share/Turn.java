@@ -53,6 +53,9 @@ final class Turn implements TurnQueue.Entry, Runnable {
     public boolean isLong() { return length != Scheduler.Length.SHORT; }
 
     @Override
+    public boolean isHuge() { return length == Scheduler.Length.HUGE; }
+
+    @Override
     public boolean isRunnable() {
         Thread running = thread;
         return !begun || (running != null && running.getState() == Thread.State.RUNNABLE);

@@ -34,11 +34,20 @@ final class TurnQueue<T extends TurnQueue.Entry> {
     /** A watch whose client has not read its initial events for this long loses its turn. */
     private static final long FORGET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /**
+     * A huge response counts for its flow until its client has read nothing for this long. If the flow's clients share
+     * a bottleneck, further responses would slow all of them down until none completes.
+     */
+    static final long HUGE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     /** A request that waits or runs. */
     interface Entry {
         Share share();
 
         boolean isLong();
+
+        /** Whether it has to be read quickly to complete at all. */
+        boolean isHuge();
 
         /** Whether a running request uses a processor or waits for one. */
         boolean isRunnable();
@@ -178,12 +187,15 @@ final class TurnQueue<T extends TurnQueue.Entry> {
         int runnable = 0;
         for (Running<T> one : running) {
             runnable += one.entry.isRunnable() ? 1 : 0;
-            if (one.entry.stalledNanos(nowNanos) == 0) {
+            long stalledNanos = one.entry.stalledNanos(nowNanos);
+            if (stalledNanos == 0) {
                 one.flow.active++;
                 if (one.entry.isLong()) {
                     one.flow.activeLong++;
                     longByLevel.merge(one.flow.share.terms().level(), 1, Integer::sum);
                 }
+            } else if (one.entry.isHuge() && stalledNanos < HUGE_PAUSE_NANOS) {
+                one.flow.activeLong++;
             }
         }
         return runnable;

@@ -18,6 +18,7 @@ final class TurnQueueTest {
     private static final class Request implements TurnQueue.Entry {
         final Share share;
         final boolean isLong;
+        boolean huge;
         boolean runnable;
         boolean hasThread = true;
         long stalledNanos;
@@ -34,6 +35,9 @@ final class TurnQueueTest {
 
         @Override
         public boolean isLong() { return isLong; }
+
+        @Override
+        public boolean isHuge() { return huge; }
 
         @Override
         public boolean isRunnable() { return runnable; }
@@ -115,6 +119,19 @@ final class TurnQueueTest {
         assertThat(start(false)).containsExactly(scans.getFirst());
         List<Request> bystander = add(flow("bystander"), true, 1);
         assertThat(start(false)).isEqualTo(bystander);
+    }
+
+    @Test
+    void hugeResponsesThatAreReadSlowlyHoldUpOnlyTheirOwnFlow() {
+        List<Request> lists = new ArrayList<>(add(flow("a"), true, 10));
+        lists.addAll(add(flow("b"), true, 10));
+        lists.forEach(list -> list.huge = true);
+        List<Request> running = start(false);
+        running.forEach(list -> list.stalledNanos = SECOND);
+        List<Request> bystander = add(flow("bystander"), true, 1);
+        assertThat(start(false)).isEqualTo(bystander);
+        running.getFirst().stalledNanos = TurnQueue.HUGE_PAUSE_NANOS;
+        assertThat(start(false)).hasSize(1);
     }
 
     @Test

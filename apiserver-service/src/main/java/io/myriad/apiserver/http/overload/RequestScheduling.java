@@ -29,6 +29,7 @@ public final class RequestScheduling {
     private static final int LONG_OBJECTS = 2_000;
     private static final int LONG_RESPONSE_BYTES = 4 << 20;
     private static final int LONG_BODY_BYTES = 64 << 10;
+    private static final int HUGE_RESPONSE_BYTES = 128 << 20;
     /** A flow with up to this many requests in flight is probably waiting for each. */
     private static final int INTERACTIVE_REQUESTS = 4;
     private static final String TOO_MANY = "Too many requests, please try again later.\n";
@@ -167,7 +168,10 @@ public final class RequestScheduling {
                     && call.body().length < LONG_BODY_BYTES) {
                 return Length.SHORT;
             }
-            return call.query().text("continue").isEmpty() ? Length.LONG : Length.CONTINUED;
+            if (!call.query().text("continue").isEmpty()) {
+                return Length.CONTINUED;
+            }
+            return estimate.bytes() < HUGE_RESPONSE_BYTES ? Length.LONG : Length.HUGE;
         }
 
         private boolean mayWait() {
