@@ -1,14 +1,22 @@
 package io.myriad.bench.rollout;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.StatusException;
 import io.myriad.bench.Figure;
+import io.myriad.bench.Waiting;
+import io.myriad.bench.Workspace;
+import io.myriad.control.client.ApiClient;
+import io.myriad.control.client.ApiRequest;
+import io.myriad.control.client.Resources;
+import io.myriad.control.client.TransportException;
 
 /** Finds the time at which the number of stored Events stops growing. Components write them behind their other work. */
-final class EventGrowth {
+public final class EventGrowth {
     private static final int QUIET_SECONDS = 5;
 
     private final long first;
@@ -21,6 +29,27 @@ final class EventGrowth {
         this.first = count;
         this.most = count;
         this.grownSeconds = seconds;
+    }
+
+    /** Waits until a workspace gets no further Events, and returns false after the limit. */
+    public static boolean await(ApiClient client, Workspace workspace, Duration limit) throws InterruptedException {
+        long startNanos = System.nanoTime();
+        EventGrowth growth = new EventGrowth(0, 0);
+        return Waiting.until(limit, Duration.ofSeconds(1), () -> {
+            count(client, workspace)
+                    .ifPresent(count -> growth.add((double) (System.nanoTime() - startNanos) / 1e9, count));
+            return growth.isSettled();
+        });
+    }
+
+    /** Returns the number of a workspace's Events; empty if the server does not answer or does not report it. */
+    static OptionalLong count(ApiClient client, Workspace workspace) {
+        try {
+            return count(client.send(ApiRequest.of("GET", workspace.path(Resources.EVENTS).text())
+                    .withQuery("limit=1").withAccept(ApiRequest.JSON)).tree());
+        } catch (StatusException | TransportException e) {
+            return OptionalLong.empty(); // An overloaded server must not cost the other figures.
+        }
     }
 
     /** Returns the size of a collection from the first page of its list; empty if the server does not report it. */

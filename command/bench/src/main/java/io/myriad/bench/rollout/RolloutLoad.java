@@ -29,7 +29,6 @@ import io.myriad.bench.Workspace;
 import io.myriad.bench.local.LocalCluster;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
-import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
@@ -262,14 +261,14 @@ public final class RolloutLoad {
 
     private void awaitEvents(Workspace workspace, double readySeconds) throws IOException, InterruptedException {
         AtomicLong cpuMillis = new AtomicLong(processes.cpuMillis());
-        OptionalLong first = countEvents(workspace);
+        OptionalLong first = EventGrowth.count(client, workspace);
         if (first.isEmpty()) {
             progress.line("The server did not report the number of Events");
             return;
         }
         EventGrowth events = new EventGrowth(readySeconds, first.getAsLong());
         await("Waiting for the last Events", Duration.ofMillis(settings.get(LoadOption.SETTLE)), POLL_INTERVAL, () -> {
-            OptionalLong count = countEvents(workspace);
+            OptionalLong count = EventGrowth.count(client, workspace);
             if (count.isPresent() && events.add(rollout.seconds(), count.getAsLong())) {
                 cpuMillis.set(processes.cpuMillis());
             }
@@ -326,15 +325,6 @@ public final class RolloutLoad {
             });
         } catch (StatusException | TransportException | IOException e) {
             progress.line("The store has not finished (" + Figure.reason(e) + "); --compaction raises the time limit");
-        }
-    }
-
-    private OptionalLong countEvents(Workspace workspace) {
-        try {
-            return EventGrowth.count(client.send(ApiRequest.of("GET", workspace.path(Resources.EVENTS).text())
-                    .withQuery("limit=1").withAccept(ApiRequest.JSON)).tree());
-        } catch (StatusException | TransportException e) {
-            return OptionalLong.empty(); // An overloaded server must not cost the other figures.
         }
     }
 

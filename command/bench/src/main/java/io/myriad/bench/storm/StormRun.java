@@ -166,6 +166,9 @@ final class StormRun {
                 ? List.of(Figure.unknown("responses relative to a few clients"))
                 : List.of(Figure.of("responses relative to a few clients", rate / few, Figure.Unit.FACTOR), Figure
                         .of("less than half of them", rate / few < MIN_RATIO ? 1 : 0, Figure.Unit.FAILURES))));
+        if (tally.complete() == 0) {
+            results.add(Figure.of("no complete response", 1, Figure.Unit.FAILURES));
+        }
         if (tally.unsynced() > 0) {
             results.add(Figure.of("watches without initial events", (double) tally.unsynced(), Figure.Unit.FAILURES));
         }

@@ -25,6 +25,7 @@ import io.myriad.bench.Target;
 import io.myriad.bench.Workspace;
 import io.myriad.bench.local.LocalCluster;
 import io.myriad.bench.rollout.Cleanup;
+import io.myriad.bench.rollout.EventGrowth;
 import io.myriad.bench.rollout.Shape;
 import io.myriad.bench.rollout.Workloads;
 import io.myriad.control.client.TransportException;
@@ -100,7 +101,7 @@ public final class Storms {
                         witnesses.start(limit);
                         return true;
                     });
-                    measure(target, workloads, witnesses);
+                    measure(target, workloads, workspaces.getFirst(), witnesses);
                 }
             } finally {
                 if (!settings.isSet(Settings.KEEP)) {
@@ -111,7 +112,8 @@ public final class Storms {
         return new LoadResult(Load.STORM, given.server().toString(), figures);
     }
 
-    private void measure(Target target, Workloads workloads, Witnesses witnesses) throws InterruptedException {
+    private void measure(Target target, Workloads workloads, Workspace filled, Witnesses witnesses)
+            throws InterruptedException {
         String step = "fill";
         try {
             if (settings.count(LoadOption.PODS) > 0) {
@@ -120,6 +122,10 @@ public final class Storms {
                 // The objectives are those of a storm.
                 fill.end().stream().filter(figure -> figure.level() == null).forEach(
                         figure -> figures.add(Figure.of("fill, " + figure.name(), figure.value(), figure.unit())));
+                if (!progress.step("Waiting for the last Events",
+                        _ -> EventGrowth.await(target.client(), filled, limit))) {
+                    figures.add(Figure.of("fill, Events are still being written", 1, Figure.Unit.FAILURES));
+                }
             }
             ClusterProcesses processes = new ClusterProcesses(settings.processes(target.server()));
             for (StormRun.Plan storm : planned) {

@@ -15,10 +15,13 @@ import io.myriad.terminal.UserError;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** A running {@link Swarm}. It has the lowest CPU priority, since real clients have machines of their own. */
+/** A running {@link Swarm}. It has a low CPU priority, since real clients have machines of their own. */
 final class SwarmProcess implements AutoCloseable {
     /** Linux may divide the processors between sessions first, and applies a process's priority only within one. */
     private static final Path SESSION_PRIORITY = Path.of("/proc/self/autogroup");
+
+    /** With the lowest priority, the clients would send nothing while the servers are busy. */
+    private static final String NICENESS = "10";
 
     private final Process process;
     private final Writer input;
@@ -27,9 +30,10 @@ final class SwarmProcess implements AutoCloseable {
     SwarmProcess(JavaCommand java) throws IOException {
         List<String> command = new ArrayList<>();
         if (Files.exists(SESSION_PRIORITY)) {
-            command.addAll(List.of("setsid", "sh", "-c", "echo 19 > " + SESSION_PRIORITY + "; exec \"$@\"", "sh"));
+            command.addAll(List.of("setsid", "sh", "-c",
+                    "echo " + NICENESS + " > " + SESSION_PRIORITY + "; exec \"$@\"", "sh"));
         }
-        command.addAll(List.of("nice", "-n", "19"));
+        command.addAll(List.of("nice", "-n", NICENESS));
         command.addAll(java.ofStorm());
         this.process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         this.input = process.outputWriter(UTF_8);

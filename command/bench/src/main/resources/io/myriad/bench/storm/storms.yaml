@@ -73,7 +73,7 @@ endpoints:
   change: {verb: create, resource: configmaps, name: endpoint-$(COUNT), every: 5ms, paddingBytes: 1000, object: {kind: ConfigMap, data: {padding: $(PADDING)}}}
 dead-webhook:
   requests:
-    - {verb: update, apiVersion: coordination.k8s.io/v1, resource: leases, name: leader-$(INDEX), every: 2s, object: {kind: Lease, spec: {holderIdentity: holder-$(COUNT)}}}
+    - {verb: apply, apiVersion: coordination.k8s.io/v1, resource: leases, name: leader-$(INDEX), every: 2s, object: {kind: Lease, spec: {holderIdentity: holder-$(COUNT)}}}
 conversion:
   requests:
     - {verb: watch, apiVersion: bench.myriad.io/v2, resource: workloads}
