@@ -102,6 +102,7 @@ final class ChartLifeTest {
             step("wrong values and rollback", writes, this::rollBackWrongValues);
             step("snapshot", writes, () -> myriad("snapshot", "save", "under-load.zip"));
         }
+        assertThat(myriad("throttle", "mallory", "--block")).contains("mallory is blocked");
         myriad("snapshot", "save", "all.zip");
         try (KubernetesClient client = client(administrator)) {
             writes.verify(client);

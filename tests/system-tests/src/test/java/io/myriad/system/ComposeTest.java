@@ -180,9 +180,11 @@ class ComposeTest {
     private void restoreSnapshot(ContainerState sibling, KubernetesClient client) throws Exception {
         String project = sibling.getContainerInfo().getConfig().getLabels().get(PROJECT);
         MyriadCommand myriad = new MyriadCommand(directory);
+        myriad.run("throttle", "mallory", "--block", "--compose", "--project-name", project);
         myriad.run("snapshot", "save", "backup.zip", "--compose", "--project-name", project);
         Web.scale(client, 1);
         System.out.print(myriad.run("snapshot", "restore", "backup.zip", "--compose", "--project-name", project));
+        assertThat(myriad.run("throttle", "--compose", "--project-name", project)).contains("mallory is blocked");
         Web.awaitAvailable(client, 4);
     }
 
