@@ -35,7 +35,7 @@ public final class Scheduler implements AutoCloseable {
         /** Long, judging by the earlier requests of its flow. */
         LIKE_ITS_FLOW,
         LONG,
-        /** A response that a slow client cannot read before the request times out. */
+        /** So long that several at a time may not complete before they time out. */
         HUGE,
         /** A further page of a long list. It precedes new lists, so that admitted ones complete. */
         CONTINUED

@@ -35,8 +35,8 @@ final class TurnQueue<T extends TurnQueue.Entry> {
     private static final long FORGET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * A huge response counts for its flow until its client has read nothing for this long. If the flow's clients share
-     * a bottleneck, further responses would slow all of them down until none completes.
+     * A huge response counts for its flow until its client has read nothing for this long. Further ones would share the
+     * processors or the clients' bandwidth with it, until none completes.
      */
     static final long HUGE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -46,7 +46,7 @@ final class TurnQueue<T extends TurnQueue.Entry> {
 
         boolean isLong();
 
-        /** Whether it has to be read quickly to complete at all. */
+        /** Whether several like it may not complete before they time out. */
         boolean isHuge();
 
         /** Whether a running request uses a processor or waits for one. */
@@ -66,6 +66,8 @@ final class TurnQueue<T extends TurnQueue.Entry> {
         /** The running requests that are not stalled, and the long ones among them, as of the last decision. */
         int active;
         int activeLong;
+        /** The running huge requests whose clients still read. */
+        int huge;
         long nextStartNanos;
 
         FlowState(Share share, long nowNanos) {
@@ -136,6 +138,7 @@ final class TurnQueue<T extends TurnQueue.Entry> {
         one.flow.running--;
         one.flow.active = 0;
         one.flow.activeLong = 0;
+        one.flow.huge = 0;
         forgetIfIdle(one.flow);
         return true;
     }
@@ -183,6 +186,7 @@ final class TurnQueue<T extends TurnQueue.Entry> {
         for (Running<T> one : running) {
             one.flow.active = 0;
             one.flow.activeLong = 0;
+            one.flow.huge = 0;
         }
         int runnable = 0;
         for (Running<T> one : running) {
@@ -194,8 +198,9 @@ final class TurnQueue<T extends TurnQueue.Entry> {
                     one.flow.activeLong++;
                     longByLevel.merge(one.flow.share.terms().level(), 1, Integer::sum);
                 }
-            } else if (one.entry.isHuge() && stalledNanos < HUGE_PAUSE_NANOS) {
-                one.flow.activeLong++;
+            }
+            if (one.entry.isHuge() && stalledNanos < HUGE_PAUSE_NANOS) {
+                one.flow.huge++;
             }
         }
         return runnable;
@@ -205,8 +210,13 @@ final class TurnQueue<T extends TurnQueue.Entry> {
     private @Nullable ArrayDeque<T> startable(FlowState<T> flow, boolean busy, Map<String, Integer> longByLevel,
             long nowNanos) {
         Share share = flow.share;
+        int halfOfCores = Math.max(1, cores / 2);
+        int levelLimit = LONG_PER_CORE_AND_LEVEL * cores;
+        // The flows of a crowd are light, but together they are as costly as a heavy one.
+        boolean crowded = busy && flows.size() > levelLimit;
         boolean longFits = !flow.longOnes.isEmpty() && flow.activeLong < (busy ? 1 : LONG_PER_CORE_AND_FLOW * cores)
-                && longByLevel.getOrDefault(share.terms().level(), 0) < LONG_PER_CORE_AND_LEVEL * cores;
+                && (flow.huge < halfOfCores || !flow.longOnes.element().isHuge())
+                && longByLevel.getOrDefault(share.terms().level(), 0) < (crowded ? halfOfCores : levelLimit);
         if ((!longFits && flow.shortOnes.isEmpty()) || flow.running >= MAX_RUNNING_PER_FLOW
                 || (share.isLimited() && (flow.active > 0 || share.pauseNanos() > 0))
                 || (busy && isHeavy(share, nowNanos) && nowNanos - flow.nextStartNanos < 0)) {

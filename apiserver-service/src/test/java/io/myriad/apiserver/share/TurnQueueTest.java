@@ -113,6 +113,15 @@ final class TurnQueueTest {
     }
 
     @Test
+    void whileTheProcessorsAreBusyACrowdOfLightFlowsRunsOneLongRequest() {
+        IntStream.range(0, 100).forEach(number -> add(flow("account-" + number), true, 1));
+        assertThat(start(true)).hasSize(1);
+        List<Request> write = add(flow("bystander"), false, 1);
+        assertThat(start(true)).isEqualTo(write);
+        assertThat(start(false)).hasSize(TurnQueue.LONG_PER_CORE_AND_LEVEL - 1);
+    }
+
+    @Test
     void aRunnableRequestOccupiesItsCore() {
         List<Request> scans = add(heavy("scans"), true, 10);
         scans.forEach(scan -> scan.runnable = true);
@@ -127,6 +136,7 @@ final class TurnQueueTest {
         lists.addAll(add(flow("b"), true, 10));
         lists.forEach(list -> list.huge = true);
         List<Request> running = start(false);
+        assertThat(running).containsExactly(lists.get(0), lists.get(10));
         running.forEach(list -> list.stalledNanos = SECOND);
         List<Request> bystander = add(flow("bystander"), true, 1);
         assertThat(start(false)).isEqualTo(bystander);
