@@ -36,7 +36,7 @@ DAY_DETAILS = re.compile(r".*, (new pod ready, p50|new pods that .*|acknowledged
 STORM_COLUMNS = {"write, p99": "another team's write, p99", "new pod ready, slowest": "its slowest new pod", "failed requests": "its failed requests",
                  "administrator on a new connection, p99": "administrator, p99", "storm, complete responses": "the storm's responses",
                  "storm, responses relative to a few clients": "relative to four clients", "storm, delay of events, p99": "its events, p99",
-                 "initial events of all watches": "its initial events"}
+                 "storm, events per client and change": "their share that arrived", "initial events of all watches": "its initial events"}
 STORE_METRICS = {"RATE": "per second", "MEGABYTES_PER_SECOND": "MB/s", "SERVER_MICROS": "server CPU per request, µs",
                  "P99_MILLIS": "p99, ms", "MEMORY": "resident memory, MiB", "EXTRA_MEMORY": "peak memory growth, MiB",
                  "SECONDS": "seconds until reads are served"}

@@ -21,12 +21,13 @@ import io.myriad.local.settings.Durations;
  * @param path the path of a get that is not for a resource, or empty
  * @param every the time between two starts; zero to repeat it at once
  * @param reopen whether a watch is closed after its initial events
+ * @param resume whether a watch begins without initial events, as that of an informer that is already in sync
  * @param object the object of a write, as JSON
  * @param patch the merge patch, as JSON
  */
 record AgentRequest(Verb verb, GroupVersionResource resource, String path, String namespace, String name,
         String labelSelector, String fieldSelector, int limit, Format format, boolean gzip, Duration every,
-        boolean reopen, boolean newConnection, String object, String patch, int paddingBytes) {
+        boolean reopen, boolean resume, boolean newConnection, String object, String patch, int paddingBytes) {
     /** The annotation with the time at which a write was sent. */
     static final String SENT = "myriad.io/sent-at";
 
@@ -38,7 +39,7 @@ record AgentRequest(Verb verb, GroupVersionResource resource, String path, Strin
     enum Verb {
         GET("path namespace name format gzip"),
         LIST("namespace labelSelector fieldSelector limit format gzip"),
-        WATCH("namespace labelSelector fieldSelector reopen"),
+        WATCH("namespace labelSelector fieldSelector reopen resume"),
         CREATE("name object paddingBytes dataKeys"),
         UPDATE("name object paddingBytes dataKeys"),
         APPLY("name object paddingBytes dataKeys"),
@@ -89,6 +90,9 @@ record AgentRequest(Verb verb, GroupVersionResource resource, String path, Strin
         if (verb == Verb.PATCH && !(tree.path("patch").isObject() && hasMappings(tree.path("patch")))) {
             throw fields.invalid("patch", "must be a merge patch");
         }
+        if (fields.flag("reopen") && fields.flag("resume")) {
+            throw fields.invalid("resume", "excludes reopen, which needs initial events");
+        }
         return new AgentRequest(verb,
                 new GroupVersionResource(version.group(), version.version(), fields.text("resource", "")), path,
                 verb.writes() ? Copy.NAMESPACE : fields.text("namespace", ""), fields.text("name", ""),
@@ -97,7 +101,7 @@ record AgentRequest(Verb verb, GroupVersionResource resource, String path, Strin
                 fields.flag("gzip"),
                 Durations.parse(fields.text("every", "0s"))
                         .orElseThrow(() -> fields.invalid("every", "must be a duration such as 30s")),
-                fields.flag("reopen"), fields.flag("newConnection"),
+                fields.flag("reopen"), fields.flag("resume"), fields.flag("newConnection"),
                 verb.writes() ? object(tree, fields, apiVersion) : "",
                 verb == Verb.PATCH ? stamped(tree.get("patch")).toString() : "",
                 fields.number("paddingBytes", 0, MAX_PADDING_BYTES));

@@ -48,6 +48,10 @@ final class Repeated implements AutoCloseable {
         latencies.add(System.nanoTime() - startNanos);
     }
 
+    long count() {
+        return latencies.count();
+    }
+
     List<Figure> figures(String name) {
         return List.of(new Figure(name + ", p99", latencies.millis(99), Figure.Unit.MILLIS, ServiceLevel.WRITE),
                 Figure.of(name + ", failed", (double) failures.sum(), Figure.Unit.FAILURES));

@@ -28,6 +28,8 @@ final class StormRun {
     private static final int FEW_CLIENTS = 4;
     /** The phases before and after the storm last this fraction of it. */
     private static final int SHORT_PHASE_DIVISOR = 6;
+    /** The time in which the last change can reach the watches. */
+    private static final Duration DELIVERY_TIME = Duration.ofSeconds(2);
     /** The least part of the few clients' rate that the storm has to get. */
     private static final double MIN_RATIO = 0.5;
 
@@ -67,7 +69,9 @@ final class StormRun {
             Swarm.Order all = new Swarm.Order(settings.files(Settings.KUBECONFIG).stream().map(Path::toString).toList(),
                     target.client().servers().stream().map(URI::toString).toList(),
                     accounts.create(Math.min(agent.accounts(), copies)), nodes, workspace.name(), agent.source(),
-                    copies, duration.toMillis() / 2 / agent.waves());
+                    copies, duration.toMillis() / 2 / agent.waves(),
+                    target.client().list(ApiPath.of(Resources.NAMESPACES), Selection.METADATA, 1, "").resourceVersion(),
+                    0);
             progress.line(name + ": the clients are system:serviceaccount:" + workspace.name() + ":agent-0"
                     + (all.tokens().size() > 1 ? " and others" : ""));
             Optional<Double> capacity = agent.isUnpaced() && copies > FEW_CLIENTS
@@ -115,8 +119,7 @@ final class StormRun {
     /** Returns the complete responses per second that a few clients get. */
     private double capacity(Swarm.Order all) throws IOException, InterruptedException {
         try (SwarmProcess swarm = newSwarm()) {
-            swarm.start(new Swarm.Order(all.kubeconfig(), all.servers(), all.tokens().subList(0, 1), all.nodes(),
-                    all.namespace(), all.agent(), FEW_CLIENTS, 0));
+            swarm.start(all.few(FEW_CLIENTS));
             long startNanos = System.nanoTime();
             Thread.sleep(duration.dividedBy(SHORT_PHASE_DIVISOR));
             return (double) swarm.stop().complete() / secondsSince(startNanos);
@@ -148,9 +151,16 @@ final class StormRun {
             try (Repeated _ = change.orElse(null)) {
                 Thread.sleep(duration);
             }
+            if (change.isPresent()) {
+                Thread.sleep(DELIVERY_TIME);
+            }
             tally = swarm.stop();
             seconds = secondsSince(startNanos);
-            change.ifPresent(writes -> add("storm", writes.figures("change")));
+            if (change.isPresent()) {
+                add("storm", change.get().figures("change"));
+                add("storm", List.of(Figure.of("events per client and change",
+                        (double) tally.events() / order.copies() / (double) change.get().count(), Figure.Unit.FACTOR)));
+            }
         }
         add("", during.end());
         return add("storm", results(tally, seconds, capacity));
@@ -173,7 +183,7 @@ final class StormRun {
             results.add(Figure.of("watches without initial events", (double) tally.unsynced(), Figure.Unit.FAILURES));
         }
         if (agent.change().isPresent()) {
-            results.add(Figure.of("events", (double) tally.events(), Figure.Unit.OBJECTS));
+
             results.add(tally.events() == 0
                     ? Figure.unknown("delay of events, p99")
                     : Figure.of("delay of events, p99", tally.eventMillisP99(), Figure.Unit.MILLIS));

@@ -58,9 +58,17 @@ public final class Swarm {
      *
      * @param tokens one for each service account
      * @param waveMillis the time between the starts of two of the agent's waves
+     * @param resourceVersion the version from which watches resume
+     * @param minResponses the number of complete responses to wait for after the end of the input
      */
     record Order(List<String> kubeconfig, List<String> servers, List<String> tokens, List<String> nodes,
-            String namespace, JsonNode agent, int copies, long waveMillis) {}
+            String namespace, JsonNode agent, int copies, long waveMillis, String resourceVersion, int minResponses) {
+        /** Returns the order for a few clients of one account, which run until they have had as many responses. */
+        Order few(int clients) {
+            return new Order(kubeconfig, servers, tokens.subList(0, 1), nodes, namespace, agent, clients, 0,
+                    resourceVersion, clients);
+        }
+    }
 
     /**
      * The results of all clients.
@@ -78,6 +86,7 @@ public final class Swarm {
     private final ClientOptions options;
     private final HandshakeLimit handshakes = new HandshakeLimit(MAX_HANDSHAKES);
     private final CountDownLatch unsynced;
+    private final CountDownLatch awaited;
     private final LongAdder complete = new LongAdder();
     private final LongAdder rejected = new LongAdder();
     private final Map<String, Long> errors = new ConcurrentHashMap<>();
@@ -87,17 +96,19 @@ public final class Swarm {
         this.order = order;
         this.agent = Agent.of(order.agent());
         this.options = UserKubeconfig.read(order.kubeconfig().stream().map(Path::of).toList(), "", "myriad-storm");
+        this.awaited = new CountDownLatch(order.minResponses());
         this.unsynced = new CountDownLatch(
                 order.copies() * (int) agent.requests().stream().filter(AgentRequest::staysOpen).count());
     }
 
-    public static void main(String... arguments) throws IOException {
+    public static void main(String... arguments) throws IOException, InterruptedException {
         PrintStream results = System.out;
         System.setOut(System.err); // libraries log to System.out
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         Swarm swarm = new Swarm(JsonMapper.shared().readValue(input.readLine(), Order.class));
         Thread.ofPlatform().daemon().start(() -> swarm.start(results));
         input.transferTo(Writer.nullWriter());
+        var _ = swarm.awaited.await(SYNC_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         results.println(JsonMapper.shared().writeValueAsString(swarm.tally()));
         results.flush();
         Runtime.getRuntime().halt(0);
@@ -176,8 +187,13 @@ public final class Swarm {
             }
         } else {
             copy.send(client, request, System.nanoTime());
-            complete.increment();
+            completed();
         }
+    }
+
+    private void completed() {
+        complete.increment();
+        awaited.countDown();
     }
 
     private void failed(RuntimeException failure) {
@@ -195,15 +211,23 @@ public final class Swarm {
     private final class Events {
         private final AgentRequest request;
         /** Empty until the initial events have ended. */
-        private volatile String version = "";
+        private volatile String version;
         private volatile boolean synced;
 
         Events(AgentRequest request) {
             this.request = request;
+            this.version = request.resume() ? order.resourceVersion() : "";
         }
 
         WatchListener listener(CompletableFuture<@Nullable Void> ended) {
             return new WatchListener() {
+                @Override
+                public void opened() {
+                    if (!version.isEmpty()) {
+                        synced();
+                    }
+                }
+
                 @Override
                 public void event(EventType type, ApiObject object) {
                     if (!version.isEmpty()) {
@@ -225,14 +249,19 @@ public final class Swarm {
         }
 
         private void initialEventsEnded(ApiObject bookmark, CompletableFuture<@Nullable Void> ended) {
-            complete.increment();
             if (request.reopen()) {
+                completed();
                 ended.complete(null);
-                return;
+            } else {
+                version = bookmark.resourceVersion();
+                synced();
             }
-            version = bookmark.resourceVersion();
+        }
+
+        private void synced() {
             if (!synced) {
                 synced = true;
+                completed();
                 unsynced.countDown();
             }
         }

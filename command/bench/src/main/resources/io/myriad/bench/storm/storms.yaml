@@ -53,8 +53,8 @@ openapi:
     - {verb: get, path: /openapi/v2, format: json}
 kube-proxy:
   requests:
-    - {verb: watch, resource: services, labelSelector: "!service.kubernetes.io/service-proxy-name"}
-    - {verb: watch, apiVersion: discovery.k8s.io/v1, resource: endpointslices, labelSelector: "!service.kubernetes.io/headless"}
+    - {verb: watch, resource: services, labelSelector: "!service.kubernetes.io/service-proxy-name", resume: true}
+    - {verb: watch, apiVersion: discovery.k8s.io/v1, resource: endpointslices, labelSelector: "!service.kubernetes.io/headless", resume: true}
     - {verb: watch, resource: nodes, fieldSelector: metadata.name=$(NODE_NAME)}
   change:
     verb: update

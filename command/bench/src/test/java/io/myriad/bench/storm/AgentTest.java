@@ -57,6 +57,7 @@ final class AgentTest {
             requests: [{verb: list, resource: pods, every: soon}]                            | every must be a duration
             requests: [{verb: list, resource: pods, limit: -1}]                              | limit must be a number
             requests: [{verb: watch, resource: pods, gzip: true}]                            | gzip is not expected
+            requests: [{verb: watch, resource: pods, reopen: true, resume: true}]            | resume excludes reopen
             requests: [{verb: create, resource: pods, name: a}]                              | object must be an object
             requests: [{verb: create, resource: pods, name: a, object: {kind: P, metadata: 1}}] | object must be an object
             requests: [{verb: update, resource: pods, namespace: kube-system}]               | namespace is not expected
