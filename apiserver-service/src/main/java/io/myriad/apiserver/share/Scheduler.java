@@ -18,6 +18,9 @@ import io.myriad.process.BriefLock;
  * light flows, of which a sample is timed. All others wait for a turn on a platform thread. Thread-safe.
  */
 public final class Scheduler implements AutoCloseable {
+    /** The rank of a request that does not continue a list. */
+    public static final long NEW = Long.MAX_VALUE;
+
     /** One in this many short requests runs on a platform thread, and is charged for the others. */
     private static final int SAMPLE_EVERY = 32;
     /** The most requests that are timed without a turn at once. */
@@ -36,9 +39,7 @@ public final class Scheduler implements AutoCloseable {
         LIKE_ITS_FLOW,
         LONG,
         /** So long that several at a time may not complete before they time out. */
-        HUGE,
-        /** A further page of a long list. It precedes new lists, so that admitted ones complete. */
-        CONTINUED
+        HUGE
     }
 
     private final BooleanSupplier congested;
@@ -86,14 +87,19 @@ public final class Scheduler implements AutoCloseable {
         }
     }
 
-    /** Runs a handler in its turn, and returns when it has returned; or without it, if the queue is full or too slow. */
-    public void runInTurn(RequestContext context, Length length, Duration maxWait, Runnable handler) {
+    /**
+     * Runs a handler in its turn, and returns when it has returned; or without it, if the queue is full or too slow.
+     *
+     * @param rank the resource version of the list that the request continues, or {@link #NEW}. A flow's oldest list
+     *        goes first, so that its lists complete one after the other instead of all late
+     */
+    public void runInTurn(RequestContext context, Length length, long rank, Duration maxWait, Runnable handler) {
         Share share = context.share();
         boolean costly = length == Length.SHORT && share.meanRequestNanos() > LONG_NANOS
                 && queue.isHeavy(share, System.nanoTime());
         Turn turn = new Turn(context, costly ? Length.LIKE_ITS_FLOW : length, 1, handler, System::nanoTime, this::end);
         try (var _ = lock.hold()) {
-            if (!queue.add(turn, length == Length.CONTINUED, System.nanoTime())) {
+            if (!queue.add(turn, rank, System.nanoTime())) {
                 return;
             }
         }

@@ -1,11 +1,12 @@
 package io.myriad.apiserver.share;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
@@ -58,10 +59,17 @@ final class TurnQueue<T extends TurnQueue.Entry> {
         boolean hasThread();
     }
 
+    private record Waiting<T>(T entry, long rank, long arrival) implements Comparable<Waiting<T>> {
+        @Override
+        public int compareTo(Waiting<T> other) {
+            return rank == other.rank ? Long.compare(arrival, other.arrival) : Long.compare(rank, other.rank);
+        }
+    }
+
     private static final class FlowState<T> {
         final Share share;
-        final ArrayDeque<T> shortOnes = new ArrayDeque<>(0);
-        final ArrayDeque<T> longOnes = new ArrayDeque<>(0);
+        final Queue<Waiting<T>> shortOnes = new PriorityQueue<>(1);
+        final Queue<Waiting<T>> longOnes = new PriorityQueue<>(1);
         int running;
         /** The running requests that are not stalled, and the long ones among them, as of the last decision. */
         int active;
@@ -86,6 +94,7 @@ final class TurnQueue<T extends TurnQueue.Entry> {
     private final Map<Share, FlowState<T>> flows = new LinkedHashMap<>();
     private final List<Running<T>> running = new ArrayList<>();
     private int waiting;
+    private long arrivals;
 
     TurnQueue(int cores) {
         this.cores = cores;
@@ -99,21 +108,17 @@ final class TurnQueue<T extends TurnQueue.Entry> {
     /**
      * Queues a request. Returns false if there is no room for it.
      *
-     * @param first whether it precedes the other requests of its flow
+     * @param rank its place among the requests of its flow, as in {@link Scheduler#runInTurn}
      */
-    boolean add(T entry, boolean first, long nowNanos) {
+    boolean add(T entry, long rank, long nowNanos) {
         FlowState<T> flow = flows.computeIfAbsent(entry.share(), share -> new FlowState<>(share, nowNanos));
         int own = flow.waiting();
-        if (own >= MAX_WAITING_PER_FLOW * (first ? 2 : 1) || waiting >= MAX_WAITING * (own == 0 ? 2 : 1)) {
+        if (own >= MAX_WAITING_PER_FLOW * (rank == Scheduler.NEW ? 1 : 2)
+                || waiting >= MAX_WAITING * (own == 0 ? 2 : 1)) {
             forgetIfIdle(flow);
             return false;
         }
-        ArrayDeque<T> queue = entry.isLong() ? flow.longOnes : flow.shortOnes;
-        if (first) {
-            queue.addFirst(entry);
-        } else {
-            queue.addLast(entry);
-        }
+        (entry.isLong() ? flow.longOnes : flow.shortOnes).add(new Waiting<>(entry, rank, arrivals++));
         waiting++;
         return true;
     }
@@ -121,7 +126,8 @@ final class TurnQueue<T extends TurnQueue.Entry> {
     /** Removes a waiting request. Returns false if it has started. */
     boolean cancel(T entry) {
         FlowState<T> flow = flows.get(entry.share());
-        if (flow == null || !(entry.isLong() ? flow.longOnes : flow.shortOnes).remove(entry)) {
+        if (flow == null
+                || !(entry.isLong() ? flow.longOnes : flow.shortOnes).removeIf(one -> one.entry.equals(entry))) {
             return false;
         }
         waiting--;
@@ -168,17 +174,17 @@ final class TurnQueue<T extends TurnQueue.Entry> {
         }
         boolean busy = congested || runnable >= cores;
         FlowState<T> best = null;
-        ArrayDeque<T> bestQueue = null;
+        Queue<Waiting<T>> bestQueue = null;
         double least = Double.POSITIVE_INFINITY;
         for (FlowState<T> flow : flows.values()) {
-            ArrayDeque<T> queue = startable(flow, busy, longByLevel, nowNanos);
+            Queue<Waiting<T>> queue = startable(flow, busy, longByLevel, nowNanos);
             if (queue != null && flow.share.load(nowNanos) < least) {
                 least = flow.share.load(nowNanos);
                 best = flow;
                 bestQueue = queue;
             }
         }
-        return best == null || bestQueue == null ? null : start(best, bestQueue.remove(), nowNanos);
+        return best == null || bestQueue == null ? null : start(best, bestQueue.remove().entry, nowNanos);
     }
 
     /** Counts the active requests of each flow and the long ones of each level. Returns the runnable requests. */
@@ -207,7 +213,7 @@ final class TurnQueue<T extends TurnQueue.Entry> {
     }
 
     /** Returns the flow's queue from which a request may start, or null. */
-    private @Nullable ArrayDeque<T> startable(FlowState<T> flow, boolean busy, Map<String, Integer> longByLevel,
+    private @Nullable Queue<Waiting<T>> startable(FlowState<T> flow, boolean busy, Map<String, Integer> longByLevel,
             long nowNanos) {
         Share share = flow.share;
         int halfOfCores = Math.max(1, cores / 2);
@@ -215,7 +221,7 @@ final class TurnQueue<T extends TurnQueue.Entry> {
         // The flows of a crowd are light, but together they are as costly as a heavy one.
         boolean crowded = busy && flows.size() > levelLimit;
         boolean longFits = !flow.longOnes.isEmpty() && flow.activeLong < (busy ? 1 : LONG_PER_CORE_AND_FLOW * cores)
-                && (flow.huge < halfOfCores || !flow.longOnes.element().isHuge())
+                && (flow.huge < halfOfCores || !flow.longOnes.element().entry.isHuge())
                 && longByLevel.getOrDefault(share.terms().level(), 0) < (crowded ? halfOfCores : levelLimit);
         if ((!longFits && flow.shortOnes.isEmpty()) || flow.running >= MAX_RUNNING_PER_FLOW
                 || (share.isLimited() && (flow.active > 0 || share.pauseNanos() > 0))

@@ -49,7 +49,7 @@ final class SchedulerTest {
     void aTurnHasTheRequestsContextAndIsChargedItsCpuTime() {
         RequestContext request = request();
         long cost = Duration.ofMillis(20).toNanos();
-        scheduler.runInTurn(request, Length.LONG, PATIENCE, () -> {
+        scheduler.runInTurn(request, Length.LONG, Scheduler.NEW, PATIENCE, () -> {
             assertThat(RequestContext.current()).isSameAs(request);
             long end = CpuClock.nanos() + cost;
             while (CpuClock.nanos() < end) {
@@ -61,7 +61,7 @@ final class SchedulerTest {
 
     @Test
     void aFailureReachesTheCaller() {
-        assertThatThrownBy(() -> scheduler.runInTurn(request(), Length.LONG, PATIENCE, () -> {
+        assertThatThrownBy(() -> scheduler.runInTurn(request(), Length.LONG, Scheduler.NEW, PATIENCE, () -> {
             throw new IllegalStateException("a defect");
         })).hasMessage("a defect");
         Await.until("the turn has ended", () -> scheduler.running() == 0);
@@ -73,7 +73,7 @@ final class SchedulerTest {
         AtomicBoolean handlerInterrupted = new AtomicBoolean();
         CompletableFuture<Boolean> callerInterrupted = new CompletableFuture<>();
         Thread caller = Thread.startVirtualThread(() -> {
-            scheduler.runInTurn(request(), Length.LONG, PATIENCE, () -> {
+            scheduler.runInTurn(request(), Length.LONG, Scheduler.NEW, PATIENCE, () -> {
                 begun.countDown();
                 try {
                     new CountDownLatch(1).await();
@@ -92,7 +92,7 @@ final class SchedulerTest {
     @Test
     void aWatchKeepsItsTurnUntilItHasSentItsInitialEvents() {
         RequestContext watch = request();
-        scheduler.runInTurn(watch, Length.LONG, PATIENCE, watch::keepTurn);
+        scheduler.runInTurn(watch, Length.LONG, Scheduler.NEW, PATIENCE, watch::keepTurn);
         assertThat(scheduler.running()).isOne();
         watch.endTurn();
         assertThat(scheduler.running()).isZero();
@@ -104,7 +104,7 @@ final class SchedulerTest {
         limited.charge(Duration.ofSeconds(1).toNanos(), 0);
         AtomicBoolean ran = new AtomicBoolean();
         scheduler.runInTurn(new RequestContext("user", limited, Urgency.BULK, new RequestContext.Account() {}),
-                Length.SHORT, Duration.ofMillis(1), () -> ran.set(true));
+                Length.SHORT, Scheduler.NEW, Duration.ofMillis(1), () -> ran.set(true));
         assertThat(ran).isFalse();
     }
 }

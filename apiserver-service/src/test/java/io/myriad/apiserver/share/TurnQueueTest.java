@@ -70,7 +70,7 @@ final class TurnQueueTest {
 
     private List<Request> add(Share share, boolean isLong, int count) {
         List<Request> requests = IntStream.range(0, count).mapToObj(_ -> new Request(share, isLong)).toList();
-        requests.forEach(request -> assertThat(queue.add(request, false, now)).isTrue());
+        requests.forEach(request -> assertThat(queue.add(request, Scheduler.NEW, now)).isTrue());
         return requests;
     }
 
@@ -171,12 +171,22 @@ final class TurnQueueTest {
     }
 
     @Test
+    void theOldestListOfAFlowContinuesFirst() {
+        Share share = flow("pages");
+        List<Request> pages = IntStream.range(0, 3).mapToObj(_ -> new Request(share, false)).toList();
+        queue.add(pages.get(0), 20, now);
+        queue.add(pages.get(1), 10, now);
+        queue.add(pages.get(2), 30, now);
+        assertThat(start(false)).containsExactly(pages.get(1), pages.get(0), pages.get(2));
+    }
+
+    @Test
     void aFullQueueStillTakesFurtherPagesWhichGoFirst() {
         Share share = flow("pages");
         List<Request> lists = add(share, true, TurnQueue.MAX_WAITING_PER_FLOW);
-        assertThat(queue.add(new Request(share, true), false, now)).isFalse();
+        assertThat(queue.add(new Request(share, true), Scheduler.NEW, now)).isFalse();
         Request page = new Request(share, true);
-        assertThat(queue.add(page, true, now)).isTrue();
+        assertThat(queue.add(page, 7, now)).isTrue();
         assertThat(queue.cancel(lists.getFirst())).isTrue();
         assertThat(start(false)).containsExactly(page, lists.get(1));
         assertThat(queue.cancel(page)).isFalse();

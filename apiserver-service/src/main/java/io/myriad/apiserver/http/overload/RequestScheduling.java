@@ -5,6 +5,7 @@ import java.util.function.BiFunction;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.StatusException;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.flowcontrol.Flow;
 import io.myriad.apiserver.flowcontrol.FlowControl;
@@ -18,6 +19,7 @@ import io.myriad.apiserver.share.Scheduler.Length;
 import io.myriad.apiserver.share.Share;
 import io.myriad.apiserver.share.Shares;
 import io.myriad.apiserver.share.Urgency;
+import io.myriad.apiserver.storage.ContinueToken;
 import io.myriad.apiserver.storage.ObjectStorage.Estimate;
 
 /**
@@ -168,10 +170,16 @@ public final class RequestScheduling {
                     && call.body().length < LONG_BODY_BYTES) {
                 return Length.SHORT;
             }
-            if (!call.query().text("continue").isEmpty()) {
-                return Length.CONTINUED;
-            }
             return estimate.bytes() < HUGE_RESPONSE_BYTES ? Length.LONG : Length.HUGE;
+        }
+
+        private long rank() {
+            String token = call.query().text("continue");
+            try {
+                return token.isEmpty() ? Scheduler.NEW : ContinueToken.decode(token).resourceVersion();
+            } catch (StatusException _) {
+                return Scheduler.NEW; // the handler rejects it, after authorization
+            }
         }
 
         private boolean mayWait() {
@@ -182,7 +190,7 @@ public final class RequestScheduling {
         private void runInTurn(Length length, long startNanos) {
             AtomicBoolean started = new AtomicBoolean();
             try (RequestLimits.Waiting waiting = limits.waiting(request.user().name(), call.body().length)) {
-                scheduler.runInTurn(context, length, waiting.limit(), () -> {
+                scheduler.runInTurn(context, length, rank(), waiting.limit(), () -> {
                     started.set(true);
                     waiting.close();
                     call.stages().add(Stages.Stage.QUEUE, System.nanoTime() - startNanos);
