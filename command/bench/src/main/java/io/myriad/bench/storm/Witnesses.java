@@ -97,9 +97,10 @@ final class Witnesses implements AutoCloseable {
             figures.add(samples == 0 && extended.contains(Optional.<Boolean>empty())
                     ? Figure.unknown(name)
                     : Figure.of(name, (double) samples, Figure.Unit.FAILURES));
+            boolean exited = new ClusterProcesses(settings.processes(target.server())).exited() > 0;
             used.forEach((process, total) -> {
                 long before = cpuMillis.getOrDefault(process, 0L);
-                figures.add(total == 0
+                figures.add(total == 0 || exited
                         ? Figure.unknown("CPU of " + process)
                         : Figure.of("CPU of " + process, 100.0 * (double) (total - before) / millis,
                                 Figure.Unit.PERCENT));
