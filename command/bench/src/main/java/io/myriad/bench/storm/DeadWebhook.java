@@ -21,11 +21,6 @@ import io.myriad.control.client.DeleteOptions;
 final class DeadWebhook implements Webhook {
     private static final ApiPath CONFIGURATIONS = ApiPath
             .of(new GroupVersionResource("admissionregistration.k8s.io", "v1", "validatingwebhookconfigurations"));
-    private static final String WEBHOOKS = """
-            [{"name": "dead.bench.myriad.io", "admissionReviewVersions": ["v1"], "sideEffects": "None",
-              "failurePolicy": "Ignore", "timeoutSeconds": 5, "clientConfig": {"url": "https://%s:%d"},
-              "rules": [{"apiGroups": ["coordination.k8s.io"], "apiVersions": ["*"], "resources": ["leases"],
-                "operations": ["CREATE", "UPDATE"]}]}]""";
     private static final int BACKLOG = 4_096;
 
     private final ApiClient client;
@@ -44,7 +39,11 @@ final class DeadWebhook implements Webhook {
         DeadWebhook webhook = new DeadWebhook(target.client(), workspace.name(), listener);
         Thread.startVirtualThread(webhook::accept);
         ObjectNode configuration = workspace.owned("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration");
-        configuration.set("webhooks", JsonMapper.shared().readTree(WEBHOOKS.formatted(HOST, listener.getLocalPort())));
+        configuration.set("webhooks", JsonMapper.shared().readTree("""
+                [{"name": "dead.bench.myriad.io", "admissionReviewVersions": ["v1"], "sideEffects": "None",
+                  "failurePolicy": "Ignore", "timeoutSeconds": 5, "clientConfig": {"url": "https://%s:%d"},
+                  "rules": [{"apiGroups": ["coordination.k8s.io"], "apiVersions": ["*"], "resources": ["leases"],
+                    "operations": ["CREATE", "UPDATE"]}]}]""".formatted(HOST, listener.getLocalPort())));
         target.client().create(CONFIGURATIONS, configuration);
         return webhook;
     }

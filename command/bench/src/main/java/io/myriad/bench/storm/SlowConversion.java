@@ -46,9 +46,6 @@ final class SlowConversion implements Webhook {
     private static final GroupVersionResource STORED = new GroupVersionResource("bench.myriad.io", "v1", "workloads");
     private static final ApiPath DEFINITION = ApiPath.of(Resources.CUSTOM_RESOURCE_DEFINITIONS)
             .named(STORED.groupResource());
-    private static final String VERSION = """
-            {"name": "%s", "served": true, "storage": %b, "schema": {"openAPIV3Schema": {"type": "object",
-              "properties": {"spec": {"type": "object", "properties": {"queue": {"type": "string"}}}}}}}""";
     /** The time of each review, however many objects it has. */
     private static final Duration REVIEW_TIME = Duration.ofMillis(10);
 
@@ -84,13 +81,17 @@ final class SlowConversion implements Webhook {
                 IntStream.range(0, count).boxed().toList(), number -> {
                     ObjectNode workload = workspace.objects().object(STORED.group() + "/v1", "Workload",
                             "workload-" + number);
-                    workload.putObject("spec").put("queue", "default");
+                    workload.putObject("spec").put("priorityClassName", "default");
                     return client.sendAsync(workspace.creation(STORED, workload).withAccept(ApiRequest.JSON));
                 });
     }
 
     private static JsonNode version(String name, boolean storage) {
-        return JsonMapper.shared().readTree(VERSION.formatted(name, storage));
+        return JsonMapper.shared().readTree(
+                """
+                        {"name": "%s", "served": true, "storage": %b, "schema": {"openAPIV3Schema": {"type": "object",
+                          "properties": {"spec": {"type": "object", "properties": {"priorityClassName": {"type": "string"}}}}}}}"""
+                        .formatted(name, storage));
     }
 
     private void addVersion() {
