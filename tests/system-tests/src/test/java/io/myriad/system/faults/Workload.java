@@ -35,6 +35,10 @@ final class Workload implements AutoCloseable {
         void run() throws IOException, InterruptedException;
     }
 
+    private interface Pause {
+        void take() throws InterruptedException;
+    }
+
     private final History history;
     private final String namespace;
     private final Endpoint firstServer;
@@ -87,15 +91,16 @@ final class Workload implements AutoCloseable {
             RandomGenerator reads = seeds.split();
             RandomGenerator services = seeds.split();
             AtomicReference<Optional<Value>> counter = new AtomicReference<>(Optional.empty());
-            repeat(client, "count", 200, () -> count(client, counter));
-            repeat(client, "read", 500, () -> read(client, reads));
-            repeat(client, "own", 2_000, () -> createOwned(client, "secrets", null));
-            repeat(client, "allocate", 1_000, () -> allocate(client, services));
-            repeat(client, "watch", 500, client::watch);
+            // Faults last for wall-clock time, so a counter that yielded would leave a busy machine with too few writes.
+            repeat(client, "count", () -> LoadClock.pass(200), () -> count(client, counter));
+            repeat(client, "read", () -> history.pace(500), () -> read(client, reads));
+            repeat(client, "own", () -> history.pace(2_000), () -> createOwned(client, "secrets", null));
+            repeat(client, "allocate", () -> history.pace(1_000), () -> allocate(client, services));
+            repeat(client, "watch", () -> history.pace(500), client::watch);
         }
     }
 
-    private void repeat(Client client, String name, int pauseMillis, Step step) {
+    private void repeat(Client client, String name, Pause pause, Step step) {
         threads.add(Thread.ofVirtual().start(() -> {
             try {
                 while (!stopped) {
@@ -104,7 +109,7 @@ final class Workload implements AutoCloseable {
                     } catch (IOException | JacksonException e) {
                         history.note("failed: " + name + " through " + client.server() + ": " + e);
                     }
-                    history.pace(pauseMillis);
+                    pause.take();
                 }
             } catch (InterruptedException _) {
                 // The seed has ended.
