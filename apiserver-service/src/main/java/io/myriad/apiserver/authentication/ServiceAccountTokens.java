@@ -2,13 +2,8 @@ package io.myriad.apiserver.authentication;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.interfaces.ECPrivateKey;
-import java.security.interfaces.ECPublicKey;
-import java.security.interfaces.RSAPrivateKey;
-import java.security.interfaces.RSAPublicKey;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,21 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
-import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.JWSAlgorithm;
-import com.nimbusds.jose.JWSHeader;
-import com.nimbusds.jose.JWSSigner;
-import com.nimbusds.jose.JWSVerifier;
-import com.nimbusds.jose.crypto.ECDSASigner;
-import com.nimbusds.jose.crypto.ECDSAVerifier;
-import com.nimbusds.jose.crypto.RSASSASigner;
-import com.nimbusds.jose.crypto.RSASSAVerifier;
-import com.nimbusds.jose.jwk.Curve;
-import com.nimbusds.jose.jwk.ECKey;
-import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
-import com.nimbusds.jose.jwk.KeyUse;
-import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -83,8 +64,6 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
      */
     public record Lifetimes(Duration max, boolean extended) {}
 
-    private record Verifier(String keyId, PublicKey key, JWSVerifier verifier) {}
-
     private static final GroupVersionResource ACCOUNTS = new GroupVersionResource("", "v1", "serviceaccounts");
     private static final String PRIVATE_CLAIMS = "kubernetes.io";
     private static final String USER_PREFIX = "system:serviceaccount:";
@@ -100,9 +79,7 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
     private final List<String> issuers;
     private final List<String> audiences;
     private final Lifetimes lifetimes;
-    private final JWSSigner signer;
-    private final JWSHeader header;
-    private final List<Verifier> verifiers;
+    private final ServiceAccountKeys keys;
     private final ObjectLookup lookup;
     private final InstantSource clock;
     private final LegacyTokenUses lastUses;
@@ -127,64 +104,7 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
         this.lookup = lookup;
         this.clock = clock;
         this.lastUses = new LegacyTokenUses(lookup, clock);
-        try {
-            this.signer = signer(signingKey);
-            List<Verifier> all = new ArrayList<>();
-            for (PublicKey key : verificationKeys) {
-                all.add(new Verifier(keyId(key), key, verifier(key)));
-            }
-            this.verifiers = List.copyOf(all);
-            this.header = header(signingKey);
-        } catch (JOSEException e) {
-            throw new IllegalArgumentException("invalid service account key: " + e.getMessage(),
-                    e);
-        }
-    }
-
-    private static JWSSigner signer(PrivateKey key) throws JOSEException {
-        return switch (key) {
-            case ECPrivateKey ec -> new ECDSASigner(ec);
-            case RSAPrivateKey rsa -> new RSASSASigner(rsa);
-            default -> throw new JOSEException(key.getAlgorithm() + " keys cannot sign tokens");
-        };
-    }
-
-    private static JWSVerifier verifier(PublicKey key) throws JOSEException {
-        return switch (key) {
-            case ECPublicKey ec -> new ECDSAVerifier(ec);
-            case RSAPublicKey rsa -> new RSASSAVerifier(rsa);
-            default -> throw new JOSEException(key.getAlgorithm() + " keys cannot verify tokens");
-        };
-    }
-
-    /**
-     * Finds the signing key's ID by verifying a test signature with each public key, since a private key need not
-     * expose its public key.
-     */
-    private JWSHeader header(PrivateKey signingKey) throws JOSEException {
-        JWSAlgorithm algorithm = signingKey instanceof RSAPrivateKey
-                ? JWSAlgorithm.RS256
-                : signer.supportedJWSAlgorithms().iterator().next();
-        byte[] probe = issuers.getFirst().getBytes(StandardCharsets.UTF_8);
-        JWSHeader bare = new JWSHeader(algorithm);
-        for (Verifier verifier : verifiers) {
-            if (verifier.verifier.supportedJWSAlgorithms().contains(algorithm)
-                    && verifier.verifier.verify(bare, probe, signer.sign(bare, probe))) {
-                return new JWSHeader.Builder(algorithm).keyID(verifier.keyId).build();
-            }
-        }
-        throw new IllegalArgumentException(
-                "no service account key file matches the service account signing key");
-    }
-
-    /** Returns the key ID as upstream computes it: the SHA-256 of the DER encoding, in unpadded base64url. */
-    private static String keyId(PublicKey key) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        this.keys = new ServiceAccountKeys(signingKey, verificationKeys);
     }
 
     /** Registers the counters for legacy tokens and for stale and valid uses of extended tokens. */
@@ -211,21 +131,7 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
 
     /** Returns the verification keys as a JWKS for OIDC discovery. */
     public JWKSet keys() {
-        List<JWK> keys = new ArrayList<>();
-        for (Verifier verifier : verifiers) {
-            switch (verifier.key) {
-                case RSAPublicKey rsa -> keys.add(new RSAKey.Builder(rsa).keyUse(KeyUse.SIGNATURE)
-                        .algorithm(JWSAlgorithm.RS256).keyID(verifier.keyId).build());
-                case ECPublicKey ec -> {
-                    Curve curve = Curve.forECParameterSpec(ec.getParams());
-                    keys.add(new ECKey.Builder(curve, ec).keyUse(KeyUse.SIGNATURE)
-                            .algorithm(verifier.verifier.supportedJWSAlgorithms().iterator().next())
-                            .keyID(verifier.keyId).build());
-                }
-                default -> throw new IllegalStateException("key cannot verify signatures");
-            }
-        }
-        return new JWKSet(keys);
+        return keys.toJwkSet();
     }
 
     @Override
@@ -253,14 +159,8 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
                 .audience(wanted).issueTime(Date.from(now)).notBeforeTime(Date.from(now))
                 .expirationTime(Date.from(expiry)).jwtID(UUID.randomUUID().toString())
                 .claim(PRIVATE_CLAIMS, claims).build();
-        SignedJWT token = new SignedJWT(header, set);
-        try {
-            token.sign(signer);
-        } catch (JOSEException e) {
-            throw new StatusException(Status.internal("failed to sign token"));
-        }
         ObjectNode status = request.putObject("status");
-        status.put("token", token.serialize());
+        status.put("token", keys.sign(set));
         // Report the requested expiration even for an extended token, so that kubelets refresh it as usual.
         status.put("expirationTimestamp",
                 now.plusSeconds(seconds).truncatedTo(ChronoUnit.SECONDS).toString());
@@ -352,7 +252,7 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
                 return null;
             }
             if (LEGACY_ISSUER.equals(claims.getIssuer())) {
-                User user = accepted.stream().anyMatch(audiences::contains) && checked(jwt)
+                User user = accepted.stream().anyMatch(audiences::contains) && keys.haveSigned(jwt)
                         ? userOfLegacyToken(token, claims)
                         : null;
                 if (user != null) {
@@ -360,9 +260,9 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
                 }
                 return user;
             }
-            return issuers.contains(claims.getIssuer()) && checked(jwt) && inTime(claims)
+            return issuers.contains(claims.getIssuer()) && keys.haveSigned(jwt) && inTime(claims)
                     && accepted.stream().anyMatch(claims.getAudience()::contains) ? user(claims) : null;
-        } catch (ParseException | JOSEException e) {
+        } catch (ParseException e) {
             return null;
         }
     }
@@ -376,18 +276,6 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
         } catch (RuntimeException e) {
             throw new ParseException("malformed token", 0);
         }
-    }
-
-    private boolean checked(SignedJWT jwt) throws JOSEException {
-        String keyId = jwt.getHeader().getKeyID();
-        for (Verifier verifier : verifiers) {
-            boolean candidate = keyId == null || keyId.equals(verifier.keyId);
-            if (candidate && verifier.verifier.supportedJWSAlgorithms().contains(jwt.getHeader().getAlgorithm())
-                    && jwt.verify(verifier.verifier)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private boolean inTime(JWTClaimsSet claims) {

@@ -1,6 +1,9 @@
 package io.myriad.apiserver.authentication;
 
 import java.security.KeyPair;
+import java.security.interfaces.ECPublicKey;
+import java.security.spec.ECParameterSpec;
+import java.security.spec.ECPoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -9,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -60,6 +64,43 @@ class ServiceAccountTokensTest {
         assertThat(tokens(KeyPairs.generate()).review(token, List.of("elsewhere"))).isNull();
         assertThat(tokens.review(token.substring(0, token.length() - 4) + "AAAA", List.of("elsewhere"))).isNull();
         assertThat(tokens.review("a.b.c", AUDIENCES)).isNull();
+    }
+
+    @Test
+    void aSignatureIsVerifiedOnceAndVouchesForNoOtherToken() {
+        CountingKey key = new CountingKey((ECPublicKey) keys.getPublic(), new AtomicInteger());
+        ServiceAccountTokens counted = tokens(new KeyPair(key, keys.getPrivate()));
+        String token = issue("{\"spec\": {\"audiences\": [\"https://cluster\"], \"expirationSeconds\": 600}}");
+        String other = issue("{\"spec\": {\"audiences\": [\"https://cluster\"], \"expirationSeconds\": 900}}");
+        key.uses().set(0);
+        assertThat(counted.review(token, AUDIENCES)).isNotNull();
+        assertThat(key.uses().getAndSet(0)).isPositive();
+        assertThat(counted.review(token, AUDIENCES)).isNotNull();
+        assertThat(key.uses()).hasValue(0);
+        int claimsEnd = token.lastIndexOf('.');
+        int otherClaimsEnd = other.lastIndexOf('.');
+        assertThat(counted.review(other.substring(0, otherClaimsEnd) + token.substring(claimsEnd), AUDIENCES)).isNull();
+        assertThat(counted.review(token.substring(0, claimsEnd) + other.substring(otherClaimsEnd), AUDIENCES)).isNull();
+    }
+
+    private record CountingKey(ECPublicKey key, AtomicInteger uses) implements ECPublicKey {
+        @Override
+        public ECPoint getW() {
+            uses.incrementAndGet();
+            return key.getW();
+        }
+
+        @Override
+        public ECParameterSpec getParams() { return key.getParams(); }
+
+        @Override
+        public String getAlgorithm() { return key.getAlgorithm(); }
+
+        @Override
+        public String getFormat() { return key.getFormat(); }
+
+        @Override
+        public byte[] getEncoded() { return key.getEncoded(); }
     }
 
     @Test
