@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
-import java.util.Queue;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
@@ -29,9 +29,10 @@ final class TurnQueue<T extends TurnQueue.Entry> {
     /** These two limits include stalled requests, each of which may hold a thread. */
     static final int MAX_RUNNING_PER_FLOW = 64;
     private static final int MAX_RUNNING = 512;
-    static final int MAX_WAITING_PER_FLOW = 4_096;
+    /** A request from each node. A client that waits costs less than one that is rejected and tries again. */
+    static final int MAX_WAITING_PER_FLOW = 10_240;
     /** Beyond this total, only flows without a waiting request may add one, up to twice as many. */
-    private static final int MAX_WAITING = 16_384;
+    private static final int MAX_WAITING = 24_576;
     /** A watch whose client has not read its initial events for this long loses its turn. */
     private static final long FORGET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -68,8 +69,8 @@ final class TurnQueue<T extends TurnQueue.Entry> {
 
     private static final class FlowState<T> {
         final Share share;
-        final Queue<Waiting<T>> shortOnes = new PriorityQueue<>(1);
-        final Queue<Waiting<T>> longOnes = new PriorityQueue<>(1);
+        final NavigableSet<Waiting<T>> shortOnes = new TreeSet<>();
+        final NavigableSet<Waiting<T>> longOnes = new TreeSet<>();
         int running;
         /** The running requests that are not stalled, and the long ones among them, as of the last decision. */
         int active;
@@ -86,6 +87,16 @@ final class TurnQueue<T extends TurnQueue.Entry> {
         int waiting() {
             return shortOnes.size() + longOnes.size();
         }
+
+        NavigableSet<Waiting<T>> queueOf(Entry entry) {
+            return entry.isLong() ? longOnes : shortOnes;
+        }
+
+        void resetCounts() {
+            active = 0;
+            activeLong = 0;
+            huge = 0;
+        }
     }
 
     private record Running<T>(T entry, FlowState<T> flow) {}
@@ -93,7 +104,7 @@ final class TurnQueue<T extends TurnQueue.Entry> {
     private final int cores;
     private final Map<Share, FlowState<T>> flows = new LinkedHashMap<>();
     private final List<Running<T>> running = new ArrayList<>();
-    private int waiting;
+    private final Map<T, Waiting<T>> waiting = new HashMap<>();
     private long arrivals;
 
     TurnQueue(int cores) {
@@ -114,23 +125,24 @@ final class TurnQueue<T extends TurnQueue.Entry> {
         FlowState<T> flow = flows.computeIfAbsent(entry.share(), share -> new FlowState<>(share, nowNanos));
         int own = flow.waiting();
         if (own >= MAX_WAITING_PER_FLOW * (rank == Scheduler.NEW ? 1 : 2)
-                || waiting >= MAX_WAITING * (own == 0 ? 2 : 1)) {
+                || waiting.size() >= MAX_WAITING * (own == 0 ? 2 : 1)) {
             forgetIfIdle(flow);
             return false;
         }
-        (entry.isLong() ? flow.longOnes : flow.shortOnes).add(new Waiting<>(entry, rank, arrivals++));
-        waiting++;
+        Waiting<T> place = new Waiting<>(entry, rank, arrivals++);
+        flow.queueOf(entry).add(place);
+        waiting.put(entry, place);
         return true;
     }
 
     /** Removes a waiting request. Returns false if it has started. */
     boolean cancel(T entry) {
         FlowState<T> flow = flows.get(entry.share());
-        if (flow == null
-                || !(entry.isLong() ? flow.longOnes : flow.shortOnes).removeIf(one -> one.entry.equals(entry))) {
+        Waiting<T> place = waiting.remove(entry);
+        if (flow == null || place == null) {
             return false;
         }
-        waiting--;
+        flow.queueOf(entry).remove(place);
         forgetIfIdle(flow);
         return true;
     }
@@ -142,9 +154,7 @@ final class TurnQueue<T extends TurnQueue.Entry> {
 
     private boolean ended(Running<T> one) {
         one.flow.running--;
-        one.flow.active = 0;
-        one.flow.activeLong = 0;
-        one.flow.huge = 0;
+        one.flow.resetCounts();
         forgetIfIdle(one.flow);
         return true;
     }
@@ -162,7 +172,7 @@ final class TurnQueue<T extends TurnQueue.Entry> {
      */
     @Nullable
     T poll(long nowNanos, boolean congested) {
-        if (waiting == 0) {
+        if (waiting.isEmpty()) {
             return null;
         }
         running.removeIf(one -> !one.entry.hasThread() && one.entry.stalledNanos(nowNanos) > FORGET_NANOS
@@ -174,26 +184,22 @@ final class TurnQueue<T extends TurnQueue.Entry> {
         }
         boolean busy = congested || runnable >= cores;
         FlowState<T> best = null;
-        Queue<Waiting<T>> bestQueue = null;
+        NavigableSet<Waiting<T>> bestQueue = null;
         double least = Double.POSITIVE_INFINITY;
         for (FlowState<T> flow : flows.values()) {
-            Queue<Waiting<T>> queue = startable(flow, busy, longByLevel, nowNanos);
+            NavigableSet<Waiting<T>> queue = startable(flow, busy, longByLevel, nowNanos);
             if (queue != null && flow.share.load(nowNanos) < least) {
                 least = flow.share.load(nowNanos);
                 best = flow;
                 bestQueue = queue;
             }
         }
-        return best == null || bestQueue == null ? null : start(best, bestQueue.remove().entry, nowNanos);
+        return best == null || bestQueue == null ? null : start(best, bestQueue.removeFirst().entry, nowNanos);
     }
 
     /** Counts the active requests of each flow and the long ones of each level. Returns the runnable requests. */
     private int countRunning(long nowNanos, Map<String, Integer> longByLevel) {
-        for (Running<T> one : running) {
-            one.flow.active = 0;
-            one.flow.activeLong = 0;
-            one.flow.huge = 0;
-        }
+        running.forEach(one -> one.flow.resetCounts());
         int runnable = 0;
         for (Running<T> one : running) {
             runnable += one.entry.isRunnable() ? 1 : 0;
@@ -213,26 +219,44 @@ final class TurnQueue<T extends TurnQueue.Entry> {
     }
 
     /** Returns the flow's queue from which a request may start, or null. */
-    private @Nullable Queue<Waiting<T>> startable(FlowState<T> flow, boolean busy, Map<String, Integer> longByLevel,
+    private @Nullable NavigableSet<Waiting<T>> startable(FlowState<T> flow, boolean busy,
+            Map<String, Integer> longByLevel,
             long nowNanos) {
-        Share share = flow.share;
-        int halfOfCores = Math.max(1, cores / 2);
-        int levelLimit = LONG_PER_CORE_AND_LEVEL * cores;
-        // The flows of a crowd are light, but together they are as costly as a heavy one.
-        boolean crowded = busy && flows.size() > levelLimit;
-        boolean longFits = !flow.longOnes.isEmpty() && flow.activeLong < (busy ? 1 : LONG_PER_CORE_AND_FLOW * cores)
-                && (flow.huge < halfOfCores || !flow.longOnes.element().entry.isHuge())
-                && longByLevel.getOrDefault(share.terms().level(), 0) < (crowded ? halfOfCores : levelLimit);
-        if ((!longFits && flow.shortOnes.isEmpty()) || flow.running >= MAX_RUNNING_PER_FLOW
-                || (share.isLimited() && (flow.active > 0 || share.pauseNanos() > 0))
-                || (busy && isHeavy(share, nowNanos) && nowNanos - flow.nextStartNanos < 0)) {
+        if (isHeldBack(flow, busy, nowNanos)) {
             return null;
         }
-        return longFits && (flow.shortOnes.isEmpty() || flow.activeLong == 0) ? flow.longOnes : flow.shortOnes;
+        boolean longFits = !flow.longOnes.isEmpty() && longFitsInFlow(flow, busy)
+                && longByLevel.getOrDefault(flow.share.terms().level(), 0) < maxLongPerLevel(busy);
+        if (flow.shortOnes.isEmpty()) {
+            return longFits ? flow.longOnes : null;
+        }
+        return longFits && flow.activeLong == 0 ? flow.longOnes : flow.shortOnes;
+    }
+
+    private boolean isHeldBack(FlowState<T> flow, boolean busy, long nowNanos) {
+        Share share = flow.share;
+        boolean throttled = share.isLimited() && (flow.active > 0 || share.pauseNanos() > 0);
+        boolean yields = busy && isHeavy(share, nowNanos) && nowNanos - flow.nextStartNanos < 0;
+        return flow.running >= MAX_RUNNING_PER_FLOW || throttled || yields;
+    }
+
+    private boolean longFitsInFlow(FlowState<T> flow, boolean busy) {
+        return flow.activeLong < (busy ? 1 : LONG_PER_CORE_AND_FLOW * cores)
+                && (flow.huge < halfOfCores() || !flow.longOnes.first().entry.isHuge());
+    }
+
+    /** The flows of a crowd are light, but together they are as costly as a heavy one. */
+    private int maxLongPerLevel(boolean busy) {
+        int usual = LONG_PER_CORE_AND_LEVEL * cores;
+        return busy && flows.size() > usual ? halfOfCores() : usual;
+    }
+
+    private int halfOfCores() {
+        return Math.max(1, cores / 2);
     }
 
     private T start(FlowState<T> flow, T entry, long nowNanos) {
-        waiting--;
+        waiting.remove(entry);
         flow.running++;
         flow.nextStartNanos = nowNanos + HEAVY_INTERVAL_NANOS;
         running.add(new Running<>(entry, flow));
@@ -243,7 +267,7 @@ final class TurnQueue<T extends TurnQueue.Entry> {
     }
 
     int waiting() {
-        return waiting;
+        return waiting.size();
     }
 
     int running() {
