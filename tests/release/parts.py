@@ -34,8 +34,9 @@ STORE_LOADS = {
 
 PRODUCTION = ("--shape", "production", "--skip-update")
 UPGRADED = ("--nodes", "10000", "--pods", "40000", "--shape", "production")
-STORMS = ("scans", "accounts", "lists", "gzip", "pages", "initial-events", "rewrites", "patches", "applies", "large-object", "events",
-          "connections", "gets", "openapi", "kube-proxy", "waves", "endpoints", "dead-webhook", "conversion")
+STORMS = ("scans", "accounts", "lists", "gzip", "pages", "initial-events", "rewrites", "patches", "applies", "large-object",
+          "connections", "gets", "openapi", "kube-proxy", "waves", "endpoints", "dead-webhook", "conversion", "events")
+"""The last two leave many objects, whose deletion would disturb the others."""
 KUBECTL = ("--kubectl", str(PEERS / "bin/kubectl"))
 ROLLOUT_LIMITS = ("--timeout", "--settle", "--compaction")
 """The time limits of a rollout. Like `--rounds`, each can be set with a variable, such as BENCH_SETTLE."""
@@ -328,7 +329,6 @@ BENCHMARKS = {
     "bench-upgrade-compare": Part("a rolling restart of three stores and two API servers, beside etcd and kube-apiserver", ("etcd", "kube-apiserver"),
                                   upgrade("--compare", "--nodes", "1000", "--pods", "10000")),
     "bench-storm": Part("storms of clients on a replicated cluster with 40,000 production-sized pods on 10,000 nodes", (), storm(*STORMS, *UPGRADED)),
-    "bench-storm-lists": Part("the same with 10,000 clients that list all pods", (), storm("lists", "--clients", "10000", *UPGRADED)),
     "bench-storm-compare": Part("storms of clients on 300 nodes, beside the real programs with KWOK", KWOK,
                                 lambda work: run_bench(work, ("storm", *STORMS, "--compare", "--nodes", "300", "--pods", "1000", "--shape", "production",
                                                               "--duration", "15s", "--linger", "3s", *KUBECTL), chosen("--objects"))),

@@ -20,7 +20,7 @@ import io.myriad.terminal.Progress;
  * Sends requests without retries, and counts those that fail. A request that certainly was not sent, as after a refused
  * connection, goes to the next address. Thread-safe.
  */
-final class StrictRequests implements AutoCloseable {
+public final class StrictRequests implements AutoCloseable {
     private static final int CLIENTS = 4;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     /** A stopping server may refuse a stream, and then the next connection. */
@@ -38,19 +38,26 @@ final class StrictRequests implements AutoCloseable {
 
     /** Returns the response, or nothing if the request has failed. The caller's number selects the connection. */
     Optional<ApiResponse> send(int caller, ApiRequest request) {
-        ApiClient client = clients.get(caller % CLIENTS);
+        try {
+            return Optional.of(sendOnce(clients.get(caller % CLIENTS), request));
+        } catch (StatusException e) {
+            // Without its resource versions and object numbers, one cause is one error.
+            String message = e.status().message().replaceAll("\\d{2,}", "N");
+            failed(request.method() + ": " + e.status().code() + " " + message);
+        } catch (TransportException e) {
+            failed(request.method() + ": " + e.getMessage());
+        }
+        return Optional.empty();
+    }
+
+    /** Sends a request to the first address that takes it, with a client that does not retry. */
+    public static ApiResponse sendOnce(ApiClient client, ApiRequest request) {
         for (int attempt = 1;; attempt++) {
             try {
-                return Optional.of(client.send(request));
-            } catch (StatusException e) {
-                // Without its resource versions and object numbers, one cause is one error.
-                String message = e.status().message().replaceAll("\\d{2,}", "N");
-                failed(request.method() + ": " + e.status().code() + " " + message);
-                return Optional.empty();
+                return client.send(request);
             } catch (TransportException e) {
                 if (e.mayHaveBeenSent() || attempt == REFUSALS_PER_SERVER * client.servers().size()) {
-                    failed(request.method() + ": " + e.getMessage());
-                    return Optional.empty();
+                    throw e;
                 }
             }
         }

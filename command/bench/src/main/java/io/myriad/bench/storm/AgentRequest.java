@@ -132,6 +132,8 @@ record AgentRequest(Verb verb, GroupVersionResource resource, String path, Strin
         return object;
     }
 
+    boolean isPaged() { return limit > 0; }
+
     /** Whether it is a watch that lasts as long as the storm. */
     boolean staysOpen() {
         return verb == Verb.WATCH && !reopen;

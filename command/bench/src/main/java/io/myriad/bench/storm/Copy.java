@@ -1,6 +1,6 @@
 package io.myriad.bench.storm;
 
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.Map;
 
 import tools.jackson.core.JsonParser;
@@ -40,7 +40,7 @@ record Copy(int index, String node, String namespace) {
     }
 
     /**
-     * Sends a request other than a watch, and reads its whole response.
+     * Sends a request other than a watch or a page, and reads its whole response.
      *
      * @param count a number that differs from that of the copy's earlier requests
      */
@@ -49,7 +49,8 @@ record Copy(int index, String node, String namespace) {
         switch (request.verb()) {
             case GET -> client.getAndDiscard(request.path().isEmpty() ? named : expand(request.path()),
                     request.format().accept());
-            case LIST -> list(client, request);
+            case LIST -> client.getAndDiscard(collection(request).text() + "?" + ApiRequest.query(selectors(request)),
+                    request.format().accept());
             case CREATE -> create(client, request, count);
             case UPDATE -> modify(client, request, count,
                     write("PUT", named, ApiRequest.JSON, request.object(), request, count));
@@ -88,24 +89,21 @@ record Copy(int index, String node, String namespace) {
         }
     }
 
-    private void list(ApiClient client, AgentRequest request) {
+    private Map<String, String> selectors(AgentRequest request) {
         Selection selection = selection(request);
-        String path = collection(request).text();
-        Map<String, String> query = new LinkedHashMap<>(
-                Map.of("labelSelector", selection.labelSelector(), "fieldSelector", selection.fieldSelector()));
-        if (request.limit() == 0) {
-            client.getAndDiscard(path + "?" + ApiRequest.query(query), request.format().accept());
-            return;
+        return Map.of("labelSelector", selection.labelSelector(), "fieldSelector", selection.fieldSelector());
+    }
+
+    /** Reads one page of a list, and returns the token of the next one. The first and the last token are empty. */
+    String page(ApiClient client, AgentRequest request, String token) {
+        if (request.format() == AgentRequest.Format.PROTOBUF) {
+            return client.list(collection(request), selection(request), request.limit(), token).continueToken();
         }
+        Map<String, String> query = new HashMap<>(selectors(request));
         query.put("limit", Integer.toString(request.limit()));
-        String token = "";
-        do {
-            query.put("continue", token);
-            token = request.format() == AgentRequest.Format.PROTOBUF
-                    ? client.list(collection(request), selection, request.limit(), token).continueToken()
-                    : continueToken(client.send(ApiRequest.of("GET", path).withQuery(ApiRequest.query(query))
-                            .withAccept(request.format().accept())).body());
-        } while (!token.isEmpty());
+        query.put("continue", token);
+        return continueToken(client.send(ApiRequest.of("GET", collection(request).text())
+                .withQuery(ApiRequest.query(query)).withAccept(request.format().accept())).body());
     }
 
     /** Parses only the beginning of a list, since the clients share the processors with the server. */

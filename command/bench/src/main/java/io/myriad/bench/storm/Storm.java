@@ -11,7 +11,7 @@ import io.myriad.terminal.UserError;
 public enum Storm {
     SCANS(2_000),
     ACCOUNTS(2_000),
-    LISTS(4_000),
+    LISTS(Storm.ONE_PER_NODE),
     GZIP(100),
     PAGES(30),
     INITIAL_EVENTS(1_000),
@@ -24,7 +24,7 @@ public enum Storm {
     GETS(4_000),
     OPENAPI(300),
     KUBE_PROXY(Storm.ONE_PER_NODE),
-    WAVES(Storm.ONE_PER_NODE),
+    WAVES(4_000),
     ENDPOINTS(3_000),
     DEAD_WEBHOOK(1),
     CONVERSION(4);

@@ -151,9 +151,7 @@ final class StormRun {
             try (Repeated _ = change.orElse(null)) {
                 Thread.sleep(duration);
             }
-            if (change.isPresent()) {
-                Thread.sleep(DELIVERY_TIME);
-            }
+            Thread.sleep(change.map(_ -> DELIVERY_TIME).orElse(Duration.ZERO));
             tally = swarm.stop();
             seconds = secondsSince(startNanos);
             if (change.isPresent()) {
@@ -170,6 +168,9 @@ final class StormRun {
         double rate = (double) tally.complete() / seconds;
         List<Figure> results = new ArrayList<>(List.of(Figure.of("complete responses", rate, Figure.Unit.PER_SECOND),
                 Figure.of("rejections with 429", (double) tally.rejected(), Figure.Unit.COUNT)));
+        if (agent.requests().stream().anyMatch(AgentRequest::isPaged)) {
+            results.add(Figure.of("lists with all pages", (double) tally.pagedLists(), Figure.Unit.COUNT));
+        }
         tally.errors().forEach(
                 (error, count) -> results.add(Figure.of("failed (" + error + ")", (double) count, Figure.Unit.COUNT)));
         capacity.ifPresent(few -> results.addAll(few == 0
@@ -183,7 +184,6 @@ final class StormRun {
             results.add(Figure.of("watches without initial events", (double) tally.unsynced(), Figure.Unit.FAILURES));
         }
         if (agent.change().isPresent()) {
-
             results.add(tally.events() == 0
                     ? Figure.unknown("delay of events, p99")
                     : Figure.of("delay of events, p99", tally.eventMillisP99(), Figure.Unit.MILLIS));

@@ -124,7 +124,7 @@ public final class Storms {
                         figure -> figures.add(Figure.of("fill, " + figure.name(), figure.value(), figure.unit())));
                 if (!progress.step("Waiting for the last Events",
                         _ -> EventGrowth.await(target.client(), filled, limit))) {
-                    figures.add(Figure.of("fill, Events are still being written", 1, Figure.Unit.FAILURES));
+                    figures.add(Figure.of("fill, no end of the Events was seen", 1, Figure.Unit.FAILURES));
                 }
             }
             ClusterProcesses processes = new ClusterProcesses(settings.processes(target.server()));

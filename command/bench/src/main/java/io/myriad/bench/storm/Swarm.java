@@ -74,11 +74,12 @@ public final class Swarm {
      * The results of all clients.
      *
      * @param complete the successful responses that were read to their end
+     * @param pagedLists the lists of which all pages were read
      * @param rejected the responses with status 429
      * @param errors the other failures, by message
      * @param unsynced the watches that have not got their initial events
      */
-    record Tally(long complete, long rejected, Map<String, Long> errors, long unsynced, long events,
+    record Tally(long complete, long pagedLists, long rejected, Map<String, Long> errors, long unsynced, long events,
             double eventMillisP99) {}
 
     private final Order order;
@@ -88,6 +89,7 @@ public final class Swarm {
     private final CountDownLatch unsynced;
     private final CountDownLatch awaited;
     private final LongAdder complete = new LongAdder();
+    private final LongAdder pagedLists = new LongAdder();
     private final LongAdder rejected = new LongAdder();
     private final Map<String, Long> errors = new ConcurrentHashMap<>();
     private final Latencies events = new Latencies();
@@ -115,7 +117,8 @@ public final class Swarm {
     }
 
     private Tally tally() {
-        return new Tally(complete.sum(), rejected.sum(), Map.copyOf(errors), unsynced.getCount(), events.count(),
+        return new Tally(complete.sum(), pagedLists.sum(), rejected.sum(), Map.copyOf(errors), unsynced.getCount(),
+                events.count(),
                 events.millis(99));
     }
 
@@ -178,17 +181,43 @@ public final class Swarm {
         }
     }
 
-    private void attempt(Copy copy, AgentRequest request, ApiClient client, Events watch) {
+    private void attempt(Copy copy, AgentRequest request, ApiClient client, Events watch) throws InterruptedException {
         if (request.verb() == AgentRequest.Verb.WATCH) {
             CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
             try (Watch _ = client.watch(copy.collection(request), copy.selection(request),
                     new WatchOptions(watch.version, watch.version.isEmpty(), 0), watch.listener(ended))) {
                 ApiClient.await(ended);
             }
+        } else if (request.isPaged()) {
+            readPages(copy, request, client);
         } else {
             copy.send(client, request, System.nanoTime());
             completed();
         }
+    }
+
+    /** As with client-go, the rejection of a page does not restart the list. */
+    private void readPages(Copy copy, AgentRequest request, ApiClient client) throws InterruptedException {
+        String token = copy.page(client, request, "");
+        completed();
+        while (!token.isEmpty()) {
+            try {
+                token = copy.page(client, request, token);
+                completed();
+            } catch (StatusException e) {
+                if (!isRejection(e)) {
+                    throw e;
+                }
+                rejected.increment();
+                Thread.sleep(PAUSE_AFTER_FAILURE);
+            }
+        }
+        pagedLists.increment();
+    }
+
+    private static boolean isRejection(RuntimeException failure) {
+        return failure instanceof StatusException refusal
+                && refusal.status().code() == StatusReason.TOO_MANY_REQUESTS.code();
     }
 
     private void completed() {
@@ -197,8 +226,7 @@ public final class Swarm {
     }
 
     private void failed(RuntimeException failure) {
-        if (failure instanceof StatusException refusal
-                && refusal.status().code() == StatusReason.TOO_MANY_REQUESTS.code()) {
+        if (isRejection(failure)) {
             rejected.increment();
             return;
         }

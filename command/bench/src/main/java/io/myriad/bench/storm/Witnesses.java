@@ -18,9 +18,11 @@ import io.myriad.bench.Target;
 import io.myriad.bench.Workspace;
 import io.myriad.bench.clients.Bystanders;
 import io.myriad.bench.clients.LeaderTerms;
+import io.myriad.bench.clients.StrictRequests;
 import io.myriad.bench.local.LocalCluster;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.Resources;
 import io.myriad.local.cluster.Component;
 import io.myriad.local.cluster.ServiceKind;
@@ -81,7 +83,8 @@ final class Witnesses implements AutoCloseable {
         private final Repeated monitor = new Repeated(MONITOR_PERIOD, _ -> extended.add(isGraceExtended()));
         private final Repeated administrator = new Repeated(ADMINISTRATOR_INTERVAL, _ -> {
             try (ApiClient client = target.connectWithoutRetries(ADMINISTRATOR_TIMEOUT)) {
-                client.get(ApiPath.of(Resources.NAMESPACES).named("default"));
+                StrictRequests.sendOnce(client,
+                        ApiRequest.of("GET", ApiPath.of(Resources.NAMESPACES).named("default").text()));
             }
         });
 

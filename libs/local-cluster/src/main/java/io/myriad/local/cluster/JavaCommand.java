@@ -226,7 +226,7 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
 
     /** Returns the command line of the process with a storm's clients, whose pauses do not matter. */
     public List<String> ofStorm() {
-        List<String> command = new ArrayList<>(start(List.of("-XX:+UseSerialGC", FIRST_COMPILER.getFirst(), "-Xmn256m",
+        List<String> command = new ArrayList<>(start(List.of("-XX:+UseSerialGC", FIRST_COMPILER.getFirst(), "-Xmn1g",
                 "-Xmx3g", "-cp", build.resolve("services.jar") + File.pathSeparator + build.resolve("bench.jar")),
                 false));
         command.add("io.myriad.bench.storm.Swarm");
