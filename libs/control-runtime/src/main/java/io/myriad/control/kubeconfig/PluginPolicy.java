@@ -20,7 +20,7 @@ final class PluginPolicy {
         String named = host.variable("KUBERC");
         Path file = named.isEmpty() ? Path.of(host.variable("HOME"), ".kube", "kuberc") : Path.of(named);
         if (named.equals("off") || host.variable("KUBECTL_KUBERC").equalsIgnoreCase("false")
-                || (named.isEmpty() && !Files.exists(file))) {
+                || (named.isEmpty() && Files.notExists(file))) {
             return;
         }
         List<JsonNode> documents;
