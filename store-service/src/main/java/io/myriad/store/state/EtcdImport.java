@@ -188,6 +188,10 @@ final class EtcdImport {
     }
 
     private AuthState auth() throws IOException {
+        if (database.buckets().contains(EtcdBuckets.AUTH_USERS) && !database.buckets().contains(EtcdBuckets.AUTH)) {
+            throw new IOException("file is corrupt: it has no bucket " + EtcdBuckets.AUTH
+                    + ", which says whether authentication is enabled");
+        }
         Map<String, byte[]> auth = small(EtcdBuckets.AUTH);
         byte[] enabled = auth.getOrDefault(EtcdBuckets.AUTH_ENABLED, new byte[0]);
         byte[] stored = auth.getOrDefault(EtcdBuckets.AUTH_REVISION, new byte[0]);
