@@ -9,6 +9,8 @@ image:
   registry: myriad
   # Defaults to the recorded tag, or else to the chart's appVersion.
   tag: ""
+  # Pins images by their names, such as {store: "sha256:...", cli: "sha256:..."}.
+  digests: {}
   pullPolicy: IfNotPresent
   pullSecrets: []
   # Whether to check that a node has the images that are never pulled. This needs the permission to list nodes.
@@ -45,6 +47,11 @@ store:
   tolerations: []
   # Replaces the default, which prefers to spread the replicas over nodes.
   affinity: {}
+  # As in a pod. Without a labelSelector, a constraint counts the pods of this service.
+  topologySpreadConstraints: []
+  # As in a pod's containers and initContainers.
+  extraContainers: []
+  extraInitContainers: []
   # File names and contents. They are kept in a Secret and mounted at /etc/myriad, where extraFlags can name them.
   files: {}
   # As in a pod's env, volumes and volumeMounts.
@@ -62,6 +69,14 @@ apiserver:
     # For the types NodePort and LoadBalancer; 0: the cluster chooses one.
     nodePort: 0
     annotations: {}
+    labels: {}
+    # Further fields of the Service's spec, such as loadBalancerSourceRanges.
+    spec: {}
+  # With a host, there is an Ingress. Its controller must pass TLS through.
+  ingress:
+    host: ""
+    className: ""
+    annotations: {}
   # More names or addresses under which clients reach it, for its certificate.
   hosts: []
   # IPv4 address or DNS name, and port, at which real nodes reach it, such as 192.0.2.10:30443 or api.example.com:443.
@@ -72,6 +87,9 @@ apiserver:
   nodeSelector: {}
   tolerations: []
   affinity: {}
+  topologySpreadConstraints: []
+  extraContainers: []
+  extraInitContainers: []
   files: {}
   extraEnv: []
   extraVolumes: []
@@ -85,6 +103,9 @@ controller:
   nodeSelector: {}
   tolerations: []
   affinity: {}
+  topologySpreadConstraints: []
+  extraContainers: []
+  extraInitContainers: []
   files: {}
   extraEnv: []
   extraVolumes: []
@@ -98,6 +119,9 @@ scheduler:
   nodeSelector: {}
   tolerations: []
   affinity: {}
+  topologySpreadConstraints: []
+  extraContainers: []
+  extraInitContainers: []
   files: {}
   extraEnv: []
   extraVolumes: []
@@ -116,6 +140,9 @@ hollowNodes:
   nodeSelector: {}
   tolerations: []
   affinity: {}
+  topologySpreadConstraints: []
+  extraContainers: []
+  extraInitContainers: []
   files: {}
   extraEnv: []
   extraVolumes: []
@@ -131,6 +158,9 @@ dashboard:
   nodeSelector: {}
   tolerations: []
   affinity: {}
+  topologySpreadConstraints: []
+  extraContainers: []
+  extraInitContainers: []
 
 # The network of the services of the control plane that is installed, not of the cluster that it runs in.
 serviceClusterIPRange: 10.96.0.0/16
@@ -175,6 +205,14 @@ dashboards:
   # A ConfigMap for each dashboard, with the label that Grafana's sidecar looks for.
   enabled: false
 
+# For all objects of the chart, including pods.
+commonLabels: {}
+serviceAccountAnnotations: {}
+
+# Leaves out the user and group 10001, for hosts such as OpenShift that assign a user and an fsGroup.
+hostAssignsUser: false
+# Fields that override the chart's, in all pods.
+podSecurityContext: {}
 podAnnotations: {}
 podLabels: {}
 priorityClassName: ""

@@ -22,11 +22,20 @@ app.kubernetes.io/component: {{ index . 1 }}
 {{- end -}}
 
 {{- define "myriad.labels" -}}
+{{- include "myriad.labelsWith" (list (index . 0) (index . 1) dict) -}}
+{{- end -}}
+
+{{/*
+The labels of an object with further ones: (list . "store" .Values.podLabels). A user's labels cannot replace the selector or
+helm.sh/chart, by which the myriad command finds the pods.
+*/}}
+{{- define "myriad.labelsWith" -}}
 {{- $root := index . 0 -}}
-{{ include "myriad.selector" . }}
-app.kubernetes.io/version: {{ $root.Chart.AppVersion | quote }}
-app.kubernetes.io/managed-by: {{ $root.Release.Service }}
-helm.sh/chart: {{ printf "%s-%s" $root.Chart.Name $root.Chart.Version }}
+{{- $labels := dict "app.kubernetes.io/version" $root.Chart.AppVersion "app.kubernetes.io/managed-by" $root.Release.Service -}}
+{{- range list $root.Values.commonLabels (index . 2) (fromYaml (include "myriad.selector" .)) -}}
+{{- range $key, $value := . }}{{ $_ := set $labels $key $value }}{{ end -}}
+{{- end -}}
+{{- toYaml (set $labels "helm.sh/chart" (printf "%s-%s" $root.Chart.Name $root.Chart.Version)) -}}
 {{- end -}}
 
 {{/* The version of Kubernetes that is served. A release without the annotation serves 1.37. */}}
@@ -106,7 +115,17 @@ nodeSelector: {{- toYaml . | nindent 2 }}
 {{- with $values.tolerations }}
 tolerations: {{- toYaml . | nindent 2 }}
 {{- end }}
-securityContext: {{- include "myriad.podSecurity" . | nindent 2 }}
+{{- with $values.topologySpreadConstraints }}
+{{- $selector := dict "matchLabels" (fromYaml (include "myriad.selector" $)) }}
+topologySpreadConstraints:
+  {{- range . }}
+  - {{- toYaml (set (deepCopy .) "labelSelector" (default $selector .labelSelector)) | nindent 4 }}
+  {{- end }}
+{{- end }}
+{{- with $values.extraInitContainers }}
+initContainers: {{- toYaml . | nindent 2 }}
+{{- end }}
+securityContext: {{- include "myriad.podSecurity" $root | nindent 2 }}
 affinity:
   {{- with $values.affinity }}
   {{- toYaml . | nindent 2 }}
@@ -122,11 +141,12 @@ affinity:
 {{- end -}}
 
 {{- define "myriad.podSecurity" -}}
-runAsNonRoot: true
-runAsUser: 10001
-runAsGroup: 10001
-fsGroup: 10001
-seccompProfile: {type: RuntimeDefault}
+{{- $context := dict "runAsNonRoot" true "seccompProfile" (dict "type" "RuntimeDefault") -}}
+{{- if not .Values.hostAssignsUser -}}
+{{- range list "runAsUser" "runAsGroup" "fsGroup" }}{{ $_ := set $context . 10001 }}{{ end -}}
+{{- end -}}
+{{- range $field, $value := .Values.podSecurityContext }}{{ $_ := set $context $field $value }}{{ end -}}
+{{- toYaml $context -}}
 {{- end -}}
 
 {{- define "myriad.containerSecurity" -}}
@@ -310,11 +330,7 @@ spec:
 {{- $root := index . 0 -}}
 {{- $annotations := deepCopy (default dict $root.Values.podAnnotations) -}}
 {{- with (index . 2).files }}{{ $_ := set $annotations "checksum/files" (toJson . | sha256sum) }}{{ end -}}
-labels:
-  {{- include "myriad.labels" . | nindent 2 }}
-  {{- with $root.Values.podLabels }}
-  {{- toYaml . | nindent 2 }}
-  {{- end }}
+labels: {{- include "myriad.labelsWith" (list $root (index . 1) $root.Values.podLabels) | nindent 2 }}
 {{- with $annotations }}
 annotations: {{- toYaml . | nindent 2 }}
 {{- end }}

@@ -13,7 +13,7 @@ tag: {{ default .Chart.AppVersion .Values.image.tag | quote }}
 {{- define "myriad.image" -}}
 {{- $root := index . 0 -}}
 {{- $images := fromYaml (include "myriad.images" $root) -}}
-image: {{ $images.registry }}/{{ index . 1 }}:{{ $images.tag }}
+image: {{ $images.registry }}/{{ index . 1 }}:{{ $images.tag }}{{ with get (default dict $root.Values.image.digests) (index . 1) }}@{{ . }}{{ end }}
 imagePullPolicy: {{ eq $images.registry "myriad" | ternary "Never" $root.Values.image.pullPolicy }}
 {{- end -}}
 

@@ -5,7 +5,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}-apiserver
-  labels: {{- include "myriad.labels" (list . "apiserver") | nindent 4 }}
+  labels: {{- include "myriad.labelsWith" (list . "apiserver" .Values.apiserver.service.labels) | nindent 4 }}
   {{- with .Values.apiserver.service.annotations }}
   annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
@@ -14,6 +14,9 @@ spec:
   ports:
     - {name: https, port: {{ .Values.apiserver.service.port }}, targetPort: https{{ with .Values.apiserver.service.nodePort }}, nodePort: {{ int . }}{{ end }}}
   selector: {{- include "myriad.selector" (list . "apiserver") | nindent 4 }}
+  {{- with .Values.apiserver.service.spec }}
+  {{- toYaml . | nindent 2 }}
+  {{- end }}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -103,6 +106,9 @@ spec:
             {{- if $etcdSecret }}
             - {name: etcd, mountPath: /etcd, readOnly: true}
             {{- end }}
+        {{- with .Values.apiserver.extraContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       volumes:
         {{- if $etcdSecret }}
         - name: etcd

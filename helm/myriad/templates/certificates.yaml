@@ -13,6 +13,9 @@ kind: ServiceAccount
 metadata:
   name: {{ $name }}-pki
   labels: {{- $labels | nindent 4 }}
+  {{- with .Values.serviceAccountAnnotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
 automountServiceAccountToken: false
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -120,7 +123,7 @@ template:
           - --host={{ $name }}-apiserver
           - --host={{ $name }}-apiserver.{{ .Release.Namespace }}
           - --host={{ $name }}-apiserver.{{ .Release.Namespace }}.svc
-          {{- range .Values.apiserver.hosts }}
+          {{- range append (default list .Values.apiserver.hosts) (.Values.apiserver.ingress).host | compact | uniq }}
           - {{ printf "--host=%s" . | quote }}
           {{- end }}
           {{- with .Values.apiserver.endpoint }}

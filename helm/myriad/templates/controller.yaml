@@ -57,6 +57,9 @@ spec:
             - {name: management, containerPort: 8083}
           volumeMounts:
             {{- include "myriad.mounts" .Values.controller | nindent 12 }}
+        {{- with .Values.controller.extraContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       volumes:
         {{- include "myriad.volumes" (list . "controller" .Values.controller (list "controller-manager.conf" "sa.key" "ca.key")) | nindent 8 }}
 {{- include "myriad.disruptionBudget" (list . "controller" .Values.controller.replicas) }}

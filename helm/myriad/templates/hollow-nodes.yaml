@@ -93,6 +93,9 @@ spec:
             {{- if $pools }}
             - {name: pools, mountPath: /etc/myriad-pools, readOnly: true}
             {{- end }}
+        {{- with .Values.hollowNodes.extraContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       volumes:
         {{- include "myriad.volumes" (list . "hollow-nodes" .Values.hollowNodes (list "hollow-nodes.conf")) | nindent 8 }}
         {{- if $pools }}

@@ -34,6 +34,9 @@ spec:
             - {name: JAVA_OPTS, value: {{ default "" $values.javaOptions | quote }}}
           volumeMounts:
             {{- include "myriad.mounts" $values | nindent 12 }}
+        {{- with $values.extraContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       volumes:
         {{- include "myriad.pkiVolume" (list . (list $kubeconfig)) | nindent 8 }}
 {{- range $component, $service := $services }}

@@ -9,11 +9,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
   name: {{ $name }}-{{ $component }}
-  labels:
-    {{- include "myriad.labels" (list $ $component) | nindent 4 }}
-    {{- with $.Values.serviceMonitors.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  labels: {{- include "myriad.labelsWith" (list $ $component $.Values.serviceMonitors.labels) | nindent 4 }}
 spec:
   selector:
     matchLabels: {{- include "myriad.selector" (list $ $component) | nindent 6 }}
@@ -59,11 +55,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: {{ $name }}
-  labels:
-    {{- include "myriad.labels" (list . "alerts") | nindent 4 }}
-    {{- with .Values.prometheusRules.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  labels: {{- include "myriad.labelsWith" (list . "alerts" .Values.prometheusRules.labels) | nindent 4 }}
 spec:
   groups:
     {{- range (fromYaml (regexReplaceAll "\\bjob=~?\"[^\"]+\"" $rules (printf "${0},release=\"%s\"" .Release.Name))).groups }}

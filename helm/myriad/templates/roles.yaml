@@ -6,6 +6,9 @@ kind: ServiceAccount
 metadata:
   name: {{ $name }}-roles
   labels: {{- include "myriad.labels" (list . "roles") | nindent 4 }}
+  {{- with .Values.serviceAccountAnnotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
 automountServiceAccountToken: false
 ---
 apiVersion: rbac.authorization.k8s.io/v1

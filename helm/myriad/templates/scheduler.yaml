@@ -44,6 +44,9 @@ spec:
             - {name: management, containerPort: 8084}
           volumeMounts:
             {{- include "myriad.mounts" .Values.scheduler | nindent 12 }}
+        {{- with .Values.scheduler.extraContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       volumes:
         {{- include "myriad.volumes" (list . "scheduler" .Values.scheduler (list "scheduler.conf")) | nindent 8 }}
 {{- include "myriad.disruptionBudget" (list . "scheduler" .Values.scheduler.replicas) }}

@@ -93,6 +93,9 @@ spec:
           volumeMounts:
             {{- include "myriad.mounts" .Values.store | nindent 12 }}
             - {name: data, mountPath: /var/lib/myriad}
+        {{- with .Values.store.extraContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       volumes:
         {{- include "myriad.volumes" (list . "store" .Values.store (list "etcd/ca.crt" "etcd/server.crt" "etcd/server.key" "etcd/peer.crt" "etcd/peer.key")) | nindent 8 }}
         {{- if not .Values.store.persistence.enabled }}

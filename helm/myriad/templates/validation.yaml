@@ -40,6 +40,10 @@
 {{- end -}}
 {{- end -}}
 
+{{- if and .Values.image.digests (eq (fromYaml (include "myriad.images" .)).registry "myriad") -}}
+{{- fail "image.digests needs a registry, since images that are loaded into nodes have no digest; set image.registry" -}}
+{{- end -}}
+
 {{- include "myriad.validatePools" . -}}
 
 {{- $known := fromYaml (.Files.Get "flags.yaml") -}}
@@ -93,7 +97,7 @@
 
 {{- /* Images that were loaded by hand may not be reported yet, so a new release only gets a note, and its pods wait for them. */ -}}
 {{- $images := fromYaml (include "myriad.images" .) -}}
-{{- $changed := and $apiserver (ne (first $apiserver.spec.template.spec.containers).image (printf "%s/apiserver:%s" $images.registry $images.tag)) -}}
+{{- $changed := and $apiserver (ne (first $apiserver.spec.template.spec.containers).image (fromYaml (include "myriad.image" (list . "apiserver"))).image) -}}
 {{- if or $changed (and $images.loadedAt (not $apiserver)) -}}
 {{- with include "myriad.missingImages" . }}{{ fail . }}{{ end -}}
 {{- end -}}

@@ -5,11 +5,7 @@ apiVersion: v1
 kind: Pod
 metadata:
   name: {{ $name }}-test
-  labels:
-    {{- include "myriad.labels" (list . "test") | nindent 4 }}
-    {{- with .Values.podLabels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  labels: {{- include "myriad.labelsWith" (list . "test" .Values.podLabels) | nindent 4 }}
   annotations:
     helm.sh/hook: test
     helm.sh/hook-delete-policy: before-hook-creation

@@ -319,7 +319,7 @@ final class ChartTest {
         Map<String, Object> dashboards = render("dashboards.enabled=true").stream()
                 .filter(object -> name(object).equals("ConfigMap test-myriad-dashboard-overview")).findFirst()
                 .orElseThrow();
-        assertThat(map(dashboards, "data")).containsOnlyKeys("test-myriad-overview.json");
+        assertThat(map(dashboards, "data")).containsOnlyKeys("test-myriad.default.overview.json");
     }
 
     @Test

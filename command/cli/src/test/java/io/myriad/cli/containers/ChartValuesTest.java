@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
-import com.marcnuri.helm.Helm;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,7 +113,7 @@ final class ChartValuesTest {
         assertThat(queries).allMatch(query -> query.contains("release=\"myriad\""));
         objects.values().stream().filter(object -> object.path("kind").asString().equals("ConfigMap"))
                 .forEach(dashboard -> dashboard.path("data").forEachEntry((key, json) -> {
-                    assertThat(key).startsWith("myriad-");
+                    assertThat(key).startsWith("myriad.");
                     queries.addAll(JsonMapper.shared().readTree(json.asString()).findValuesAsString("expr"));
                 }));
 
@@ -244,21 +242,10 @@ final class ChartValuesTest {
     }
 
     private Path chart() throws IOException {
-        Path copy = directory.resolve("myriad");
-        return Files.exists(copy) ? copy : ChartTest.copyChart(copy);
+        return new RenderedChart(directory).chart();
     }
 
-    /** Returns the objects by kind and name. */
     private Map<String, JsonNode> render(String values) throws IOException {
-        Map<String, JsonNode> objects = new TreeMap<>();
-        for (Object document : new Yaml()
-                .loadAll(new Helm(chart()).template().withName("myriad").set("image.verify", false)
-                        .withValuesFile(Files.writeString(directory.resolve("values.yaml"), values)).call())) {
-            if (document != null) {
-                JsonNode object = JsonMapper.shared().valueToTree(document);
-                objects.put(object.path("kind").asString() + " " + object.at("/metadata/name").asString(), object);
-            }
-        }
-        return objects;
+        return new RenderedChart(directory).objects("default", values);
     }
 }
