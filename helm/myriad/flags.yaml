@@ -325,6 +325,8 @@ controller:
   - bind-address
   - secure-port
   - tls-cert-file
+  - tls-cipher-suites
+  - tls-min-version
   - tls-private-key-file
   - client-ca-file
   - logging-format
@@ -347,6 +349,8 @@ scheduler:
   - bind-address
   - secure-port
   - tls-cert-file
+  - tls-cipher-suites
+  - tls-min-version
   - tls-private-key-file
   - client-ca-file
   - logging-format
@@ -382,6 +386,8 @@ hollow-nodes:
   - advertise-address
   - secure-port
   - tls-cert-file
+  - tls-cipher-suites
+  - tls-min-version
   - tls-private-key-file
   - client-ca-file
   - logging-format

@@ -18,6 +18,7 @@ import io.myriad.apiserver.authentication.oidc.AuthenticationConfiguration;
 import io.myriad.apiserver.authorization.config.AuthorizationMode;
 import io.myriad.apiserver.authorization.webhook.WebhookSettings;
 import io.myriad.apiserver.proxy.KubeletClientConfig;
+import io.myriad.certificates.TlsRules;
 
 /**
  * The validated settings of the API server, which {@link ApiserverOptionsConfiguration} derives from its properties.
@@ -66,6 +67,7 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
      * @param certFile the serving certificate chain, or null to generate a self-signed one
      * @param keyFile the key of {@code certFile}, or null
      * @param namedCertificates the SNI certificates
+     * @param tls the allowed versions and cipher suites
      * @param certDirectory the directory for the self-signed certificate
      * @param maxRequestsInFlight the limit for non-mutating requests in flight
      * @param maxMutatingRequestsInFlight the limit for mutating requests in flight
@@ -80,7 +82,7 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
      */
     public record Serving(InetAddress bindAddress, int securePort, InetAddress advertiseAddress, int advertisePort,
             String advertiseHost,
-            @Nullable Path certFile, @Nullable Path keyFile, List<NamedCertificate> namedCertificates,
+            @Nullable Path certFile, @Nullable Path keyFile, List<NamedCertificate> namedCertificates, TlsRules tls,
             Path certDirectory, int maxRequestsInFlight,
             int maxMutatingRequestsInFlight, boolean priorityAndFairness, Duration requestTimeout,
             Duration minRequestTimeout, double goAwayChance,

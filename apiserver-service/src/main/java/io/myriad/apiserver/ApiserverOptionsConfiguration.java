@@ -35,6 +35,7 @@ import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
 import io.myriad.metrics.BuildInfo;
 import io.myriad.starter.flags.PropertyConversion;
+import io.myriad.starter.flags.TlsFlags;
 
 import static io.myriad.flags.FlagValues.require;
 
@@ -142,7 +143,8 @@ final class ApiserverOptionsConfiguration {
                 HostAddress.advertised(advertised, HostAddress.ROUTES),
                 serving.advertisePort() == 0 ? serving.securePort() : serving.advertisePort(), serving.advertiseHost(),
                 serving.tlsCertFile(),
-                serving.tlsPrivateKeyFile(), namedCertificates(serving.tlsSniCertKey()), Path.of(serving.certDir()),
+                serving.tlsPrivateKeyFile(), namedCertificates(serving.tlsSniCertKey()),
+                TlsFlags.rules(serving.tlsMinVersion(), serving.tlsCipherSuites()), Path.of(serving.certDir()),
                 serving.maxRequestsInflight(), serving.maxMutatingRequestsInflight(),
                 serving.enablePriorityAndFairness(),
                 serving.requestTimeout(), Duration.ofSeconds(serving.minRequestTimeout()), serving.goawayChance(),

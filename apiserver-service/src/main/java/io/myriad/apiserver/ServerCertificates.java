@@ -108,7 +108,7 @@ final class ServerCertificates implements AutoCloseable {
                         new ServerTls.SniCertificate(CredentialChain.read(one.certFile(), one.keyFile()), one.names()));
             }
             return ServerTls.from(CredentialChain.read(certificate, key), others,
-                    clients == null ? List.of() : PemKeys.readCertificates(clients));
+                    clients == null ? List.of() : PemKeys.readCertificates(clients), options.serving().tls());
         }, log::info, log::warn));
     }
 

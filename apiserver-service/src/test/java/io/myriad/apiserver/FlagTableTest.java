@@ -91,7 +91,7 @@ class FlagTableTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"--authorization-policy-file=abac|use RBAC",
-            "--tls-cipher-suites=TLS_RSA_WITH_AES_128_CBC_SHA|java.security",
+            "--tls-cipher-suites=TLS_RSA_WITH_AES_128_CBC_SHA|one secure suite",
             "--enable-garbage-collector=maybe|true or false",
             "--emulated-version=1.30|1.34 to 1.37", "--feature-gates=AllAlpha=true|AllAlpha"})
     void refusesWhatWouldHaveToChangeSomething(String flag, String reason) {

@@ -33,6 +33,7 @@ import io.myriad.flags.Flags;
 import io.myriad.flags.InvalidFlagException;
 import io.myriad.metrics.BuildInfo;
 import io.myriad.starter.flags.PropertyConversion;
+import io.myriad.starter.flags.TlsFlags;
 
 /** Converts the configuration properties into the options of the controllers, which do not depend on Spring. */
 @Configuration(proxyBeanMethods = false)
@@ -57,7 +58,9 @@ final class ControllerOptionsConfiguration {
                 properties.skipJobBackoff(), properties.mirroringMaxEndpointsPerSubset(), nodeAddresses, signing,
                 properties.legacyServiceAccountTokenCleanUpPeriod(),
                 new Serving(connection.getBindAddress(), connection.getSecurePort(), connection.getTlsCertFile(),
-                        connection.getTlsPrivateKeyFile(), connection.getClientCaFile(), flags::shown, features));
+                        connection.getTlsPrivateKeyFile(), connection.getClientCaFile(),
+                        TlsFlags.rules(connection.getTlsMinVersion(), connection.getTlsCipherSuites()),
+                        flags::shown, features));
     }
 
     @Bean

@@ -27,6 +27,7 @@ import io.myriad.metrics.BuildInfo;
 import io.myriad.model.pool.NodePool;
 import io.myriad.model.pool.NodePools;
 import io.myriad.starter.flags.PropertyConversion;
+import io.myriad.starter.flags.TlsFlags;
 
 /** Converts the configuration properties into the options of the simulated nodes. */
 @Configuration(proxyBeanMethods = false)
@@ -48,7 +49,9 @@ final class HollowNodeOptionsConfiguration {
             Flags flags) {
         Serving serving = new Serving(connection.getBindAddress(), connection.getSecurePort(),
                 connection.getTlsCertFile(),
-                connection.getTlsPrivateKeyFile(), connection.getClientCaFile(), flags::shown, features);
+                connection.getTlsPrivateKeyFile(), connection.getClientCaFile(),
+                TlsFlags.rules(connection.getTlsMinVersion(), connection.getTlsCipherSuites()), flags::shown,
+                features);
         NodeProfile profile = new NodeProfile(nodes.nodeNamePrefix(), quantity("--cpu", nodes.cpu()).milliValue(),
                 quantity("--memory", nodes.memory()).value(), nodes.pods(), nodes.nodeLeaseDurationSeconds(),
                 nodes.nodeStatusUpdateFrequency().toMillis(), nodes.podStartDelay().toMillis(),

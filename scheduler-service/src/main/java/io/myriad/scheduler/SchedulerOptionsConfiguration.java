@@ -20,6 +20,7 @@ import io.myriad.scheduler.properties.ConnectionProperties;
 import io.myriad.scheduler.properties.LeaderElectionProperties;
 import io.myriad.scheduler.properties.SchedulerProperties;
 import io.myriad.starter.flags.PropertyConversion;
+import io.myriad.starter.flags.TlsFlags;
 
 /** Combines the configuration properties and the KubeSchedulerConfiguration into the scheduler's options. */
 @Configuration(proxyBeanMethods = false)
@@ -41,7 +42,9 @@ final class SchedulerOptionsConfiguration {
             LeaderElectionProperties election, Features features, Flags flags) {
         Serving serving = new Serving(connection.getBindAddress(), connection.getSecurePort(),
                 connection.getTlsCertFile(),
-                connection.getTlsPrivateKeyFile(), connection.getClientCaFile(), flags::shown, features);
+                connection.getTlsPrivateKeyFile(), connection.getClientCaFile(),
+                TlsFlags.rules(connection.getTlsMinVersion(), connection.getTlsCipherSuites()), flags::shown,
+                features);
         Path config = properties.config();
         if (config == null) {
             return new SchedulerOptions(features,

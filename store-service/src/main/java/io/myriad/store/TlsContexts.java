@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
 
 import io.myriad.certificates.CredentialChain;
 import io.myriad.certificates.Reloaded;
+import io.myriad.certificates.TlsRules;
 import io.myriad.certificates.TrustedAuthorities;
 
 /** Creates TLS contexts from PEM files and reloads them when the files change. */

@@ -6,6 +6,7 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.certificates.TlsRules;
 import io.myriad.store.properties.PeerTlsProperties;
 import io.myriad.store.properties.TlsProperties;
 
@@ -34,7 +35,8 @@ record TlsOptions(TlsFiles clients, TlsFiles peers, TlsFiles toPeers, TlsRules r
                         Set.copyOf(peer.peerCertAllowedHostname())))
                 .validated("--peer-", peer.peerAutoTls() ? generated.resolve("peer") : null);
         return new TlsOptions(clients, peers, peers.showing(peer.peerClientCertFile(), peer.peerClientKeyFile()),
-                TlsRules.of(tls.tlsMinVersion(), tls.tlsMaxVersion(), tls.cipherSuites()), tls.metricsTrustedCaFile(),
+                EtcdTlsFlags.rules(tls.tlsMinVersion(), tls.tlsMaxVersion(), tls.cipherSuites()),
+                tls.metricsTrustedCaFile(),
                 Duration.ofDays(365L * tls.selfSignedCertValidity()));
     }
 }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import io.myriad.certificates.TlsRules;
 import io.myriad.flags.InvalidFlagException;
 import io.myriad.store.server.options.AutoCompaction;
 import io.myriad.store.server.options.CompactionPace;

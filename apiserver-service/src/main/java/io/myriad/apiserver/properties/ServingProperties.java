@@ -28,6 +28,8 @@ public record ServingProperties(
         int securePort,
         Duration shutdownDelayDuration,
         @Nullable Path tlsCertFile,
+        List<String> tlsCipherSuites,
+        String tlsMinVersion,
         @Nullable Path tlsPrivateKeyFile,
         List<String> tlsSniCertKey,
         int advertisePort,

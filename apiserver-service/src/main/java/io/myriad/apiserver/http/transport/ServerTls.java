@@ -1,9 +1,6 @@
 package io.myriad.apiserver.http.transport;
 
-import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Path;
-import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
@@ -17,6 +14,7 @@ import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 
 import io.myriad.certificates.CredentialChain;
 import io.myriad.certificates.HttpTls;
+import io.myriad.certificates.TlsRules;
 
 /**
  * Creates the server's TLS contexts. A client certificate is requested and accepted from any issuer, because an invalid
@@ -48,30 +46,12 @@ public final class ServerTls {
      * @param clientAuthorities the CAs advertised to clients, so that they pick the right certificate
      */
     public static SslContext from(CredentialChain usual, List<SniCertificate> others,
-            List<X509Certificate> clientAuthorities)
-            throws SSLException {
-        return others.isEmpty()
-                ? from(usual.privateKey(), usual.chain(), clientAuthorities)
-                : complete(SslContextBuilder.forServer(new SniKeyManager(usual, others).factory()),
-                        clientAuthorities);
-    }
-
-    /** Creates a TLS context from PEM files. */
-    public static SslContext fromFiles(Path certificateChain, Path key, List<X509Certificate> clientAuthorities)
-            throws IOException {
-        CredentialChain own = CredentialChain.read(certificateChain, key);
-        return from(own.privateKey(), own.chain(), clientAuthorities);
-    }
-
-    /** Creates a TLS context from a private key and its certificate chain. */
-    public static SslContext from(PrivateKey key, List<X509Certificate> chain, List<X509Certificate> clientAuthorities)
-            throws SSLException {
-        return complete(SslContextBuilder.forServer(key, chain).keyStoreType(KEY_STORE_TYPE), clientAuthorities);
-    }
-
-    private static SslContext complete(SslContextBuilder builder, List<X509Certificate> clientAuthorities)
-            throws SSLException {
-        return HttpTls.configure(builder).ciphers(CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
+            List<X509Certificate> clientAuthorities, TlsRules rules) throws SSLException {
+        SslContextBuilder builder = others.isEmpty()
+                ? SslContextBuilder.forServer(usual.privateKey(), usual.chain()).keyStoreType(KEY_STORE_TYPE)
+                : SslContextBuilder.forServer(new SniKeyManager(usual, others).factory());
+        return HttpTls.configure(builder).protocols(rules.protocols())
+                .ciphers(rules.ciphers().isEmpty() ? CIPHERS : rules.ciphers(), SupportedCipherSuiteFilter.INSTANCE)
                 .clientAuth(ClientAuth.OPTIONAL).trustManager(new AcceptAnyTrustManager(clientAuthorities)).build();
     }
 

@@ -26,6 +26,8 @@ import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.share.RequestContext;
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.Credential;
+import io.myriad.certificates.CredentialChain;
+import io.myriad.certificates.TlsRules;
 import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.testing.Await;
 
@@ -54,7 +56,7 @@ class LeavingClientsTest {
     void start() throws Exception {
         CertificateAuthority authority = CertificateAuthority.create("ca", InstantSource.system());
         Credential server = authority.issueServer("server", List.of("127.0.0.1"));
-        SslContext tls = ServerTls.from(server.privateKey(), List.of(server.certificate()), List.of());
+        SslContext tls = ServerTls.from(CredentialChain.of(server), List.of(), List.of(), TlsRules.DEFAULT);
         listener = HttpListener.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), () -> tls,
                 HttpListener.Limits.standard(100), this::answer, InstantSource.system());
         clientTls = SSLContext.getInstance("TLS");

@@ -29,6 +29,8 @@ import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.stream.ChunkedBody;
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.Credential;
+import io.myriad.certificates.CredentialChain;
+import io.myriad.certificates.TlsRules;
 import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.testing.Await;
 
@@ -55,7 +57,7 @@ abstract class NarrowServer {
     static void certificates() throws Exception {
         CertificateAuthority authority = CertificateAuthority.create("ca", InstantSource.system());
         Credential server = authority.issueServer("server", List.of("127.0.0.1"));
-        serverTls = ServerTls.from(server.privateKey(), List.of(server.certificate()), List.of());
+        serverTls = ServerTls.from(CredentialChain.of(server), List.of(), List.of(), TlsRules.DEFAULT);
         clientTls = SSLContext.getInstance("TLS");
         clientTls.init(null,
                 new TrustManager[]{TrustedAuthorities.of(List.of(authority.credential().certificate()))}, null);

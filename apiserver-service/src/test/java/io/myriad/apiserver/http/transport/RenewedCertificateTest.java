@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import io.myriad.apiserver.http.call.CallHandler;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.certificates.CertificateAuthority;
+import io.myriad.certificates.CredentialChain;
 import io.myriad.certificates.Reloaded;
+import io.myriad.certificates.TlsRules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,7 +47,8 @@ class RenewedCertificateTest {
         CertificateAuthority authority = CertificateAuthority.create("ca", InstantSource.system());
         authority.issueServer("first", List.of("localhost")).write(certificate, key);
         try (Reloaded<SslContext> files = Reloaded.every(Duration.ofDays(1), List.of(certificate, key),
-                () -> ServerTls.fromFiles(certificate, key, List.of()), info -> {}, warning -> {});
+                () -> ServerTls.from(CredentialChain.read(certificate, key), List.of(), List.of(), TlsRules.DEFAULT),
+                info -> {}, warning -> {});
                 HttpListener listener = HttpListener.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         files, HttpListener.Limits.standard(10),
                         new CallHandler() {

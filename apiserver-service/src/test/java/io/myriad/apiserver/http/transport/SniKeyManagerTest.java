@@ -22,6 +22,8 @@ import io.myriad.apiserver.http.call.CallHandler;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.CredentialChain;
+import io.myriad.certificates.TlsRules;
+import io.myriad.testing.TlsProbe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -71,6 +73,24 @@ class SniKeyManagerTest {
     }
 
     @Test
+    void theRulesLimitVersionsAndCipherSuites() throws Exception {
+        String chosen = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384";
+        assertThat(acceptedSuites(TlsRules.DEFAULT)).hasSize(3);
+        assertThat(acceptedSuites(new TlsRules(List.of("TLSv1.3"), List.of())))
+                .containsExactly("TLS_AES_128_GCM_SHA256");
+        assertThat(
+                acceptedSuites(new TlsRules(TlsRules.DEFAULT.protocols(), List.of("TLS_AES_128_GCM_SHA256", chosen))))
+                .containsExactly("TLS_AES_128_GCM_SHA256", chosen);
+    }
+
+    private List<String> acceptedSuites(TlsRules rules) throws Exception {
+        try (HttpListener listener = serve(
+                ServerTls.from(certificate("usual", "localhost"), List.of(), List.of(), rules))) {
+            return TlsProbe.acceptedSuites(newClient(), listener.port());
+        }
+    }
+
+    @Test
     void theNameChooses() throws Exception {
         try (HttpListener listener = serve(ServerTls.from(certificate("usual", "usual.example.com"), List.of(
                 new ServerTls.SniCertificate(certificate("own.example.com", "api.example.com", "*.wild.example.com"),
@@ -78,7 +98,7 @@ class SniKeyManagerTest {
                 new ServerTls.SniCertificate(certificate("late", "api.example.com", "late.example.com"), List.of()),
                 new ServerTls.SniCertificate(certificate("given", "covered.example.com"),
                         List.of("late.example.com", "*.given.example.com"))),
-                List.of()))) {
+                List.of(), TlsRules.DEFAULT))) {
             String[][] names = {{"", "usual"}, {"usual.example.com", "usual"}, {"other.example.com", "usual"},
                     {"own.example.com", "own.example.com"}, {"API.example.com", "own.example.com"},
                     {"x.wild.example.com", "own.example.com"}, {"x.y.wild.example.com", "usual"},
@@ -95,7 +115,7 @@ class SniKeyManagerTest {
         try (HttpListener listener = serve(ServerTls.from(certificate("usual", "localhost"), List.of(
                 new ServerTls.SniCertificate(certificate("inside"),
                         List.of(InetAddress.getLoopbackAddress().getHostAddress()))),
-                List.of()))) {
+                List.of(), TlsRules.DEFAULT))) {
             assertThat(shown(listener, "TLSv1.3", "")).isEqualTo("inside");
             assertThat(shown(listener, "TLSv1.3", "localhost")).isEqualTo("usual");
         }

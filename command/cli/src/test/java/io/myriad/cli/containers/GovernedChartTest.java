@@ -44,12 +44,14 @@ final class GovernedChartTest {
 
     @Test
     void spreadsThePodsOfAServiceUnlessTheConstraintSelectsOthers() throws IOException {
-        JsonNode store = render("""
-                store:
-                  topologySpreadConstraints:
-                    - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule}
-                    - {maxSkew: 2, topologyKey: rack, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {a: b}}}
-                """).get("StatefulSet myriad-store").path("spec");
+        JsonNode store = render(
+                """
+                        store:
+                          topologySpreadConstraints:
+                            - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule}
+                            - {maxSkew: 2, topologyKey: rack, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {a: b}}}
+                        """)
+                .get("StatefulSet myriad-store").path("spec");
 
         JsonNode constraints = store.at("/template/spec/topologySpreadConstraints");
         assertThat(constraints.at("/0/labelSelector")).isEqualTo(store.path("selector"));

@@ -97,7 +97,7 @@ public final class SecurePort implements AutoCloseable {
                 .childOption(ChannelOption.SO_KEEPALIVE, true).childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
-                        accept(channel, serving.clientAuthorities() != null, handler);
+                        accept(channel, serving, handler);
                     }
                 });
         try {
@@ -109,7 +109,7 @@ public final class SecurePort implements AutoCloseable {
         }
     }
 
-    private void accept(SocketChannel channel, boolean wantsCertificates, Consumer<ServerExchange> handler) {
+    private void accept(SocketChannel channel, Serving serving, Consumer<ServerExchange> handler) {
         if (connections.size() >= CONNECTIONS_MAX) {
             channel.close();
             return;
@@ -118,7 +118,11 @@ public final class SecurePort implements AutoCloseable {
         SSLEngine engine = Objects.requireNonNull(tls).createSSLEngine();
         engine.setUseClientMode(false);
         SSLParameters parameters = engine.getSSLParameters();
-        parameters.setWantClientAuth(wantsCertificates);
+        parameters.setWantClientAuth(serving.clientAuthorities() != null);
+        parameters.setProtocols(serving.tls().protocols().toArray(String[]::new));
+        if (!serving.tls().ciphers().isEmpty()) {
+            parameters.setCipherSuites(serving.tls().ciphers().toArray(String[]::new));
+        }
         engine.setSSLParameters(parameters);
         channel.pipeline().addLast(new SslHandler(engine), new IdleStateHandler(0, 0, IDLE_SECONDS),
                 new WriteTimeoutHandler(writeTimeout.toMillis(), TimeUnit.MILLISECONDS));

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.version.Features;
+import io.myriad.certificates.TlsRules;
 
 /**
  * The secure serving options of a component.
@@ -16,14 +17,15 @@ import io.myriad.api.version.Features;
  * @param certificate the PEM file of the serving certificate, or null to generate a self-signed one
  * @param key the file of its private key
  * @param clientAuthorities the PEM file of the client CAs, or null if clients must use a token
+ * @param tls the allowed versions and cipher suites
  * @param flags supplies all flag values, for {@code /flagz}
  * @param features the emulated version and its feature gates, which enable {@code /flagz} and {@code /statusz}
  */
 public record Serving(String address, int port, @Nullable Path certificate, @Nullable Path key,
-        @Nullable Path clientAuthorities, Supplier<Map<String, String>> flags, Features features) {
+        @Nullable Path clientAuthorities, TlsRules tls, Supplier<Map<String, String>> flags, Features features) {
     /** Creates the options of a component without command-line flags. */
     public Serving(String address, int port, @Nullable Path certificate, @Nullable Path key,
             @Nullable Path clientAuthorities) {
-        this(address, port, certificate, key, clientAuthorities, Map::of, Features.LATEST);
+        this(address, port, certificate, key, clientAuthorities, TlsRules.DEFAULT, Map::of, Features.LATEST);
     }
 }

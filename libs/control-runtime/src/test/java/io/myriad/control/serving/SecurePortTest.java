@@ -6,25 +6,30 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.myriad.api.version.Features;
 import io.myriad.certificates.CertificateAuthority;
+import io.myriad.certificates.TlsRules;
 import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.testing.Await;
+import io.myriad.testing.TlsProbe;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Clients that do not read their responses. */
+/** The TLS rules, and clients that do not read their responses. */
 class SecurePortTest {
 
     /** More than the buffers of a socket hold. */
@@ -65,6 +70,26 @@ class SecurePortTest {
                 Socket client = serveAndConnect(port)) {
             request(client, path);
             Await.until("the connection is closed", () -> answered.get() == 1 && port.connections() == 0);
+        }
+    }
+
+    @Test
+    void theRulesLimitVersionsAndCipherSuites() throws Exception {
+        String chosen = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384";
+        assertThat(acceptedSuites(TlsRules.DEFAULT)).hasSize(3);
+        assertThat(acceptedSuites(new TlsRules(List.of("TLSv1.3"), List.of())))
+                .containsExactly("TLS_AES_128_GCM_SHA256");
+        assertThat(
+                acceptedSuites(new TlsRules(TlsRules.DEFAULT.protocols(), List.of("TLS_AES_128_GCM_SHA256", chosen))))
+                .containsExactly("TLS_AES_128_GCM_SHA256", chosen);
+    }
+
+    private static List<String> acceptedSuites(TlsRules rules) throws Exception {
+        SSLContext client = SSLContext.getInstance("TLS");
+        client.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+        try (SecurePort port = new SecurePort("test", 1)) {
+            port.listen(new Serving("127.0.0.1", 0, null, null, null, rules, Map::of, Features.LATEST), _ -> {});
+            return TlsProbe.acceptedSuites(client, port.port());
         }
     }
 

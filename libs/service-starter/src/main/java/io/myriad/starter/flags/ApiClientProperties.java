@@ -21,6 +21,8 @@ public abstract class ApiClientProperties implements InitializingBean {
     private int securePort;
     private @Nullable Path tlsCertFile;
     private @Nullable Path tlsPrivateKeyFile;
+    private String tlsMinVersion = "";
+    private List<String> tlsCipherSuites = List.of();
     private @Nullable Path clientCaFile;
 
     @Override
@@ -52,6 +54,14 @@ public abstract class ApiClientProperties implements InitializingBean {
     public @Nullable Path getTlsPrivateKeyFile() { return tlsPrivateKeyFile; }
 
     public void setTlsPrivateKeyFile(@Nullable Path tlsPrivateKeyFile) { this.tlsPrivateKeyFile = tlsPrivateKeyFile; }
+
+    public String getTlsMinVersion() { return tlsMinVersion; }
+
+    public void setTlsMinVersion(String tlsMinVersion) { this.tlsMinVersion = tlsMinVersion; }
+
+    public List<String> getTlsCipherSuites() { return tlsCipherSuites; }
+
+    public void setTlsCipherSuites(List<String> tlsCipherSuites) { this.tlsCipherSuites = tlsCipherSuites; }
 
     public @Nullable Path getClientCaFile() { return clientCaFile; }
 
