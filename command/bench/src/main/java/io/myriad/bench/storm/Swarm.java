@@ -27,6 +27,7 @@ import io.myriad.api.StatusReason;
 import io.myriad.bench.Latencies;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiObject;
+import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ClientOptions;
 import io.myriad.control.client.Credentials;
 import io.myriad.control.client.TransportException;
@@ -41,7 +42,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * The main class of the process with a storm's clients. It reads its {@link Order} as a line of JSON, prints a line once
- * its watches have their initial events, and prints its {@link Tally} and exits when its input ends.
+ * its clients have started, and prints its {@link Tally} and exits when its input ends.
  */
 public final class Swarm {
     /** The clients ignore Retry-After, as careless agents do. */
@@ -123,25 +124,41 @@ public final class Swarm {
     }
 
     private void start(PrintStream results) {
-        boolean announces = unsynced.getCount() > 0;
-        if (!announces) {
-            results.println();
-        }
+        // The handshakes of all clients share one thread, on which they starve the responses.
+        boolean awaitsConnections = agent.isUnpaced() && agent.waves() == 1;
+        CountDownLatch unconnected = new CountDownLatch(awaitsConnections ? order.copies() : 0);
         boolean gzip = agent.requests().stream().anyMatch(AgentRequest::gzip);
         for (int index = 0; index < order.copies(); index++) {
             Copy copy = new Copy(index, order.nodes().isEmpty() ? "" : order.nodes().get(index % order.nodes().size()),
                     order.namespace());
             ClientOptions own = optionsOf(index, gzip);
             ApiClient client = ApiClient.create(own, new CompositeMeterRegistry());
-            agent.requests().forEach(request -> Thread.startVirtualThread(() -> repeat(copy, request, own, client)));
+            Thread.startVirtualThread(() -> {
+                if (awaitsConnections) {
+                    connect(client);
+                    unconnected.countDown();
+                }
+                agent.requests()
+                        .forEach(request -> Thread.startVirtualThread(() -> repeat(copy, request, own, client)));
+            });
         }
         try {
-            if (announces) {
-                var _ = unsynced.await(SYNC_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
-                results.println();
-            }
+            var _ = unconnected.await(SYNC_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = unsynced.await(SYNC_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+        if (awaitsConnections) {
+            complete.reset();
+        }
+        results.println();
+    }
+
+    private void connect(ApiClient client) {
+        try {
+            client.getAndDiscard("/version", ApiRequest.JSON);
+        } catch (StatusException | TransportException e) {
+            failed(e);
         }
     }
 

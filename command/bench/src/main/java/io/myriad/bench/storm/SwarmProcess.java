@@ -40,7 +40,7 @@ final class SwarmProcess implements AutoCloseable {
         this.output = process.inputReader(UTF_8);
     }
 
-    /** Starts the clients, and returns when their watches have their initial events. */
+    /** Starts the clients, and returns when they are connected, and their watches have their initial events. */
     void start(Swarm.Order order) throws IOException {
         input.append(JsonMapper.shared().writeValueAsString(order)).append('\n').flush();
         var _ = line();
