@@ -3,6 +3,7 @@ import math
 import re
 import textwrap
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 from typing import NamedTuple
 
 from parts import BENCHMARKS, STORE_LOADS, STORMS
@@ -151,15 +152,28 @@ def compared_day(attempts: list[Attempt]) -> list[str]:
 
 
 def storms(attempts: list[Attempt], configuration: str, *keys: str) -> list[str]:
-    """Returns a row for each storm that has run. A cell has the figure's numbers for all keys, with a dash for a missing one."""
+    """
+    Returns a row for each storm that has run, in a table for the attempt that ran it last.
+    A cell has the figure's numbers for all keys, with a dash for a missing one.
+    """
     def cell(figure: Figure) -> str:
         return " · ".join(text or "-" for text in numbers(figure, *keys)) if figure else ""
 
-    def rows(figures: Figures) -> list[str]:
-        return [row(f"`{storm}`", *(cell(figures.get(f"storm: {storm}, {name}", {})) for name in STORM_COLUMNS))
-                for storm in STORMS if any(name.startswith(f"storm: {storm}, ") for name in figures)]
+    def storm_of(name: str) -> str:
+        return name.removeprefix('"').removeprefix("storm: ").partition(", ")[0]
 
-    return table(attempts, ("storm", *STORM_COLUMNS.values()), rows, configuration)
+    last = {storm_of(name): index for index, attempt in enumerate(attempts) for name in attempt.outcome.figures}
+
+    def part(index: int) -> list[str]:
+        def rows(figures: Figures) -> list[str]:
+            return [row(f"`{storm}`", *(cell(figures.get(f"storm: {storm}, {name}", {})) for name in STORM_COLUMNS))
+                    for storm in STORMS if last.get(storm) == index]
+
+        outcome = attempts[index].outcome
+        current = replace(outcome, remarks=[remark for remark in outcome.remarks if last.get(storm_of(remark), index) == index])
+        return ["", *table([replace(attempts[index], outcome=current)], ("storm", *STORM_COLUMNS.values()), rows, configuration)]
+
+    return [line for index in sorted({last[storm] for storm in STORMS if storm in last}) for line in part(index)][1:] or [NO_RUN]
 
 
 def custom_resources(attempts: list[Attempt]) -> list[str]:

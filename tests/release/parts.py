@@ -232,7 +232,9 @@ def upgrade(*arguments: str) -> Callable[[Workspace], Measurement]:
 
 
 def storm(*arguments: str) -> Callable[[Workspace], Measurement]:
-    return lambda work: run_bench(work, ("storm", *arguments), chosen("--timeout", "--duration", "--linger"))
+    """The variable BENCH_STORMS names the storms to repeat, separated by spaces."""
+    return lambda work: run_bench(work, ("storm", *(os.environ.get("BENCH_STORMS", "").split() or STORMS), *arguments),
+                                  chosen("--timeout", "--duration", "--linger"))
 
 
 def techniques(work: Workspace) -> Measurement:
@@ -328,7 +330,7 @@ BENCHMARKS = {
                                upgrade(*UPGRADED, "--kill")),
     "bench-upgrade-compare": Part("a rolling restart of three stores and two API servers, beside etcd and kube-apiserver", ("etcd", "kube-apiserver"),
                                   upgrade("--compare", "--nodes", "1000", "--pods", "10000")),
-    "bench-storm": Part("storms of clients on a replicated cluster with 40,000 production-sized pods on 10,000 nodes", (), storm(*STORMS, *UPGRADED)),
+    "bench-storm": Part("storms of clients on a replicated cluster with 40,000 production-sized pods on 10,000 nodes", (), storm(*UPGRADED)),
     "bench-storm-compare": Part("storms of clients on 300 nodes, beside the real programs with KWOK", KWOK,
                                 lambda work: run_bench(work, ("storm", *STORMS, "--compare", "--nodes", "300", "--pods", "1000", "--shape", "production",
                                                               "--duration", "15s", "--linger", "3s", *KUBECTL), chosen("--objects"))),
