@@ -3,10 +3,6 @@ package io.myriad.bench.storm;
 import java.util.HashMap;
 import java.util.Map;
 
-import tools.jackson.core.JsonParser;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.control.client.ApiClient;
@@ -96,26 +92,10 @@ record Copy(int index, String node, String namespace) {
 
     /** Reads one page of a list, and returns the token of the next one. The first and the last token are empty. */
     String page(ApiClient client, AgentRequest request, String token) {
-        if (request.format() == AgentRequest.Format.PROTOBUF) {
-            return client.list(collection(request), selection(request), request.limit(), token).continueToken();
-        }
         Map<String, String> query = new HashMap<>(selectors(request));
         query.put("limit", Integer.toString(request.limit()));
         query.put("continue", token);
-        return continueToken(client.send(ApiRequest.of("GET", collection(request).text())
-                .withQuery(ApiRequest.query(query)).withAccept(request.format().accept())).body());
-    }
-
-    /** Parses only the beginning of a list, since the clients share the processors with the server. */
-    private static String continueToken(byte[] json) {
-        try (JsonParser parser = JsonMapper.shared().createParser(json)) {
-            parser.nextToken();
-            while (parser.nextValue() != null && !"metadata".equals(parser.currentName())) {
-                parser.skipChildren();
-            }
-            return parser.isExpectedStartObjectToken()
-                    ? parser.<JsonNode>readValueAsTree().path("continue").asString("")
-                    : "";
-        }
+        return client.skipPage(ApiRequest.of("GET", collection(request).text()).withQuery(ApiRequest.query(query))
+                .withAccept(request.format().accept()));
     }
 }

@@ -148,6 +148,8 @@ public final class Swarm {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        // Otherwise a later collection would stop all clients for seconds, to move them to the old generation.
+        System.gc();
         if (awaitsConnections) {
             complete.reset();
         }

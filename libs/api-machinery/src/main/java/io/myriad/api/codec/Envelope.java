@@ -50,6 +50,28 @@ public record Envelope(String apiVersion, String kind, int offset, int length) {
         return out.finish();
     }
 
+    /**
+     * Returns the offset of the message in an envelope that may be truncated after that point.
+     *
+     * @throws MalformedException unless the type and the message are its first two fields, as servers write them
+     */
+    public static int messageOffset(byte[] head) {
+        WireReader type = isEnvelope(head)
+                ? new WireReader(head, MAGIC_BYTES, head.length - MAGIC_BYTES)
+                : new WireReader(head, 0, 0);
+        if (type.next() && type.fieldNumber() == TYPE_META) {
+            int tag = type.offset() + type.length();
+            if (tag < head.length && head[tag] == (RAW << 3 | WireReader.LENGTH_DELIMITED)) {
+                for (int at = tag + 1; at < head.length; at++) {
+                    if (head[at] >= 0) { // the last byte of the length
+                        return at + 1;
+                    }
+                }
+            }
+        }
+        throw new MalformedException("envelope does not begin with a type and a message");
+    }
+
     private static int fieldBytes(int length) {
         return 1 + Varints.size(length) + length;
     }

@@ -97,6 +97,12 @@ public final class ApiClient implements AutoCloseable {
         return bytes.get();
     }
 
+    /** Reads a page of a list without decoding its items, and returns the token of the next page, or the empty string. */
+    public String skipPage(ApiRequest list) {
+        return ListPage
+                .continueTokenOf(await(new Exchange(transport, list, () -> true, ListHeadReceiver::new).start()));
+    }
+
     /** Waits for a future of this client and rethrows its failure. */
     public static <T> T await(CompletableFuture<T> future) {
         try {

@@ -23,8 +23,8 @@ final class DiscardingReceiver extends BufferingReceiver {
     }
 
     @Override
-    public boolean discards(int status) {
-        return status == HttpURLConnection.HTTP_OK;
+    public long neededBytes(int status, Function<String, @Nullable String> fields) {
+        return status == HttpURLConnection.HTTP_OK ? 0 : Long.MAX_VALUE;
     }
 
     @Override

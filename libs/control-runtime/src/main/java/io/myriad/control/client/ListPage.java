@@ -4,7 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.Envelope;
@@ -29,6 +32,42 @@ public record ListPage(List<ApiObject> items, String resourceVersion, String con
 
     static ListPage of(ApiResponse response) {
         return response.isProtobuf() ? ofProtobuf(response.body()) : ofJson(response.tree());
+    }
+
+    /** Returns the continue token of a list or Table. A protobuf list may end after its metadata. */
+    static String continueTokenOf(ApiResponse response) {
+        try {
+            return response.isProtobuf() ? protobufToken(response.body()) : jsonToken(response.body());
+        } catch (MalformedException | JacksonException e) {
+            throw new TransportException("invalid list: " + e.getMessage(), true, null);
+        }
+    }
+
+    private static String protobufToken(byte[] head) {
+        int start = Envelope.messageOffset(head);
+        WireReader list = new WireReader(head, start, head.length - start);
+        if (list.next() && list.fieldNumber() == METADATA) {
+            WireReader metadata = new WireReader(head, list.offset(), list.length());
+            while (metadata.next()) {
+                if (metadata.fieldNumber() == CONTINUE) {
+                    return text(head, metadata);
+                }
+            }
+            return "";
+        }
+        throw new MalformedException("it does not begin with its metadata");
+    }
+
+    private static String jsonToken(byte[] json) {
+        try (JsonParser parser = JsonMapper.shared().createParser(json)) {
+            parser.nextToken();
+            while (parser.nextValue() != null && !"metadata".equals(parser.currentName())) {
+                parser.skipChildren();
+            }
+            return parser.isExpectedStartObjectToken()
+                    ? parser.<JsonNode>readValueAsTree().path("continue").asString("")
+                    : "";
+        }
     }
 
     private static String itemKind(String listKind) {

@@ -43,7 +43,7 @@ final class HttpExchange implements HttpCall {
     // This and the following fields are confined to the event loop.
     private @Nullable Stream stream;
     private boolean ended;
-    private boolean discarding;
+    private long neededBytes = Long.MAX_VALUE;
     private long discardedBytes;
 
     HttpExchange(HttpRequest request, HttpReceiver receiver, Executor threads, EventLoop loop) {
@@ -66,7 +66,7 @@ final class HttpExchange implements HttpCall {
     }
 
     void head(int status, Function<String, @Nullable String> fields) {
-        discarding = receiver.discards(status);
+        neededBytes = receiver.neededBytes(status, fields);
         note(0, () -> receiver.head(status, fields));
     }
 
@@ -75,10 +75,11 @@ final class HttpExchange implements HttpCall {
      */
     boolean data(ByteBuf data) {
         int length = data.readableBytes();
-        if (length == 0 || discarding) {
+        if (length == 0 || neededBytes <= 0) {
             discardedBytes += length;
             return true;
         }
+        neededBytes -= length;
         byte[] piece = ByteBufUtil.getBytes(data);
         return note(length, () -> {
             receiver.piece(piece);
@@ -89,7 +90,7 @@ final class HttpExchange implements HttpCall {
     void end() {
         if (!ended) {
             ended = true;
-            if (discarding) {
+            if (neededBytes <= 0) {
                 long bytes = discardedBytes;
                 note(0, () -> receiver.discarded(bytes));
             }

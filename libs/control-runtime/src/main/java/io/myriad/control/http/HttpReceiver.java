@@ -18,13 +18,14 @@ public interface HttpReceiver {
     void head(int status, Function<String, @Nullable String> fields);
 
     /**
-     * Whether the body of a response with this status is only counted, which saves copying it. Called on the event loop.
+     * Returns the number of bytes after which a response's body may be only counted, which saves copying it. Called on the
+     * event loop.
      */
-    default boolean discards(int status) {
-        return false;
+    default long neededBytes(int status, Function<String, @Nullable String> fields) {
+        return Long.MAX_VALUE;
     }
 
-    /** Receives the size of a discarded body, before {@link #end}. */
+    /** Receives the size of the discarded part of a body, before {@link #end}. */
     default void discarded(long bytes) {}
 
     /** Receives a chunk of the body. The receiver owns the array. */
