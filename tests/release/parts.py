@@ -232,9 +232,15 @@ def upgrade(*arguments: str) -> Callable[[Workspace], Measurement]:
 
 
 def storm(*arguments: str) -> Callable[[Workspace], Measurement]:
-    """The variable BENCH_STORMS names the storms to repeat, separated by spaces."""
-    return lambda work: run_bench(work, ("storm", *(os.environ.get("BENCH_STORMS", "").split() or STORMS), *arguments),
-                                  chosen("--timeout", "--duration", "--linger"))
+    """BENCH_STORMS names the storms to repeat, separated by spaces, and BENCH_KUBECONFIG a cluster that is already filled."""
+    def run(work: Workspace) -> Measurement:
+        names = os.environ.get("BENCH_STORMS", "").split() or STORMS
+        options = chosen("--timeout", "--duration", "--linger")
+        if filled := os.environ.get("BENCH_KUBECONFIG"):
+            return run_bench(work, ("storm", *names, "--kubeconfig", filled), options | {"--pods": "0"})
+        return run_bench(work, ("storm", *names, *arguments), options)
+
+    return run
 
 
 def techniques(work: Workspace) -> Measurement:
