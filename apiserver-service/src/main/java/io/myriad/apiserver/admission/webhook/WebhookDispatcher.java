@@ -46,6 +46,7 @@ public final class WebhookDispatcher {
     private final Authorizer authorizer;
     private final RandomGenerator random;
     private final WebhookMetrics metrics;
+    private final RenewalBreaker breaker = new RenewalBreaker(System::nanoTime);
 
     /**
      * @param configurations the webhooks of each configuration
@@ -118,8 +119,10 @@ public final class WebhookDispatcher {
                 outcome = WebhookMetrics.Outcome.SKIPPED;
                 return null;
             }
-            byte[] body = client.post(webhook.client(), Review.body(webhook.reviewVersion(), request),
-                    timeout(webhook));
+            byte[] body = post(webhook, Review.body(webhook.reviewVersion(), request));
+            if (body == null) {
+                return null;
+            }
             Review.Response response = Review.response(webhook, uid, body, mutating);
             client.failures().succeeded(dependency);
             response.warnings().forEach(write.warnings());
@@ -142,10 +145,23 @@ public final class WebhookDispatcher {
         }
     }
 
-    private static Duration timeout(Webhook webhook) {
-        return webhook.ignoresFailure() && RequestContext.current().urgency().renewsLease()
-                ? RENEWAL_TIMEOUT
-                : Duration.ofSeconds(webhook.timeoutSeconds());
+    /** Returns the response's body; null if a renewal skips a webhook that is presumably dead. */
+    private byte @Nullable [] post(Webhook webhook, byte[] review) throws IOException, InterruptedException {
+        if (!webhook.ignoresFailure() || !RequestContext.current().urgency().renewsLease()) {
+            return client.post(webhook.client(), review, Duration.ofSeconds(webhook.timeoutSeconds()));
+        }
+        String name = webhook.configuration() + "/" + webhook.name();
+        if (!breaker.allowsCall(name)) {
+            return null;
+        }
+        try {
+            byte[] body = client.post(webhook.client(), review, RENEWAL_TIMEOUT);
+            breaker.succeeded(name);
+            return body;
+        } catch (IOException e) {
+            breaker.failed(name);
+            throw e;
+        }
     }
 
     private static Review.@Nullable Response failed(Webhook webhook, Exception failure) {
