@@ -116,6 +116,8 @@ public record Report(String server, List<Row> rows, Map<String, Object> details)
         ServiceLevel level = row.figure.level();
         if (level != null) {
             json.put("limit", level.limit());
+        }
+        if (level != null || !row.figure.isMet()) {
             json.put("met", row.figure.isMet());
         }
         return json;

@@ -31,6 +31,12 @@ final class ReportTest {
     }
 
     @Test
+    void marksAFailureThatHasNoServiceLevel() {
+        assertThat(Report.of("", Load.STORM, List.of(Figure.of("failed requests", 1, Figure.Unit.FAILURES))).json())
+                .contains("\"met\": false");
+    }
+
+    @Test
     void comparesSoThatMoreIsBetter() {
         Report report = new Report("https://127.0.0.1:6443", List.of(new Report.Row(Load.FILL, FAST, List.of(SLOW)),
                 new Report.Row(Load.FILL, RATE, List.of(Figure.of("writes", 1_500, Figure.Unit.PER_SECOND)))));
