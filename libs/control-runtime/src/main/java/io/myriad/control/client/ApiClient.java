@@ -100,7 +100,7 @@ public final class ApiClient implements AutoCloseable {
     /** Reads a page of a list without decoding its items, and returns the token of the next page, or the empty string. */
     public String skipPage(ApiRequest list) {
         return ListPage
-                .continueTokenOf(await(new Exchange(transport, list, () -> true, ListHeadReceiver::new).start()));
+                .continueTokenOf(await(new Exchange(transport, list, () -> true, ListPage.HeadReceiver::new).start()));
     }
 
     /** Waits for a future of this client and rethrows its failure. */

@@ -1,9 +1,12 @@
 package io.myriad.control.client;
 
+import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JsonNode;
@@ -29,6 +32,18 @@ public record ListPage(List<ApiObject> items, String resourceVersion, String con
     private static final int RESOURCE_VERSION = 2;
     private static final int CONTINUE = 3;
     private static final int REMAINING_ITEM_COUNT = 4;
+
+    /** Keeps only the beginning of an uncompressed protobuf list, which has its metadata. It keeps other responses whole. */
+    static final class HeadReceiver extends BufferingReceiver {
+        /** Far above the size of a continue token, which contains one key. */
+        private static final int HEAD_BYTES = 16 << 10;
+
+        @Override
+        public long neededBytes(int status, Function<String, @Nullable String> fields) {
+            return status == HttpURLConnection.HTTP_OK && ApiRequest.PROTOBUF.equals(fields.apply("content-type"))
+                    && fields.apply("content-encoding") == null ? HEAD_BYTES : Long.MAX_VALUE;
+        }
+    }
 
     static ListPage of(ApiResponse response) {
         return response.isProtobuf() ? ofProtobuf(response.body()) : ofJson(response.tree());
