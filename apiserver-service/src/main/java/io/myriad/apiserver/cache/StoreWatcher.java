@@ -45,7 +45,7 @@ final class StoreWatcher implements AutoCloseable {
     interface Target {
         CacheCore core();
 
-        /** Reports that events were lost. The cache must relist once the watch is {@link StoreWatcher#live} again. */
+        /** Invalidates the cache, which must relist once the watch is {@link StoreWatcher#live} again. */
         void eventsLost();
     }
 
@@ -294,10 +294,7 @@ final class StoreWatcher implements AutoCloseable {
         if (live.isDone()) {
             live = new CompletableFuture<>();
         }
-        targets.values().forEach(target -> {
-            target.core().invalidate();
-            target.eventsLost();
-        });
+        targets.values().forEach(Target::eventsLost);
         start();
     }
 

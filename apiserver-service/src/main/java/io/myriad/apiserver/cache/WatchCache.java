@@ -166,14 +166,13 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
             initialized = new CompletableFuture<>();
             Thread.ofVirtual().name("fill-" + groupResource).start(this::initialize);
         }
+        // This comes last, since it makes the watches' clients relist, and their lists must wait for the new future.
+        core.invalidate();
     }
 
     /** Reads all objects from the store again. */
     void reload() {
-        storeWatcher.writer().execute(() -> {
-            core.invalidate();
-            eventsLost();
-        });
+        storeWatcher.writer().execute(this::eventsLost);
     }
 
     private void initialize() {

@@ -1,6 +1,7 @@
 package io.myriad.apiserver.cache;
 
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -239,6 +240,23 @@ class ResynchronizationTest {
         }
         assertThat(cache.list(CacheFixture.query(ALL)).items()).extracting(CachedObject::name)
                 .containsExactly("v", "w", "x");
+    }
+
+    @Test
+    void aClientThatRelistsAtOnceWaitsForTheCache() throws Exception {
+        create("x");
+        long version = cache.list(CacheFixture.query(ALL)).resourceVersion();
+        CompletableFuture<Boolean> waits = new CompletableFuture<>();
+        Runnable woken = () -> {
+            if (!cache.isReady()) {
+                waits.complete(!cache.start().isDone());
+            }
+        };
+        try (WatchCursor cursor = cache.watch(new WatchQuery(ALL, Long.toString(version), null, true), woken)) {
+            assertThat(cursor.poll()).isNull();
+            cache.reload();
+            assertThat(waits.get(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        }
     }
 
     @Test
