@@ -70,6 +70,14 @@ final class CacheCore {
         return state;
     }
 
+    /** Returns the snapshot at a revision before that of {@code latest}; null if the history does not cover it. */
+    @Nullable
+    CacheState stateAt(long revision, CacheState latest) {
+        CacheState past = history.at(revision, latest);
+        // The history is cleared only after the epoch has changed.
+        return state.epoch() == latest.epoch() ? past : null;
+    }
+
     /** Returns the revision up to which all store events have been received. Read it before {@link #state}. */
     long head() {
         return storeWatcher.head();
@@ -153,7 +161,6 @@ final class CacheCore {
         // Not marked ready yet: a reader that has read the head revision would assume this snapshot is current up to
         // it.
         state = new CacheState(tree, loaded.revision(), history.nextSequence() - 1, state.epoch() + 1, false);
-        history.checkpoint(state);
         topics.begin(history.nextSequence());
         inBatch = true;
         replay(loaded.changes(), loaded.revision());
@@ -287,10 +294,9 @@ final class CacheCore {
         topics.wake(history.nextSequence());
     }
 
-    /** Evicts history that has expired or has been compacted in the store. */
-    void trim(long compactedRevision) {
+    /** Evicts history that has expired. */
+    void trim() {
         history.trim(seconds());
         topics.trim();
-        history.dropCheckpoints(compactedRevision);
     }
 }

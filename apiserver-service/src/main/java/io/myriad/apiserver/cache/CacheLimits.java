@@ -12,7 +12,7 @@ import io.myriad.process.HeapShare;
  * @param objectBytes the memory limit for current objects, across all resources
  * @param historyBytes the memory limit for replaced and deleted objects, across all resources
  * @param checkpointEvents the number of events between the snapshots kept for lists at older resource versions; events
- *         in between are replayed
+ *         in between are undone
  * @param freshMillis how long a read waits for the cache to reach the required resource version
  * @param initializationMillis how long a request waits for the cache to initialize
  * @param loadBytes the memory limit for events buffered during initialization; a cache that exceeds it relists

@@ -11,7 +11,7 @@ import io.myriad.apiserver.storage.CachedObject;
 
 /**
  * The recent events of a resource, numbered consecutively, in a ring buffer that grows and shrinks within its limits,
- * with some snapshots in between. The snapshot at any version in the history is reconstructed by replaying at most
+ * with some snapshots in between. The snapshot at any version in the history is reconstructed by undoing at most
  * {@link CacheLimits#checkpointEvents} events.
  *
  * <p>There is a single writer, and readers take no locks. A reader gets the event with a given number or null: every
@@ -225,43 +225,30 @@ final class EventHistory {
         }
     }
 
-    /** Discards the checkpoints that are only needed for snapshots older than {@code revision}. */
-    void dropCheckpoints(long revision) {
-        Map.Entry<Long, CacheState> floor = checkpoints.floorEntry(revision);
-        if (floor != null) {
-            checkpoints.headMap(floor.getKey(), false).clear();
-        }
-    }
-
     /**
-     * Reconstructs the snapshot at an older revision. Returns null if the history no longer covers it.
+     * Reconstructs the snapshot at an older revision from the next newer one, so that it needs no older event than a
+     * watch from that revision does. Returns null if the history no longer covers it.
      *
      * @param revision a revision up to that of {@code current}
-     * @param current the current snapshot
+     * @param current the current snapshot. The result is invalid if the history has been cleared since
      */
     @Nullable
     CacheState at(long revision, CacheState current) {
-        Map.Entry<Long, CacheState> floor = checkpoints.floorEntry(revision);
-        if (floor == null || floor.getValue().epoch() != current.epoch()) {
+        Map.Entry<Long, CacheState> ceiling = checkpoints.ceilingEntry(revision);
+        CacheState newer = ceiling == null ? current : ceiling.getValue();
+        long firstUndone = firstAfter(revision, newer.sequence());
+        if (firstUndone == 0) {
             return null;
         }
-        CacheState state = floor.getValue();
-        ObjectTree tree = state.tree();
-        long sequence = state.sequence();
-        while (sequence < current.sequence()) {
-            CacheEvent event = at(sequence + 1);
+        ObjectTree tree = newer.tree();
+        for (long sequence = newer.sequence(); sequence >= firstUndone; sequence--) {
+            CacheEvent event = at(sequence);
             if (event == null) {
                 return null;
             }
-            if (event.revision() > revision) {
-                break;
-            }
-            CachedObject after = event.after();
-            tree = after == null
-                    ? tree.without(event.object().namespace(), event.object().name())
-                    : tree.with(after);
-            sequence++;
+            CachedObject before = event.before();
+            tree = before == null ? tree.without(event.object().namespace(), event.object().name()) : tree.with(before);
         }
-        return new CacheState(tree, revision, sequence, state.epoch(), true);
+        return new CacheState(tree, revision, firstUndone - 1, current.epoch(), true);
     }
 }

@@ -279,7 +279,7 @@ final class StoreWatcher implements AutoCloseable {
         long now = System.nanoTime();
         if (now - trimmedNanos > TRIM_NANOS) {
             trimmedNanos = now;
-            targets.values().forEach(target -> target.core().trim(compactedRevision));
+            targets.values().forEach(target -> target.core().trim());
         }
     }
 

@@ -101,7 +101,6 @@ class EventHistoryTest {
     @Test
     void makesOlderStates() {
         history.clear(100);
-        history.checkpoint(state);
         for (int i = 1; i <= 30; i++) {
             write("x" + i % 5, 100 + 2 * i, 0, 0);
         }
@@ -117,9 +116,19 @@ class EventHistoryTest {
             }
         }
         assertThat(history.at(99, state)).isNull();
-        history.dropCheckpoints(130);
-        assertThat(history.at(110, state)).isNull();
-        assertThat(history.at(130, state).sequence()).isEqualTo(15);
-        assertThat(history.at(130, new CacheState(tree, 160, 30, 2, true))).as("of another epoch").isNull();
+    }
+
+    @Test
+    void hasTheStateOfEveryRevisionThatAWatchMayStartFrom() {
+        history.clear(100);
+        for (int i = 1; i <= 200; i++) {
+            write("x" + i, 100 + 2 * i, i, 0);
+            history.trim(i);
+            for (long revision = history.oldestRevision(); revision <= state.revision(); revision++) {
+                assertThat(history.at(revision, state).tree().size()).isEqualTo((revision - 100) / 2);
+            }
+            assertThat(history.at(history.oldestRevision() - 1, state)).isNull();
+        }
+        assertThat(history.oldestRevision()).isGreaterThan(400);
     }
 }
