@@ -119,7 +119,7 @@ public final class WebhookDispatcher {
                 outcome = WebhookMetrics.Outcome.SKIPPED;
                 return null;
             }
-            byte[] body = post(webhook, Review.body(webhook.reviewVersion(), request));
+            byte[] body = post(webhook, request);
             if (body == null) {
                 return null;
             }
@@ -146,22 +146,27 @@ public final class WebhookDispatcher {
     }
 
     /** Returns the response's body; null if a renewal skips a webhook that is presumably dead. */
-    private byte @Nullable [] post(Webhook webhook, byte[] review) throws IOException, InterruptedException {
+    private byte @Nullable [] post(Webhook webhook, ObjectNode request) throws IOException, InterruptedException {
         if (!webhook.ignoresFailure() || !RequestContext.current().urgency().renewsLease()) {
-            return client.post(webhook.client(), review, Duration.ofSeconds(webhook.timeoutSeconds()));
+            return post(webhook, request, Duration.ofSeconds(webhook.timeoutSeconds()));
         }
         String name = webhook.configuration() + "/" + webhook.name();
         if (!breaker.allowsCall(name)) {
             return null;
         }
         try {
-            byte[] body = client.post(webhook.client(), review, RENEWAL_TIMEOUT);
+            byte[] body = post(webhook, request, RENEWAL_TIMEOUT);
             breaker.succeeded(name);
             return body;
         } catch (IOException e) {
             breaker.failed(name);
             throw e;
         }
+    }
+
+    private byte[] post(Webhook webhook, ObjectNode request, Duration timeout)
+            throws IOException, InterruptedException {
+        return client.post(webhook.client(), Review.body(webhook.reviewVersion(), request), timeout);
     }
 
     private static Review.@Nullable Response failed(Webhook webhook, Exception failure) {
