@@ -17,6 +17,7 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.cache.Caches;
 import io.myriad.api.codec.WireReader;
+import io.myriad.apiserver.share.RequestContext;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.Indexer;
 import io.myriad.apiserver.storage.KeyValueStore;
@@ -91,7 +92,8 @@ final class ResourceStore {
             throw new StatusException(Status.badRequest("invalid object name: " + name));
         }
         byte[] value = values.wrap(stored);
-        long revision = write("create", () -> store.create(kind.key(namespace, name), value, ttlSeconds));
+        long revision = write("create", value.length,
+                () -> store.create(kind.key(namespace, name), value, ttlSeconds));
         return revision == 0 ? null : written(namespace, name, stored, revision);
     }
 
@@ -99,7 +101,7 @@ final class ResourceStore {
     @Nullable
     CachedObject replace(CachedObject expected, byte[] stored, long ttlSeconds) {
         byte[] value = values.wrap(stored);
-        long revision = write("update", () -> store.replace(
+        long revision = write("update", value.length, () -> store.replace(
                 kind.key(expected.namespace(), expected.name()), expected.resourceVersion(), value, ttlSeconds));
         return revision == 0 ? null : written(expected.namespace(), expected.name(), stored, revision);
     }
@@ -122,12 +124,13 @@ final class ResourceStore {
     /** Deletes an object. Returns null if {@code expected} is not its current version. */
     @Nullable
     CachedObject remove(CachedObject expected) {
-        long revision = write("delete", () -> store.remove(
+        long revision = write("delete", 0, () -> store.remove(
                 kind.key(expected.namespace(), expected.name()), expected.resourceVersion()));
         return revision == 0 ? null : written(expected.namespace(), expected.name(), expected.bytes(), revision);
     }
 
-    private long write(String operation, Supplier<Long> request) {
+    private long write(String operation, int valueBytes, Supplier<Long> request) {
+        RequestContext.current().chargeStored(valueBytes);
         try {
             return metrics.request(operation, request);
         } catch (StatusException e) {
@@ -145,7 +148,7 @@ final class ResourceStore {
             if (!(found instanceof CachedObject.Unreadable) && values.decodesFully(found.bytes())) {
                 return KeyValueStore.Removal.READABLE;
             }
-            if (dryRun || write("delete", () -> store.remove(kind.key(namespace, name), found.resourceVersion())) > 0) {
+            if (dryRun || write("delete", 0, () -> store.remove(kind.key(namespace, name), found.resourceVersion())) > 0) {
                 return KeyValueStore.Removal.REMOVED;
             }
         }

@@ -560,6 +560,12 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
         return lists.estimate(new SelectionFilter(selection, store.indexer()), limit);
     }
 
+    @Override
+    public int cachedSize(String namespace, String name) {
+        CachedObject cached = core.state().tree().get(namespace, name);
+        return cached == null ? 0 : cached.size();
+    }
+
     /** Terminates all watches and rejects further requests. */
     @Override
     public void close() {

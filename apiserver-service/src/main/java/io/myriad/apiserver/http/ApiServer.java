@@ -52,7 +52,7 @@ import io.myriad.apiserver.http.endpoint.ExtensionEndpoint;
 import io.myriad.apiserver.http.endpoint.FlowPaths;
 import io.myriad.apiserver.http.endpoint.HealthChecks;
 import io.myriad.apiserver.http.endpoint.IssuerPaths;
-import io.myriad.apiserver.http.endpoint.ListEstimates;
+import io.myriad.apiserver.http.endpoint.WorkEstimates;
 import io.myriad.apiserver.http.endpoint.NonResourcePaths;
 import io.myriad.apiserver.http.endpoint.OpenApiPaths;
 import io.myriad.apiserver.http.endpoint.ResourceEndpoint;
@@ -282,7 +282,7 @@ public final class ApiServer implements AutoCloseable {
                 Carriers::backlog,
                 WriteGate.MAX_WAIT, content.metrics());
         RequestScheduling scheduling = new RequestScheduling(settings.flows(), shares, scheduler, settings.writeOrder(),
-                gate, limits, new ListEstimates(content.catalog())::of);
+                gate, limits, new WorkEstimates(content.catalog())::of);
         settings.flows().onConfigured(watches::finishRethrottled);
         ClientGauges gauges = new ClientGauges(meters);
         this.clientGauges = ReconcileLoop.every(GAUGE_PERIOD, "publish the costs of clients",

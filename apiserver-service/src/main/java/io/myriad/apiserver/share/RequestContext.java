@@ -70,6 +70,11 @@ public final class RequestContext {
         account.transferred(cpuNanos);
     }
 
+    /** Charges the store's work for a value that the request writes. */
+    public void chargeStored(int bytes) {
+        share.chargeStored(bytes);
+    }
+
     public void waitedForStore(long nanos) {
         account.waitedForStore(nanos);
     }

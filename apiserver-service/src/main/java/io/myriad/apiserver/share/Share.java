@@ -11,6 +11,8 @@ import java.util.function.LongSupplier;
 public final class Share {
     /** Sent bytes count like CPU time, so that a flow that fills a link of 16 Gbit/s has the load of one core. */
     private static final int BYTES_PER_NANO = 2;
+    /** A store that logs, replicates and compresses 100 MB per second uses about one core on each member. */
+    private static final int NANOS_PER_STORED_BYTE = 10;
     /** The time constant with which the load forgets a cost. */
     private static final double DECAY_NANOS = 1e9;
     private static final long UPDATE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -66,6 +68,10 @@ public final class Share {
             long now = nanoTime.getAsLong();
             paidNanos.updateAndGet(paid -> (paid - now > 0 ? paid : now) + (long) (nanos / terms.limitCores));
         }
+    }
+
+    void chargeStored(int bytes) {
+        charge((long) bytes * NANOS_PER_STORED_BYTE, 0);
     }
 
     /** Returns the number of cores that the flow has used over about the last second. */

@@ -75,7 +75,7 @@ public interface ObjectStorage {
     }
 
     /**
-     * The work that a list would take.
+     * The work that a request would take.
      *
      * @param known false while the cache is not initialized
      * @param objects the number of objects that it would examine
@@ -154,4 +154,7 @@ public interface ObjectStorage {
      * @param limit the maximum number of objects, 0 for all
      */
     Estimate estimate(Selection selection, long limit);
+
+    /** Returns the bytes of an object's cached version, or 0 if none is cached. Does not block. */
+    int cachedSize(String namespace, String name);
 }

@@ -4,11 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 
 import io.myriad.api.schema.Schema;
+import io.myriad.apiserver.share.RequestContext;
+import io.myriad.apiserver.share.Share;
+import io.myriad.apiserver.share.Urgency;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.StorageKeys;
@@ -18,7 +23,7 @@ import io.myriad.apiserver.storage.testing.TestPods;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** The memory limit of a cache whose objects share bases. */
+/** The memory limit and the costs of a cache whose objects share bases. */
 class LargeObjectsTest {
     private static final int PODS = 40;
     private static final ObjectStorage.ListQuery ALL = CacheFixture.query(CacheFixture.select("", "", ""));
@@ -57,6 +62,24 @@ class LargeObjectsTest {
 
             assertThat(fixture.cache.storeWatcher().memory().roomForExpiring(0)).isEqualTo(limits.objectBytes() / 100);
             assertThat(create(fixture.cache, "p99", 0)).isNotNull();
+        }
+    }
+
+    @Test
+    void aWriteIsChargedForItsBytesAndTheCacheKnowsTheFullSize() {
+        AtomicLong now = new AtomicLong();
+        Share share = new Share("flow", new Share.Terms("level", 1, Double.POSITIVE_INFINITY), now::get);
+        try (CacheFixture fixture = new CacheFixture(3, limits)) {
+            List<CachedObject> pods = new ArrayList<>();
+            new RequestContext("user", share, Urgency.BULK, new RequestContext.Account() {})
+                    .run(() -> pods.addAll(fill(fixture.cache)));
+            now.set(TimeUnit.SECONDS.toNanos(1));
+
+            double secondsAt100Megabytes = pods.stream().mapToLong(CachedObject::size).sum() / 1e8;
+            assertThat(share.load()).isBetween(secondsAt100Megabytes / 2, secondsAt100Megabytes);
+            CachedObject last = pods.getLast();
+            assertThat(fixture.cache.cachedSize(last.namespace(), last.name())).isEqualTo(last.size());
+            assertThat(fixture.cache.cachedSize(last.namespace(), "missing")).isZero();
         }
     }
 

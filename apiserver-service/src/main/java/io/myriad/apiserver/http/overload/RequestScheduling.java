@@ -30,7 +30,7 @@ public final class RequestScheduling {
     /** A request from one of these sizes takes about a millisecond or more, and is long. */
     private static final int LONG_OBJECTS = 2_000;
     private static final int LONG_RESPONSE_BYTES = 4 << 20;
-    private static final int LONG_BODY_BYTES = 64 << 10;
+    private static final int LONG_WRITE_BYTES = 64 << 10;
     private static final int HUGE_RESPONSE_BYTES = 128 << 20;
     /** A flow with up to this many requests in flight is probably waiting for each. */
     private static final int INTERACTIVE_REQUESTS = 4;
@@ -166,8 +166,10 @@ public final class RequestScheduling {
         }
 
         private Length length() {
+            // However small a patch is, the whole object is written.
+            long writtenBytes = call.body().length + (info.verb().equals("patch") ? estimate.bytes() : 0);
             if (estimate.known() && estimate.objects() < LONG_OBJECTS && estimate.bytes() < LONG_RESPONSE_BYTES
-                    && call.body().length < LONG_BODY_BYTES) {
+                    && writtenBytes < LONG_WRITE_BYTES) {
                 return Length.SHORT;
             }
             return estimate.bytes() < HUGE_RESPONSE_BYTES ? Length.LONG : Length.HUGE;

@@ -59,17 +59,25 @@ class RequestLimitsTest {
     private final OverloadGuard overload = new OverloadGuard(shares);
     private final Scheduler scheduler = new Scheduler(1, () -> false);
     private final WriteOrder order = new WriteOrder(List.of("node-high"), List.of());
-    /** Lists of pods take many seats but are short, and lists of Secrets are long. */
     private final RequestScheduling limits = new RequestScheduling(control, shares, scheduler, order,
             new WriteGate(order, 1, () -> 0, WriteGate.MAX_WAIT, meters),
             new RequestLimits(new BodyBudget(100_000), Duration.ofMinutes(5)),
-            (call, info) -> !info.verb().equals("list") || call.query().has("limit")
-                    ? Estimate.NONE
-                    : new Estimate(true, info.resource().equals("secrets") ? MANY_OBJECTS : 1_000, 0));
+            RequestLimitsTest::estimate);
     private final BlockingQueue<Urgency> urgencies = new LinkedBlockingQueue<>();
     private final Semaphore lists = new Semaphore(0);
     private final BlockingQueue<String> served = new LinkedBlockingQueue<>();
     private HttpListener listener;
+
+    /** Lists of pods take many seats but are short, lists of Secrets are long, and each Secret is large. */
+    private static Estimate estimate(HttpCall call, RequestInfo info) {
+        boolean secrets = info.resource().equals("secrets");
+        if (info.verb().equals("patch")) {
+            return new Estimate(true, 1, secrets ? 500_000 : 500);
+        }
+        return !info.verb().equals("list") || call.query().has("limit")
+                ? Estimate.NONE
+                : new Estimate(true, secrets ? MANY_OBJECTS : 1_000, 0);
+    }
 
     @BeforeEach
     void open() throws Exception {
@@ -93,7 +101,7 @@ class RequestLimitsTest {
         call.account(new ClientAccount(null));
         limits.serve(call, info, info.attributes(user), () -> {
             urgencies.add(RequestContext.current().urgency());
-            if (info.verb().equals("list")) {
+            if (info.verb().equals("list") || info.resource().equals("secrets")) {
                 lists.acquireUninterruptibly();
             }
             served.add(user.name());
@@ -180,6 +188,15 @@ class RequestLimitsTest {
         assertThat(send("admin", "system:masters", "GET", ONE).get()).startsWith("200");
         assertThat(scheduler.waiting()).isGreaterThan(900);
         assertThat(count("inqueue_requests", "global-default")).isLessThan(100);
+    }
+
+    @Test
+    void smallPatchesOfLargeObjectsTakeTurns() throws Exception {
+        for (int i = 0; i < 20; i++) {
+            send("flood", "people", "PATCH", "/api/v1/namespaces/a/secrets/large-" + i, 10);
+        }
+        Await.until("all have taken or await a turn", () -> scheduler.running() + scheduler.waiting() == 20);
+        assertThat(send("jane", "people", "PATCH", ONE, 10).get()).startsWith("200");
     }
 
     @Test

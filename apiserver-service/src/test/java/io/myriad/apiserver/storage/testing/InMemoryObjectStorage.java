@@ -254,6 +254,12 @@ public final class InMemoryObjectStorage implements ObjectStorage {
     }
 
     @Override
+    public int cachedSize(String namespace, String name) {
+        CachedObject object = get(namespace, name, "0");
+        return object == null ? 0 : object.size();
+    }
+
+    @Override
     public Estimate estimate(Selection selection, long limit) {
         return new Estimate(true, list(new ListQuery(selection, "", VersionMatch.UNSET, limit, "")).items().size(), 0);
     }

@@ -10,18 +10,22 @@ import io.myriad.apiserver.registry.ResourceCatalog;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.storage.ObjectStorage.Estimate;
 
-/** Estimates the work of a request on a collection, before it is served. */
-public record ListEstimates(ResourceCatalog catalog) {
-    /** Returns null for a request on a collection that this server does not store. Does not block. */
+/** Estimates the work of a patch or of a request on a collection, before it is served. */
+public record WorkEstimates(ResourceCatalog catalog) {
+    /** Returns null for such a request on a resource that this server does not store. Does not block. */
     public @Nullable Estimate of(HttpCall call, RequestInfo info) {
         boolean watch = info.verb().equals("watch");
-        if (!watch && !info.verb().equals("list") && !info.verb().equals("deletecollection")) {
+        boolean patch = info.verb().equals("patch");
+        if (!watch && !patch && !info.verb().equals("list") && !info.verb().equals("deletecollection")) {
             return Estimate.NONE;
         }
         ServedResource resource = catalog.state()
                 .served(new GroupVersionResource(info.group(), info.version(), info.resource()));
         if (resource == null) {
             return null;
+        }
+        if (patch) {
+            return new Estimate(true, 1, resource.storage().cachedSize(info.namespace(), info.name()));
         }
         try {
             ListParameters parameters = ListParameters.parse(call.query(), resource, info.namespace(),
