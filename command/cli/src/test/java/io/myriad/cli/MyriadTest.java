@@ -8,7 +8,11 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -26,12 +30,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.certificates.CertificateAuthority;
+import io.myriad.certificates.CertificateSubject;
 import io.myriad.certificates.KeyPairs;
 import io.myriad.certificates.Pem;
 import io.myriad.local.cluster.BootstrapObjects;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.JavaCommand;
+import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.Port;
+import io.myriad.local.kubeconfig.UserKubeconfig;
 import io.myriad.local.lifecycle.Session;
 import io.myriad.local.process.ProcessIdentity;
 import io.myriad.local.settings.ClusterSettings;
@@ -399,6 +406,52 @@ final class MyriadTest {
         assertThat(err()).containsSubsequence("✓ Restarting store-2", "✓ Restarting store-3",
                 "✓ Restarting store-1 (leader)", "interrupts the API", "✓ Restarting apiserver",
                 "✓ Restarting hollow-nodes").doesNotContain("interrupts all writes");
+    }
+
+    @Test
+    void aRestartRenewsCertificatesButReplacesNoAuthority() throws Exception {
+        Session today = session;
+        session = new Session(today.terminal(), environment, today.java(),
+                InstantSource.offset(today.clock(), Duration.ofDays(-355)), today.random());
+        assertThat(myriad("create", "cluster", "--nodes", "0")).as(err()).isZero();
+        session = today;
+        Files.writeString(kubeconfig, Files.readString(kubeconfig).replace("context: myriad-myriad", "context: work"));
+        assertThat(output("status")).contains("expires at", "restart --rolling");
+
+        assertThat(myriad("restart", "--rolling")).as(err()).isZero();
+
+        assertThat(output("status")).doesNotContain("expires at");
+        Pki pki = cluster().directory().pki();
+        assertThat(Files.readString(kubeconfig)).contains("current-context: work",
+                Base64.getEncoder().encodeToString(Files.readAllBytes(pki.certificate(Pki.Identity.ADMIN))));
+
+        Files.delete(pki.directory().resolve("ca.key"));
+        assertThat(complaint("restart", "--rolling")).contains("ca.key is missing");
+        assertThat(complaint("restart", "scheduler")).contains("ca.key is missing");
+        assertThat(pki.directory().resolve("ca.key")).doesNotExist();
+    }
+
+    @Test
+    void issuesAKubeconfigForAUser() throws Exception {
+        assertThat(myriad("create", "cluster", "--nodes", "0")).as(err()).isZero();
+        String user = "#jane: \"d\u00f6e\", CN=x";
+        Instant start = Instant.now();
+
+        List<Path> issued = List.of(Files.writeString(directory.resolve("jane"), output("get", "kubeconfig", "--user",
+                user, "--group", "a", "--group", "\\b", "--ttl", "8h", "--server", "https://localhost:1")));
+
+        assertThat(UserKubeconfig.context(issued, "").name()).isEqualTo(user + "@myriad-myriad");
+        assertThat(Files.readString(issued.getFirst())).contains("server: https://localhost:1");
+        X509Certificate certificate = Pem.readCertificate(Files.write(directory.resolve("jane.crt"), Base64.getDecoder()
+                .decode(Files.readString(issued.getFirst()).replaceFirst("(?s).*client-certificate-data: (\\S+).*", "$1"))));
+        certificate.verify(
+                Pem.readCertificate(cluster().directory().pki().certificate(Pki.Authority.CLUSTER)).getPublicKey());
+        assertThat(CertificateSubject.of(certificate)).isEqualTo(new CertificateSubject(user, List.of("a", "\\b"), ""));
+        assertThat(certificate.getNotAfter().toInstant().minus(Duration.ofHours(8))).isBetween(start.minusSeconds(1),
+                Instant.now());
+        assertThat(complaint("get", "kubeconfig", "--group", "a")).contains("--group needs --user");
+        assertThat(complaint("get", "kubeconfig", "--user", "")).contains("--user", "1 to 64 characters");
+        assertThat(complaint("get", "kubeconfig", "--user", "a", "--ttl", "30d")).contains("--ttl", "720h");
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import org.bouncycastle.asn1.DERUTF8String;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
@@ -153,7 +154,7 @@ public final class CertificateAuthority {
      * @param hosts the DNS names and IP address literals of the server
      */
     public Credential issueServer(String commonName, List<String> hosts) {
-        return issue(subjectKeys.get(), name(commonName, List.of()), hosts, KeyPurposeId.id_kp_serverAuth);
+        return issue(subjectKeys.get(), name(commonName, List.of()), LEAF_VALIDITY, hosts, KeyPurposeId.id_kp_serverAuth);
     }
 
     /**
@@ -163,7 +164,7 @@ public final class CertificateAuthority {
      * @param hosts the DNS names and IP address literals of the peer
      */
     public Credential issuePeer(String commonName, List<String> hosts) {
-        return issue(subjectKeys.get(), name(commonName, List.of()), hosts, KeyPurposeId.id_kp_serverAuth,
+        return issue(subjectKeys.get(), name(commonName, List.of()), LEAF_VALIDITY, hosts, KeyPurposeId.id_kp_serverAuth,
                 KeyPurposeId.id_kp_clientAuth);
     }
 
@@ -174,7 +175,7 @@ public final class CertificateAuthority {
      * @param organizations the user's groups
      */
     public Credential issueClient(String commonName, List<String> organizations) {
-        return issue(subjectKeys.get(), name(commonName, organizations), List.of(), KeyPurposeId.id_kp_clientAuth);
+        return issue(subjectKeys.get(), name(commonName, organizations), LEAF_VALIDITY, List.of(), KeyPurposeId.id_kp_clientAuth);
     }
 
     /**
@@ -186,13 +187,19 @@ public final class CertificateAuthority {
      * @param organizations the user's groups
      */
     public Credential issueUser(KeyPair keys, String commonName, List<String> organizations) {
-        return issue(keys, name(commonName, organizations), List.of(), KeyPurposeId.id_kp_clientAuth);
+        return issueUser(keys, commonName, organizations, LEAF_VALIDITY);
     }
 
-    private Credential issue(KeyPair keys, X500Name subject, List<String> hosts, KeyPurposeId... purposes) {
+    /** Issues such a certificate with another validity period, which ends with that of the CA at the latest. */
+    public Credential issueUser(KeyPair keys, String commonName, List<String> organizations, Duration validity) {
+        return issue(keys, name(commonName, organizations), validity, List.of(), KeyPurposeId.id_kp_clientAuth);
+    }
+
+    private Credential issue(KeyPair keys, X500Name subject, Duration validity, List<String> hosts,
+            KeyPurposeId... purposes) {
         Instant now = clock.instant();
         Instant authorityEnd = credential.certificate().getNotAfter().toInstant();
-        Instant end = now.plus(LEAF_VALIDITY).isBefore(authorityEnd) ? now.plus(LEAF_VALIDITY) : authorityEnd;
+        Instant end = now.plus(validity).isBefore(authorityEnd) ? now.plus(validity) : authorityEnd;
         X500Name issuer = X500Name.getInstance(credential.certificate().getSubjectX500Principal().getEncoded());
         X509v3CertificateBuilder builder = builder(issuer, subject, now.minus(CLOCK_SKEW), end, keys.getPublic());
         try {
@@ -241,8 +248,9 @@ public final class CertificateAuthority {
 
     private static X500Name name(String commonName, List<String> organizations) {
         X500NameBuilder name = new X500NameBuilder(BCStyle.INSTANCE);
-        organizations.forEach(organization -> name.addRDN(BCStyle.O, organization));
-        return name.addRDN(BCStyle.CN, commonName).build();
+        // The overloads for strings would interpret a leading '#' or backslash.
+        organizations.forEach(organization -> name.addRDN(BCStyle.O, new DERUTF8String(organization)));
+        return name.addRDN(BCStyle.CN, new DERUTF8String(commonName)).build();
     }
 
     /** Whether a certificate's subject alternative names include all these DNS names and IP address literals. */

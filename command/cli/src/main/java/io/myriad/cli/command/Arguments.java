@@ -1,6 +1,8 @@
 package io.myriad.cli.command;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.api.version.KubernetesVersion;
+import io.myriad.files.ControlCharacters;
 import io.myriad.importer.launch.ImportSource;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.kubeconfig.KubeconfigFile;
@@ -25,6 +28,7 @@ public final class Arguments {
     public static final String FROM = "--from";
     public static final String OUTPUT = "--output";
     public static final String ALL = "--all";
+    public static final String SERVER = "--server";
 
     private Arguments() {}
 
@@ -86,6 +90,25 @@ public final class Arguments {
         return variable.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Setting.NAME.check(variable, Setting.NAME.variable()));
+    }
+
+    /** Returns the value of {@code --server}, which may be inserted into kubeconfig files and JSON without escaping. */
+    public static Optional<String> serverUrl(ParseResult arguments) {
+        if (!arguments.hasMatchedOption(SERVER)) {
+            return Optional.empty();
+        }
+        String url = arguments.matchedOptionValue(SERVER, "");
+        try {
+            URI parsed = new URI(url);
+            if (List.of("https", "http").contains(String.valueOf(parsed.getScheme()))
+                    && parsed.getRawAuthority() != null) {
+                return Optional.of(url);
+            }
+        } catch (URISyntaxException e) {
+            // Reported below, like an unsupported scheme.
+        }
+        throw new UserError(SERVER + ": '" + ControlCharacters.escape(url)
+                + "' is not valid: must be a URL, such as https://apiserver:6443");
     }
 
     /** Returns the value of an option that names a file. */

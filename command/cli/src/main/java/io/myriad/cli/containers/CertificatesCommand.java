@@ -1,8 +1,6 @@
 package io.myriad.cli.containers;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +40,6 @@ import static io.myriad.cli.command.CommandSpecs.text;
  * files in the directory or, in a pod, in the Secret are preserved.
  */
 public final class CertificatesCommand implements Action {
-    static final String SERVER = "--server";
     static final String SECRET = "--secret";
     private static final String HOST = "--host";
     private static final String ENDPOINT = "--endpoint";
@@ -63,7 +60,7 @@ public final class CertificatesCommand implements Action {
                         .description("a DNS name or IP address of the services; can be repeated")
                         .build())
                 .addOption(text(SECRET, "NAME", "store the files in this Secret; only in a pod"))
-                .addOption(OptionSpec.builder(SERVER).type(String.class).paramLabel("URL").required(true)
+                .addOption(OptionSpec.builder(Arguments.SERVER).type(String.class).paramLabel("URL").required(true)
                         .description("URL of the API server for the kubeconfig files").build())
                 .addOption(text(ENDPOINT, "HOST:PORT",
                         "API server endpoint for nodes that join with kubeadm (taken from --server)"))
@@ -88,7 +85,7 @@ public final class CertificatesCommand implements Action {
         KubernetesVersion version = Arguments.kubernetesVersion(arguments).orElse(KubernetesVersion.LATEST);
         Path directory = Path.of(Arguments.argument(arguments)).toAbsolutePath().normalize();
         Pki.Request request = new Pki.Request(hosts, apiServerHosts,
-                server(arguments.matchedOptionValue(SERVER, "")),
+                Arguments.serverUrl(arguments).orElseThrow(),
                 "myriad-" + Arguments.clusterNameQuietly(arguments, session));
         try (HostCluster host = secretName.isEmpty()
                 ? null
@@ -136,21 +133,6 @@ public final class CertificatesCommand implements Action {
                     + "' is not valid: must be a CIDR, such as " + ServiceRange.DEFAULT.text());
         }
         return range;
-    }
-
-    /** Validates the server URL, which is inserted into kubeconfig files and JSON without escaping. */
-    private static String server(String url) {
-        try {
-            URI parsed = new URI(url);
-            if (List.of("https", "http").contains(String.valueOf(parsed.getScheme()))
-                    && parsed.getRawAuthority() != null) {
-                return url;
-            }
-        } catch (URISyntaxException e) {
-            // Reported below, like an unsupported scheme.
-        }
-        throw new UserError(SERVER + ": '" + ControlCharacters.escape(url)
-                + "' is not valid: must be a URL, such as https://apiserver:6443");
     }
 
     private static void checkHost(String host) {

@@ -50,7 +50,7 @@ public final class ChartCommands {
                         .addOption(text(OWNER, "NAME", "the release's ServiceAccount"))
                         .addOption(text(POD, "NAME", "this pod, to be deleted with the release"))
                         .addOption(text(PKI, "DIR", "the directory with the administrator's certificate"))
-                        .addOption(text(CertificatesCommand.SERVER, "URL", "the API server"))
+                        .addOption(text(Arguments.SERVER, "URL", "the API server"))
                         .addOption(text(Setting.NODES.flag(), "N", "the number of simulated nodes"))
                         .addOption(flag(WORKLOAD, "run a Deployment, which needs controllers, a scheduler and nodes"))
                         .addOption(text(Setting.WAIT.flag(), Setting.WAIT.placeholder(), "the limit for each check")));
@@ -77,7 +77,7 @@ public final class ChartCommands {
         }
         String nodes = Setting.NODES.flag();
         try (ApiClient client = AdminClients.of(new Pki(Path.of(arguments.matchedOptionValue(PKI, ""))),
-                List.of(arguments.matchedOptionValue(CertificatesCommand.SERVER, "")))) {
+                List.of(arguments.matchedOptionValue(Arguments.SERVER, "")))) {
             new SmokeTest(client, session.progress(), Arguments.waitLimit(arguments)).run(
                     Integer.parseInt(Setting.NODES.check(arguments.matchedOptionValue(nodes, "0"), nodes)),
                     Arguments.isSet(arguments, WORKLOAD));

@@ -108,7 +108,8 @@ public final class StatusCommand implements Action {
         try {
             Optional<String> expiring = pki.expiring(now).map(reason -> "Warning: " + reason);
             return pki.invalid(now).map(reason -> "Clients are rejected: " + reason).or(() -> expiring)
-                    .map(problem -> problem + ". To renew it, " + cluster.restartAdvice() + ".");
+                    .map(problem -> problem + ". To renew it, run '" + cluster.command("restart --rolling") + "', or '"
+                            + cluster.command("start") + "' for a stopped cluster.");
         } catch (IOException e) {
             return Optional.of("Warning: cannot read a certificate: " + FileErrors.describe(e));
         }

@@ -114,6 +114,17 @@ public final class ComposeProject extends ContainerInstallation {
         return new Pki(scratch);
     }
 
+    /** Returns the published address, which is the first argument of the job that writes the user's kubeconfig. */
+    @Override
+    public Endpoint endpoint(Pki pki) throws IOException {
+        if (!containers.containsKey(KUBECONFIG)) {
+            throw new UserError(description() + " has no container of the service " + KUBECONFIG
+                    + "; create it with 'docker compose up'");
+        }
+        return new Endpoint(super.endpoint(pki).clusterName(),
+                "https://" + container(KUBECONFIG).at("/Config/Entrypoint/1").asString());
+    }
+
     @Override
     public Map<String, Source> diagnostics() {
         Map<String, Source> sources = new TreeMap<>();

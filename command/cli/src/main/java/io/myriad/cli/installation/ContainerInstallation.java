@@ -6,14 +6,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.myriad.local.client.Management;
 import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.cluster.ServiceRange;
+import io.myriad.local.kubeconfig.UserKubeconfig;
 import io.myriad.local.settings.ConfigFile;
 import io.myriad.local.settings.ExtraFlags;
 import io.myriad.local.settings.PoolSettings;
@@ -48,6 +51,14 @@ abstract sealed class ContainerInstallation implements Installation permits Comp
     /** Returns the service that has this name in Compose and in the chart's labels. */
     static Optional<ServiceKind> kind(String name) {
         return Stream.of(ServiceKind.values()).filter(kind -> name.matches(kind.key() + "(-\\d+)?")).findFirst();
+    }
+
+    /** Returns the endpoint within the containers' network. */
+    @Override
+    public Endpoint endpoint(Pki pki) throws IOException {
+        List<Path> administrator = List.of(pki.kubeconfig(Pki.Identity.ADMIN));
+        return new Endpoint(UserKubeconfig.context(administrator, "").name(),
+                UserKubeconfig.read(administrator, "", "myriad").servers().getFirst().toString());
     }
 
     @Override

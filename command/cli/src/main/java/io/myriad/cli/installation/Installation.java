@@ -35,6 +35,13 @@ public interface Installation extends AutoCloseable {
         }
     }
 
+    /**
+     * The cluster entry of the kubeconfig that a user gets.
+     *
+     * @param url the API server's URL
+     */
+    record Endpoint(String clusterName, String url) {}
+
     /** Returns its name for messages, such as {@code cluster 'myriad'}. */
     String description();
 
@@ -50,6 +57,9 @@ public interface Installation extends AutoCloseable {
 
     /** Returns the certificates and keys. They are copied to the given directory unless they are on this machine. */
     Pki pki(Path scratch) throws IOException, InterruptedException;
+
+    /** @param pki the result of {@link #pki} */
+    Endpoint endpoint(Pki pki) throws IOException;
 
     /** Returns the settings for a local clone, and copies the files that they name to the given directory. */
     ConfigFile exportSettings(ClusterDirectory target) throws IOException, InterruptedException;

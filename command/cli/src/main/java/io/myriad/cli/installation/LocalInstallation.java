@@ -84,6 +84,11 @@ public final class LocalInstallation implements Installation {
     }
 
     @Override
+    public Endpoint endpoint(Pki pki) {
+        return new Endpoint(cluster.contextName(), cluster.certificates().serverUrl());
+    }
+
+    @Override
     public ConfigFile exportSettings(ClusterDirectory target) throws IOException {
         ClusterDirectory own = cluster.directory();
         Map<Setting, String> settings = new EnumMap<>(Setting.class);

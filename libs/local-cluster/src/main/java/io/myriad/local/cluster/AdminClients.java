@@ -7,7 +7,6 @@ import javax.net.ssl.TrustManager;
 
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
-import io.myriad.certificates.Credential;
 import io.myriad.certificates.CredentialChain;
 import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.control.client.ApiClient;
@@ -27,8 +26,7 @@ public final class AdminClients {
 
     /** Creates a client that tries each server once. It does not use {@code admin.conf}, which users may edit. */
     public static ApiClient of(Pki pki, List<String> servers) throws IOException {
-        CredentialChain admin = CredentialChain
-                .of(Credential.read(pki.certificate(Pki.Identity.ADMIN), pki.key(Pki.Identity.ADMIN)));
+        CredentialChain admin = CredentialChain.of(pki.credential(Pki.Identity.ADMIN));
         TrustManager trust = TrustedAuthorities.read(pki.certificate(Pki.Authority.CLUSTER));
         Credentials credentials = new Credentials(() -> admin, trust, () -> null);
         return ApiClient.create(ClientOptions.of(servers.stream().map(URI::create).toList(), credentials, USER_AGENT)

@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -28,8 +27,6 @@ import io.myriad.certificates.KeyPairs;
 import io.myriad.certificates.Pem;
 import io.myriad.files.TextFile;
 import io.myriad.terminal.UserError;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * A cluster's PKI, in kubeadm's layout: three certificate authorities (cluster, store, front proxy), a certificate for
@@ -164,6 +161,11 @@ public record Pki(Path directory) {
         return directory.resolve(identity.file + ".key");
     }
 
+    /** Reads an identity's certificate and key. */
+    public Credential credential(Identity identity) throws IOException {
+        return Credential.read(certificate(identity), key(identity));
+    }
+
     /** Returns the path of an API client's kubeconfig file. */
     public Path kubeconfig(Identity identity) {
         return directory.resolve(identity.file + ".conf");
@@ -287,17 +289,26 @@ public record Pki(Path directory) {
         }
     }
 
+    /**
+     * Reads an existing CA.
+     *
+     * @throws UserError if it is not valid at this time
+     */
+    public CertificateAuthority authority(Authority authority, InstantSource clock) throws IOException {
+        Optional<String> problem = invalid(certificate(authority), clock.instant());
+        if (problem.isPresent()) {
+            throw new UserError(problem.get() + ", and this machine's clock shows "
+                    + clock.instant().truncatedTo(ChronoUnit.SECONDS) + ". Correct the clock. If it is right, "
+                    + "delete that file; 'myriad start' and 'myriad certificates' then issue a new one for the same key");
+        }
+        return CertificateAuthority.of(Credential.read(certificate(authority), key(authority)), clock);
+    }
+
     private CertificateAuthority ensure(Authority authority, InstantSource clock) throws IOException {
         Path certificate = certificate(authority);
         Path key = key(authority);
         if (Files.exists(certificate)) {
-            Optional<String> problem = invalid(certificate, clock.instant());
-            if (problem.isPresent()) {
-                throw new UserError(problem.get() + ", and this machine's clock shows "
-                        + clock.instant().truncatedTo(ChronoUnit.SECONDS) + ". Correct the clock. If it is right, "
-                        + "delete that file and run this again, which issues a new CA certificate for the same key");
-            }
-            return CertificateAuthority.of(Credential.read(certificate, key), clock);
+            return authority(authority, clock);
         }
         CertificateAuthority created = CertificateAuthority.create(KeyPairs.readOrGenerate(key), authority.commonName,
                 clock);
@@ -397,40 +408,9 @@ public record Pki(Path directory) {
             throws IOException {
         credential.write(certificate(identity), key(identity));
         if (identity.usage == Usage.API_CLIENT) {
-            Pem.writeSecret(kubeconfig(identity), kubeconfig(credential, authority, request));
+            Pem.writeSecret(kubeconfig(identity), new Kubeconfigs(request.contextName(), request.serverUrl(),
+                    authority.credential().certificatePem()).of(credential));
         }
-    }
-
-    /** Renders a self-contained kubeconfig, which can be copied to another machine. */
-    private static String kubeconfig(Credential credential, CertificateAuthority authority, Request request) {
-        String name = request.contextName();
-        return """
-                apiVersion: v1
-                kind: Config
-                clusters:
-                - name: %1$s
-                  cluster:
-                    certificate-authority-data: %3$s
-                    server: %2$s
-                contexts:
-                - name: %1$s
-                  context:
-                    cluster: %1$s
-                    namespace: default
-                    user: %1$s
-                users:
-                - name: %1$s
-                  user:
-                    client-certificate-data: %4$s
-                    client-key-data: %5$s
-                current-context: %1$s
-                """.formatted(name, request.serverUrl(), base64(authority.credential().certificatePem()),
-                base64(credential.certificatePem()),
-                base64(credential.privateKeyPem()));
-    }
-
-    private static String base64(String text) {
-        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
     }
 
     private static List<String> join(List<String> first, List<String> second) {

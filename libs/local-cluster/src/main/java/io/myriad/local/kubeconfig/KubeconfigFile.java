@@ -26,7 +26,8 @@ import static io.myriad.control.kubeconfig.KubeConfigEditor.value;
 
 /** Adds and removes the entries of a cluster in a user's kubeconfig file, which may hold unrelated ones. */
 public final class KubeconfigFile {
-    private static final List<String> LISTS = List.of("clusters", "contexts", "users");
+    private static final String USERS = "users";
+    private static final List<String> LISTS = List.of("clusters", "contexts", USERS);
     private static final String CURRENT_CONTEXT = "current-context";
 
     private final Path file;
@@ -99,6 +100,24 @@ public final class KubeconfigFile {
                 }
             }
             set(target, CURRENT_CONTEXT, required(source, CURRENT_CONTEXT));
+        });
+    }
+
+    /**
+     * Replaces the users that another kubeconfig has too. Contexts stay as they are, and no entry is added.
+     *
+     * @param text the other kubeconfig
+     */
+    public void updateUsers(String text) throws IOException {
+        if (!Files.exists(file)) {
+            return;
+        }
+        List<Node> renewed = list(parse(text, "the cluster's kubeconfig"), USERS).getValue();
+        new KubeConfigEditor(file).change(target -> {
+            if (value(target, USERS) instanceof SequenceNode users) {
+                users.getValue().replaceAll(user -> renewed.stream()
+                        .filter(candidate -> nameOf(candidate).equals(nameOf(user))).findFirst().orElse(user));
+            }
         });
     }
 

@@ -401,6 +401,7 @@ public final class Lifecycle {
         boolean alone = process.components().size() == 1;
         boolean newBuild = hasOtherBuild(process);
         boolean whole = alone || !gracefully || newBuild;
+        Renewal.run(session, state);
         // Check all services of the process, since it applies every change to its arguments.
         ServiceCheck.run(session, cluster, process.components().stream().map(Component::kind));
         if (component.kind() == ServiceKind.HOLLOW_NODES) {

@@ -21,6 +21,7 @@ import io.myriad.terminal.UserError;
  */
 public final class RollingRestart {
     private final Session session;
+    private final ClusterState state;
     private final Cluster cluster;
     private final Supervisor supervisor;
     private final Lifecycle lifecycle;
@@ -48,6 +49,7 @@ public final class RollingRestart {
 
     public RollingRestart(Session session, ClusterState state) {
         this.session = session;
+        this.state = state;
         this.cluster = state.cluster();
         this.supervisor = cluster.directory().supervisor();
         this.lifecycle = new Lifecycle(session, state);
@@ -67,6 +69,7 @@ public final class RollingRestart {
     /** Replaces only the processes of the given instances. */
     public void run(List<Component> components, Duration limit, Listener listener)
             throws IOException, InterruptedException {
+        Renewal.run(session, state);
         ServiceCheck.run(session, cluster, cluster.components().map(Component::kind));
         lifecycle.writeBootstrapObjects(false); // a new build may need further roles
         exits = supervisor.exits().size();
