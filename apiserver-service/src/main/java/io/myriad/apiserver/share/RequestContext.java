@@ -101,6 +101,14 @@ public final class RequestContext {
         }
     }
 
+    /** Reports that the response is a page of a list at this resource version, and not its last. */
+    public void expectNextPage(long resourceVersion) {
+        Turn taken = turn;
+        if (taken != null) {
+            taken.nextRank(resourceVersion);
+        }
+    }
+
     /** Keeps the turn of a long request beyond the end of its handler, until {@link #endTurn}. */
     public void keepTurn() {
         Turn taken = turn;

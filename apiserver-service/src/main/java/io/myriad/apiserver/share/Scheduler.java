@@ -117,7 +117,7 @@ public final class Scheduler implements AutoCloseable {
 
     private void end(Turn turn) {
         try (var _ = lock.hold()) {
-            queue.end(turn);
+            queue.end(turn, System.nanoTime());
         }
         dispatch();
     }

@@ -26,6 +26,7 @@ final class Turn implements TurnQueue.Entry, Runnable {
     private volatile boolean begun;
     private volatile boolean kept;
     private volatile long stallNanos;
+    private volatile long nextRank = Scheduler.NEW;
     private volatile @Nullable Thread thread;
     private boolean interrupted;
     private @Nullable Throwable failure;
@@ -69,6 +70,15 @@ final class Turn implements TurnQueue.Entry, Runnable {
     @Override
     public boolean hasThread() {
         return returned.getCount() > 0;
+    }
+
+    @Override
+    public long nextRank() {
+        return nextRank;
+    }
+
+    void nextRank(long rank) {
+        nextRank = rank;
     }
 
     void progressed() {

@@ -37,8 +37,8 @@ final class TurnQueue<T extends TurnQueue.Entry> {
     private static final long FORGET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * A huge response counts for its flow until its client has read nothing for this long. Further ones would share the
-     * processors or the clients' bandwidth with it, until none completes.
+     * A huge response or a paginated list counts for its flow until its client has read nothing for this long. Further
+     * ones would share the processors or the clients' bandwidth with it, until none completes.
      */
     static final long HUGE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -58,6 +58,9 @@ final class TurnQueue<T extends TurnQueue.Entry> {
         long stalledNanos(long nowNanos);
 
         boolean hasThread();
+
+        /** Returns the rank of the page that the client of an ended request needs next, or {@link Scheduler#NEW}. */
+        long nextRank();
     }
 
     private record Waiting<T>(T entry, long rank, long arrival) implements Comparable<Waiting<T>> {
@@ -71,12 +74,15 @@ final class TurnQueue<T extends TurnQueue.Entry> {
         final Share share;
         final NavigableSet<Waiting<T>> shortOnes = new TreeSet<>();
         final NavigableSet<Waiting<T>> longOnes = new TreeSet<>();
+        final PausedLists paused = new PausedLists();
         int running;
         /** The running requests that are not stalled, and the long ones among them, as of the last decision. */
         int active;
         int activeLong;
-        /** The running huge requests whose clients still read. */
+        /** The running long requests whose clients still read, and the huge ones and further pages among them. */
+        int read;
         int huge;
+        int furtherPages;
         long nextStartNanos;
 
         FlowState(Share share, long nowNanos) {
@@ -88,6 +94,8 @@ final class TurnQueue<T extends TurnQueue.Entry> {
             return shortOnes.size() + longOnes.size();
         }
 
+        boolean isIdle() { return running == 0 && waiting() == 0 && paused.size() == 0; }
+
         NavigableSet<Waiting<T>> queueOf(Entry entry) {
             return entry.isLong() ? longOnes : shortOnes;
         }
@@ -95,11 +103,13 @@ final class TurnQueue<T extends TurnQueue.Entry> {
         void resetCounts() {
             active = 0;
             activeLong = 0;
+            read = 0;
             huge = 0;
+            furtherPages = 0;
         }
     }
 
-    private record Running<T>(T entry, FlowState<T> flow) {}
+    private record Running<T>(T entry, long rank, FlowState<T> flow) {}
 
     private final int cores;
     private final Map<Share, FlowState<T>> flows = new LinkedHashMap<>();
@@ -129,6 +139,9 @@ final class TurnQueue<T extends TurnQueue.Entry> {
             forgetIfIdle(flow);
             return false;
         }
+        if (rank != Scheduler.NEW) {
+            flow.paused.resume(rank);
+        }
         Waiting<T> place = new Waiting<>(entry, rank, arrivals++);
         flow.queueOf(entry).add(place);
         waiting.put(entry, place);
@@ -148,11 +161,14 @@ final class TurnQueue<T extends TurnQueue.Entry> {
     }
 
     /** Records the end of a running request. Has no effect for another one. */
-    void end(T entry) {
-        running.removeIf(one -> one.entry.equals(entry) && ended(one));
+    void end(T entry, long nowNanos) {
+        running.removeIf(one -> one.entry.equals(entry) && ended(one, nowNanos));
     }
 
-    private boolean ended(Running<T> one) {
+    private boolean ended(Running<T> one, long nowNanos) {
+        if (one.entry.isLong() && one.entry.nextRank() != Scheduler.NEW) {
+            one.flow.paused.add(one.entry.nextRank(), one.rank != Scheduler.NEW, nowNanos + HUGE_PAUSE_NANOS);
+        }
         one.flow.running--;
         one.flow.resetCounts();
         forgetIfIdle(one.flow);
@@ -160,7 +176,7 @@ final class TurnQueue<T extends TurnQueue.Entry> {
     }
 
     private void forgetIfIdle(FlowState<T> flow) {
-        if (flow.running == 0 && flow.waiting() == 0) {
+        if (flow.isIdle()) {
             flows.remove(flow.share);
         }
     }
@@ -176,7 +192,9 @@ final class TurnQueue<T extends TurnQueue.Entry> {
             return null;
         }
         running.removeIf(one -> !one.entry.hasThread() && one.entry.stalledNanos(nowNanos) > FORGET_NANOS
-                && ended(one));
+                && ended(one, nowNanos));
+        flows.values().forEach(flow -> flow.paused.removeAbandoned(nowNanos));
+        flows.values().removeIf(FlowState::isIdle);
         Map<String, Integer> longByLevel = new HashMap<>();
         int runnable = countRunning(nowNanos, longByLevel);
         if (runnable >= RUNNABLE_PER_CORE * cores || running.size() >= MAX_RUNNING) {
@@ -194,7 +212,7 @@ final class TurnQueue<T extends TurnQueue.Entry> {
                 bestQueue = queue;
             }
         }
-        return best == null || bestQueue == null ? null : start(best, bestQueue.removeFirst().entry, nowNanos);
+        return best == null || bestQueue == null ? null : start(best, bestQueue.removeFirst(), nowNanos);
     }
 
     /** Counts the active requests of each flow and the long ones of each level. Returns the runnable requests. */
@@ -211,8 +229,10 @@ final class TurnQueue<T extends TurnQueue.Entry> {
                     longByLevel.merge(one.flow.share.terms().level(), 1, Integer::sum);
                 }
             }
-            if (one.entry.isHuge() && stalledNanos < HUGE_PAUSE_NANOS) {
-                one.flow.huge++;
+            if (one.entry.isLong() && stalledNanos < HUGE_PAUSE_NANOS) {
+                one.flow.read++;
+                one.flow.huge += one.entry.isHuge() ? 1 : 0;
+                one.flow.furtherPages += one.rank == Scheduler.NEW ? 0 : 1;
             }
         }
         return runnable;
@@ -241,8 +261,16 @@ final class TurnQueue<T extends TurnQueue.Entry> {
     }
 
     private boolean longFitsInFlow(FlowState<T> flow, boolean busy) {
+        Waiting<T> next = flow.longOnes.first();
         return flow.activeLong < (busy ? 1 : LONG_PER_CORE_AND_FLOW * cores)
-                && (flow.huge < halfOfCores() || !flow.longOnes.first().entry.isHuge());
+                && (flow.huge < halfOfCores() || !next.entry.isHuge())
+                && (next.rank != Scheduler.NEW || !hasEnoughOpenLists(flow));
+    }
+
+    /** First pages alone hold up nothing, since many clients never ask for a second. */
+    private boolean hasEnoughOpenLists(FlowState<T> flow) {
+        return flow.read + flow.paused.size() >= LONG_PER_CORE_AND_FLOW * cores
+                && (flow.furtherPages > 0 || flow.paused.isAnyContinued());
     }
 
     /** The flows of a crowd are light, but together they are as costly as a heavy one. */
@@ -255,11 +283,12 @@ final class TurnQueue<T extends TurnQueue.Entry> {
         return Math.max(1, cores / 2);
     }
 
-    private T start(FlowState<T> flow, T entry, long nowNanos) {
+    private T start(FlowState<T> flow, Waiting<T> place, long nowNanos) {
+        T entry = place.entry;
         waiting.remove(entry);
         flow.running++;
         flow.nextStartNanos = nowNanos + HEAVY_INTERVAL_NANOS;
-        running.add(new Running<>(entry, flow));
+        running.add(new Running<>(entry, place.rank, flow));
         // Flows with equal loads start in turns.
         flows.remove(flow.share);
         flows.put(flow.share, flow);

@@ -22,6 +22,7 @@ final class TurnQueueTest {
         boolean runnable;
         boolean hasThread = true;
         long stalledNanos;
+        long nextRank = Scheduler.NEW;
 
         Request(Share share, boolean isLong) {
             this.share = share;
@@ -50,6 +51,11 @@ final class TurnQueueTest {
         @Override
         public boolean hasThread() {
             return hasThread;
+        }
+
+        @Override
+        public long nextRank() {
+            return nextRank;
         }
     }
 
@@ -86,7 +92,7 @@ final class TurnQueueTest {
     void fewListsOfAFlowRunAndTheNextFollowsWhenOneEnds() {
         List<Request> lists = add(flow("storm"), true, 100);
         assertThat(start(false)).isEqualTo(lists.subList(0, TurnQueue.LONG_PER_CORE_AND_FLOW));
-        queue.end(lists.getFirst());
+        queue.end(lists.getFirst(), now);
         assertThat(start(false)).containsExactly(lists.get(TurnQueue.LONG_PER_CORE_AND_FLOW));
     }
 
@@ -98,7 +104,7 @@ final class TurnQueueTest {
         List<Request> bystander = add(flow("bystander"), true, 1);
         List<Request> otherLevel = add(flow("node", "system", Double.POSITIVE_INFINITY), true, 1);
         assertThat(start(false)).isEqualTo(otherLevel);
-        queue.end(first.getFirst());
+        queue.end(first.getFirst(), now);
         assertThat(start(false)).isEqualTo(bystander);
     }
 
@@ -163,7 +169,7 @@ final class TurnQueueTest {
         List<Request> requests = add(limited, false, 3);
         assertThat(start(false)).containsExactly(requests.getFirst());
         limited.charge(SECOND, 0);
-        queue.end(requests.getFirst());
+        queue.end(requests.getFirst(), now);
         now += 8 * SECOND;
         assertThat(start(false)).isEmpty();
         now += 2 * SECOND;
@@ -178,6 +184,50 @@ final class TurnQueueTest {
         queue.add(pages.get(1), 10, now);
         queue.add(pages.get(2), 30, now);
         assertThat(start(false)).containsExactly(pages.get(1), pages.get(0), pages.get(2));
+    }
+
+    /** Ends a page of the list at a resource version, of which more remains. */
+    private void endPage(Request page, long resourceVersion) {
+        page.nextRank = resourceVersion;
+        queue.end(page, now);
+    }
+
+    private Request startNextPage(Share share, long resourceVersion) {
+        Request page = new Request(share, true);
+        queue.add(page, resourceVersion, now);
+        assertThat(start(false)).containsExactly(page);
+        return page;
+    }
+
+    @Test
+    void noListBeginsWhileTheClientsOfOthersAreBetweenPages() {
+        Share share = flow("waves");
+        List<Request> lists = add(share, true, 10);
+        assertThat(start(false)).hasSize(2);
+        endPage(lists.get(0), 1);
+        Request first = startNextPage(share, 1);
+        endPage(lists.get(1), 2);
+        for (int page = 0; page < 3; page++) {
+            endPage(first, 1);
+            now += SECOND;
+            assertThat(start(false)).isEmpty();
+            first = startNextPage(share, 1);
+        }
+        assertThat(add(flow("bystander"), true, 1)).isEqualTo(start(false));
+
+        endPage(first, 1);
+        now += TurnQueue.HUGE_PAUSE_NANOS - 3 * SECOND;
+        assertThat(start(false)).as("the second list is abandoned").containsExactly(lists.get(2));
+        queue.end(startNextPage(share, 1), now);
+        assertThat(start(false)).as("the first list is complete").containsExactly(lists.get(3));
+    }
+
+    @Test
+    void clientsThatWantOnlyAFirstPageDoNotHoldUpTheirFlow() {
+        for (Request list : add(flow("console"), true, 10)) {
+            assertThat(queue.poll(now, false)).isSameAs(list);
+            endPage(list, 1);
+        }
     }
 
     @Test

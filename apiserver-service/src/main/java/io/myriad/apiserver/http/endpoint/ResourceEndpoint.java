@@ -128,6 +128,9 @@ public final class ResourceEndpoint {
         }
         Result.Listing listing = registry.list(resource, parameters.list());
         call.account().add(ClientAccount.Cost.SCANNED, listing.list().scanned());
+        if (!listing.list().continueToken().isEmpty()) {
+            call.context().expectNextPage(listing.list().resourceVersion());
+        }
         resource.form().prepare(listing.list().items());
         results.write(call, listing, format);
     }
