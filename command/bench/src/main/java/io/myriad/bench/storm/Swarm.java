@@ -152,6 +152,7 @@ public final class Swarm {
         System.gc();
         if (awaitsConnections) {
             complete.reset();
+            pagedLists.reset();
         }
         results.println();
     }
@@ -190,8 +191,7 @@ public final class Swarm {
                         : null) {
                     attempt(copy, request, fresh == null ? shared : fresh, watch);
                 } catch (StatusException | TransportException e) {
-                    failed(e);
-                    Thread.sleep(PAUSE_AFTER_FAILURE);
+                    pauseAfter(e);
                 }
                 Thread.sleep(Duration.ofNanos(everyNanos - (System.nanoTime() - startNanos)));
             }
@@ -227,8 +227,7 @@ public final class Swarm {
                 if (!isRejection(e)) {
                     throw e;
                 }
-                rejected.increment();
-                Thread.sleep(PAUSE_AFTER_FAILURE);
+                pauseAfter(e);
             }
         }
         pagedLists.increment();
@@ -242,6 +241,11 @@ public final class Swarm {
     private void completed() {
         complete.increment();
         awaited.countDown();
+    }
+
+    private void pauseAfter(RuntimeException failure) throws InterruptedException {
+        failed(failure);
+        Thread.sleep(PAUSE_AFTER_FAILURE);
     }
 
     private void failed(RuntimeException failure) {
