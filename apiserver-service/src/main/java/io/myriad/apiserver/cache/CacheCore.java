@@ -70,9 +70,16 @@ final class CacheCore {
         return state;
     }
 
-    /** Returns the snapshot at a revision before that of {@code latest}; null if the history does not cover it. */
+    /**
+     * Returns the snapshot at a revision before that of {@code latest}; null if the history does not cover it.
+     *
+     * @param paginated whether the caller's client is likely to ask for that revision again
+     */
     @Nullable
-    CacheState stateAt(long revision, CacheState latest) {
+    CacheState stateAt(long revision, CacheState latest, boolean paginated) {
+        if (paginated) {
+            history.hold(revision, seconds());
+        }
         CacheState past = history.at(revision, latest);
         // The history is cleared only after the epoch has changed.
         return state.epoch() == latest.epoch() ? past : null;

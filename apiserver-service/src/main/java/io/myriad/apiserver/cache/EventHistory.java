@@ -50,6 +50,10 @@ final class EventHistory {
         }
     }
 
+    /** The time after a page in which the next is expected; longer than a request waits for its turn by default. */
+    static final int HOLD_SECONDS = 20;
+    private static final int MAX_HELD_REVISIONS = 1_024;
+
     private final CacheLimits limits;
     private final CacheMemory memory;
     private volatile Ring ring;
@@ -61,6 +65,8 @@ final class EventHistory {
     private long last;
     private long retainedBytes;
     private final ConcurrentSkipListMap<Long, CacheState> checkpoints = new ConcurrentSkipListMap<>();
+    /** The revisions of the paginated lists in progress, each with the time of its latest page. */
+    private final ConcurrentSkipListMap<Long, Integer> held = new ConcurrentSkipListMap<>();
 
     EventHistory(CacheLimits limits, CacheMemory memory) {
         this.limits = limits;
@@ -76,7 +82,7 @@ final class EventHistory {
     void append(CacheEvent event, long fingerprint) {
         while (last - first + 1 == ring.capacity()) {
             if (ring.capacity() < limits.historyMax()
-                    && event.seconds() - oldest().seconds() < limits.historyMillis() / 1_000) {
+                    && (event.seconds() - oldest().seconds() < limits.historyMillis() / 1_000 || isOldestHeld())) {
                 resize(ring.capacity() * 2);
             } else {
                 evictOldest();
@@ -86,6 +92,19 @@ final class EventHistory {
         last = event.sequence();
         retain(event.retainedBytes());
     }
+
+    /**
+     * Keeps the events after a revision from expiring until the next page of its list is due. The limits on their number
+     * and bytes still apply. Thread-safe.
+     */
+    void hold(long revision, int nowSeconds) {
+        held.put(revision, nowSeconds);
+        if (held.size() > MAX_HELD_REVISIONS) {
+            held.pollLastEntry();
+        }
+    }
+
+    private boolean isOldestHeld() { return held.lowerKey(oldest().revision()) != null; }
 
     private void retain(long bytes) {
         retainedBytes += bytes;
@@ -106,8 +125,10 @@ final class EventHistory {
 
     /** Evicts expired events, and shrinks the ring buffer if it is mostly empty. */
     void trim(int nowSeconds) {
+        held.entrySet()
+                .removeIf(list -> list.getKey() < evictedRevision || nowSeconds - list.getValue() > HOLD_SECONDS);
         while (last - first + 1 > limits.historyMin()
-                && nowSeconds - oldest().seconds() > limits.historyMillis() / 1_000) {
+                && nowSeconds - oldest().seconds() > limits.historyMillis() / 1_000 && !isOldestHeld()) {
             evictOldest();
         }
         while (ring.capacity() / 2 >= Integer.highestOneBit(limits.historyMin())

@@ -148,7 +148,8 @@ final class ResourceStore {
             if (!(found instanceof CachedObject.Unreadable) && values.decodesFully(found.bytes())) {
                 return KeyValueStore.Removal.READABLE;
             }
-            if (dryRun || write("delete", 0, () -> store.remove(kind.key(namespace, name), found.resourceVersion())) > 0) {
+            if (dryRun
+                    || write("delete", 0, () -> store.remove(kind.key(namespace, name), found.resourceVersion())) > 0) {
                 return KeyValueStore.Removal.REMOVED;
             }
         }

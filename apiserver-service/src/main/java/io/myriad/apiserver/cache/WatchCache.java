@@ -391,7 +391,7 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
         if (revision >= latest.state().revision()) {
             return lists.page(new View(latest.state(), revision), filter, prefix, start, limit);
         }
-        CacheState past = core.stateAt(revision, latest.state());
+        CacheState past = core.stateAt(revision, latest.state(), !start.isEmpty());
         return past != null
                 ? lists.page(new View(past, revision), filter, prefix, start, limit)
                 : fromStore(filter, prefix, start, limit, revision);

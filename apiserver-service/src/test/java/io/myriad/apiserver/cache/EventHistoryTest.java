@@ -119,6 +119,28 @@ class EventHistoryTest {
     }
 
     @Test
+    void aListInProgressHoldsItsEventsWithinTheLimits() {
+        history.clear(100);
+        for (int i = 1; i <= 60; i++) {
+            write("x" + i, 100 + 2 * i, i, 0);
+            history.hold(110, i);
+            history.trim(i);
+        }
+        assertThat(history.oldestRevision()).isEqualTo(110);
+        assertThat(history.at(110, state).tree().size()).isEqualTo(5);
+
+        history.hold(140, 70);
+        history.trim(61 + EventHistory.HOLD_SECONDS);
+        assertThat(history.oldestRevision()).as("the first list has ended").isEqualTo(140);
+
+        for (int i = 61; i <= 100; i++) {
+            write("x" + i, 100 + 2 * i, 81, 0);
+        }
+        assertThat(history.size()).isEqualTo(LIMITS.historyMax());
+        assertThat(history.at(140, state)).isNull();
+    }
+
+    @Test
     void hasTheStateOfEveryRevisionThatAWatchMayStartFrom() {
         history.clear(100);
         for (int i = 1; i <= 200; i++) {

@@ -443,7 +443,8 @@ final class MyriadTest {
         assertThat(UserKubeconfig.context(issued, "").name()).isEqualTo(user + "@myriad-myriad");
         assertThat(Files.readString(issued.getFirst())).contains("server: https://localhost:1");
         X509Certificate certificate = Pem.readCertificate(Files.write(directory.resolve("jane.crt"), Base64.getDecoder()
-                .decode(Files.readString(issued.getFirst()).replaceFirst("(?s).*client-certificate-data: (\\S+).*", "$1"))));
+                .decode(Files.readString(issued.getFirst()).replaceFirst("(?s).*client-certificate-data: (\\S+).*",
+                        "$1"))));
         certificate.verify(
                 Pem.readCertificate(cluster().directory().pki().certificate(Pki.Authority.CLUSTER)).getPublicKey());
         assertThat(CertificateSubject.of(certificate)).isEqualTo(new CertificateSubject(user, List.of("a", "\\b"), ""));

@@ -154,7 +154,8 @@ public final class CertificateAuthority {
      * @param hosts the DNS names and IP address literals of the server
      */
     public Credential issueServer(String commonName, List<String> hosts) {
-        return issue(subjectKeys.get(), name(commonName, List.of()), LEAF_VALIDITY, hosts, KeyPurposeId.id_kp_serverAuth);
+        return issue(subjectKeys.get(), name(commonName, List.of()), LEAF_VALIDITY, hosts,
+                KeyPurposeId.id_kp_serverAuth);
     }
 
     /**
@@ -164,7 +165,8 @@ public final class CertificateAuthority {
      * @param hosts the DNS names and IP address literals of the peer
      */
     public Credential issuePeer(String commonName, List<String> hosts) {
-        return issue(subjectKeys.get(), name(commonName, List.of()), LEAF_VALIDITY, hosts, KeyPurposeId.id_kp_serverAuth,
+        return issue(subjectKeys.get(), name(commonName, List.of()), LEAF_VALIDITY, hosts,
+                KeyPurposeId.id_kp_serverAuth,
                 KeyPurposeId.id_kp_clientAuth);
     }
 
@@ -175,7 +177,8 @@ public final class CertificateAuthority {
      * @param organizations the user's groups
      */
     public Credential issueClient(String commonName, List<String> organizations) {
-        return issue(subjectKeys.get(), name(commonName, organizations), LEAF_VALIDITY, List.of(), KeyPurposeId.id_kp_clientAuth);
+        return issue(subjectKeys.get(), name(commonName, organizations), LEAF_VALIDITY, List.of(),
+                KeyPurposeId.id_kp_clientAuth);
     }
 
     /**

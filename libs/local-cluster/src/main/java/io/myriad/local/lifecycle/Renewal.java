@@ -22,8 +22,9 @@ final class Renewal {
         Pki pki = cluster.directory().pki();
         Optional<Path> missing = pki.keyFiles().stream().filter(Files::notExists).findFirst();
         if (missing.isPresent()) {
-            throw new UserError(missing.get() + " is missing, and cannot be replaced while services run. Restore it, or "
-                    + cluster.restartAdvice());
+            throw new UserError(
+                    missing.get() + " is missing, and cannot be replaced while services run. Restore it, or "
+                            + cluster.restartAdvice());
         }
         Path administrator = pki.kubeconfig(Pki.Identity.ADMIN);
         String before = Files.exists(administrator) ? Files.readString(administrator) : "";
