@@ -58,7 +58,7 @@ public interface Installation extends AutoCloseable {
     /** Returns the certificates and keys. They are copied to the given directory unless they are on this machine. */
     Pki pki(Path scratch) throws IOException, InterruptedException;
 
-    /** @param pki the result of {@link #pki} */
+    /** Returns the endpoint for users, given the result of {@link #pki}. */
     Endpoint endpoint(Pki pki) throws IOException;
 
     /** Returns the settings for a local clone, and copies the files that they name to the given directory. */
