@@ -6,10 +6,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.apiserver.share.CpuClock;
+import io.myriad.apiserver.share.RequestContext;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.ObjectStorage.ListQuery;
 import io.myriad.apiserver.storage.ObjectStorage.ListResult;
@@ -22,6 +25,8 @@ import io.myriad.apiserver.storage.ObjectStorage.VersionMatch;
 final class CollectionDeleter {
     private static final int CONCURRENT_DELETIONS = 16;
     private static final int PAGE_SIZE = 10_000;
+    /** One in this many deletions runs on the request's own thread, which has a CPU clock if the request is long. */
+    static final int SAMPLE_EVERY = 256;
 
     private final Deleter deleter;
 
@@ -58,18 +63,28 @@ final class CollectionDeleter {
 
     private void deleteAll(ServedResource resource, List<CachedObject> objects, WriteRequest request,
             DeleteOptions options) {
+        RequestContext context = RequestContext.current();
         Semaphore permits = new Semaphore(CONCURRENT_DELETIONS);
         List<Future<?>> deletions = new ArrayList<>(objects.size());
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (CachedObject object : objects) {
                 permits.acquire();
-                deletions.add(threads.submit(() -> {
+                context.progressed();
+                FutureTask<?> deletion = new FutureTask<>(() -> {
                     try {
                         deleteOne(resource, object, request, options);
                     } finally {
                         permits.release();
                     }
-                }));
+                }, true);
+                deletions.add(deletion);
+                if (deletions.size() % SAMPLE_EVERY == 0) {
+                    long startNanos = CpuClock.nanos();
+                    deletion.run();
+                    context.chargeSample(CpuClock.nanos() - startNanos, SAMPLE_EVERY);
+                } else {
+                    threads.execute(deletion);
+                }
             }
             for (Future<?> deletion : deletions) {
                 deletion.get();

@@ -1,5 +1,6 @@
 package io.myriad.apiserver.share;
 
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ public final class RequestContext {
             new Share("", new Share.Terms("", 0, Double.POSITIVE_INFINITY), System::nanoTime), Urgency.BULK,
             new Account() {});
 
+    /** A sample stands for other work only up to this cost, since a first execution also loads classes. */
+    private static final long MAX_SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final ScopedValue<RequestContext> CURRENT = ScopedValue.newInstance();
 
     private final String user;
@@ -64,6 +67,11 @@ public final class RequestContext {
         account.worked(cpuNanos);
     }
 
+    /** Charges the CPU time of one of {@code count} similar tasks for all, since the others ran on virtual threads. */
+    public void chargeSample(long cpuNanos, int count) {
+        charge(cpuNanos + Math.min(cpuNanos, MAX_SAMPLE_NANOS) * (count - 1));
+    }
+
     /** Charges the costs of the request's connection. */
     public void chargeTransfer(long cpuNanos, long sentBytes) {
         share.charge(cpuNanos, sentBytes);
@@ -93,7 +101,7 @@ public final class RequestContext {
         turn = taken;
     }
 
-    /** Reports that a block of a long response has been produced, so that its turn does not count as stalled. */
+    /** Reports that a part of a long request is done, so that its turn does not count as stalled. */
     public void progressed() {
         Turn taken = turn;
         if (taken != null) {

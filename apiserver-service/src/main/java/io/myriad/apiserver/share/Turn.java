@@ -13,8 +13,6 @@ final class Turn implements TurnQueue.Entry, Runnable {
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** The time that a block of a response adds. A client that reads less than about 5 MB/s thus stalls its turn. */
     private static final long BLOCK_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
-    /** A sample stands for other requests only up to this cost, since a first execution also loads classes. */
-    private static final long MAX_SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final RequestContext context;
     private final Scheduler.Length length;
@@ -108,7 +106,7 @@ final class Turn implements TurnQueue.Entry, Runnable {
         } finally {
             long cpuNanos = CpuClock.nanos() - start;
             attach(null);
-            context.charge(cpuNanos + Math.min(cpuNanos, MAX_SAMPLE_NANOS) * (weight - 1));
+            context.chargeSample(cpuNanos, weight);
             if (length == Scheduler.Length.SHORT || length == Scheduler.Length.LIKE_ITS_FLOW) {
                 share().measured(cpuNanos);
             }

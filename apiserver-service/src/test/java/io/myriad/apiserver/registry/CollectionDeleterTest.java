@@ -4,11 +4,13 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +25,8 @@ import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.kind.Strategies;
 import io.myriad.apiserver.kind.strategy.Strategy;
+import io.myriad.apiserver.share.RequestContext;
+import io.myriad.apiserver.share.Urgency;
 import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.ProtobufIndexer;
 import io.myriad.apiserver.storage.Selection;
@@ -51,19 +55,15 @@ class CollectionDeleterTest {
     private final InstantSource clock = InstantSource.system();
     private final Queue<String> read = new ConcurrentLinkedQueue<>();
     private Runnable afterList = () -> {};
+    private final ResourceCatalog.State catalog = catalog().state();
+    private final Registry registry = new Registry(Features.LATEST, new AdmissionChain(List.of()),
+            new SchemaOwnership(() -> catalog, clock), EVERYTHING, clock, new Random(1));
+    private final ServedResource configMaps = catalog.served(new GroupVersionResource("", "v1", "configmaps"));
 
     /** A read of each object from the store's quorum would take longer than its deletion. */
     @Test
     void onlyWhatHasChangedSinceTheListIsReadAgain() {
-        ResourceCatalog.State catalog = catalog().state();
-        Registry registry = new Registry(Features.LATEST, new AdmissionChain(List.of()),
-                new SchemaOwnership(() -> catalog, clock),
-                EVERYTHING, clock, new Random(1));
-        ServedResource configMaps = catalog.served(new GroupVersionResource("", "v1", "configmaps"));
-        for (String name : List.of("changed", "deleted", "same", "same-too")) {
-            registry.create(configMaps, JsonReader.read(json("{\"metadata\":{\"name\":\"" + name + "\"}}"),
-                    configMaps.type()).object().put("kind", "ConfigMap").put("apiVersion", "v1"), request(""));
-        }
+        List.of("changed", "deleted", "same", "same-too").forEach(this::create);
         afterList = () -> {
             afterList = () -> {};
             registry.patch(configMaps, Strategy.Target.MAIN, PatchType.MERGE,
@@ -76,6 +76,27 @@ class CollectionDeleterTest {
 
         assertThat(read).containsExactlyInAnyOrder("changed", "deleted");
         assertThat(configMaps.storage().list(ALL).items()).isEmpty();
+    }
+
+    @Test
+    void theRequestIsChargedForItsDeletions() {
+        IntStream.rangeClosed(0, 2 * CollectionDeleter.SAMPLE_EVERY).forEach(number -> create("map-" + number));
+        List<Long> charges = new ArrayList<>();
+
+        new RequestContext("user", RequestContext.NONE.share(), Urgency.BULK, new RequestContext.Account() {
+            @Override
+            public void worked(long cpuNanos) {
+                charges.add(cpuNanos);
+            }
+        }).run(() -> registry.deleteCollection(configMaps, ALL, request(""), DeleteOptions.NONE));
+
+        assertThat(charges).hasSize(2).allMatch(nanos -> nanos > 0);
+        assertThat(configMaps.storage().list(ALL).items()).isEmpty();
+    }
+
+    private void create(String name) {
+        registry.create(configMaps, JsonReader.read(json("{\"metadata\":{\"name\":\"" + name + "\"}}"),
+                configMaps.type()).object().put("kind", "ConfigMap").put("apiVersion", "v1"), request(""));
     }
 
     private static byte[] json(String text) {
