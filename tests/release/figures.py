@@ -169,9 +169,16 @@ def storms(attempts: list[Attempt], configuration: str, *keys: str) -> list[str]
             return [row(f"`{storm}`", *(cell(figures.get(f"storm: {storm}, {name}", {})) for name in STORM_COLUMNS))
                     for storm in STORMS if last.get(storm) == index]
 
+        def upstream_had(name: str, sentence: str) -> list[str]:
+            names = [f"`{storm}`" for storm in STORMS
+                     if last.get(storm) == index and outcome.figures.get(f"storm: {storm}, {name}", {}).get("upstream")]
+            return [sentence.format(", ".join(names))] if names else []
+
         outcome = attempts[index].outcome
         current = replace(outcome, remarks=[remark for remark in outcome.remarks if last.get(storm_of(remark), index) == index])
-        return ["", *table([replace(attempts[index], outcome=current)], ("storm", *STORM_COLUMNS.values()), rows, configuration)]
+        return ["", *table([replace(attempts[index], outcome=current)], ("storm", *STORM_COLUMNS.values()), rows, configuration),
+                *upstream_had("processes that have exited", "Processes of the real programs exited in {}."),
+                *upstream_had("new pods that did not become ready", "Some of their new pods never became ready in {}; the table omits these pods.")]
 
     return [line for index in sorted({last[storm] for storm in STORMS if storm in last}) for line in part(index)][1:] or [NO_RUN]
 

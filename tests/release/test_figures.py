@@ -11,6 +11,12 @@ def attempt(commit, **millis):
 
 
 class StormsTest(unittest.TestCase):
+    def test_exits_of_the_real_programs_are_named(self):
+        compared = attempt("first", scans=10, lists=10)
+        compared.outcome.figures["storm: scans, processes that have exited"] = {"value": 0, "upstream": 0}
+        compared.outcome.figures["storm: lists, processes that have exited"] = {"value": 0, "upstream": 2}
+        self.assertIn("Processes of the real programs exited in `lists`.", figures.storms([compared], "one process", "value", "upstream"))
+
     def test_a_repeated_storm_has_only_its_last_figures_and_remarks(self):
         text = "\n".join(figures.storms([attempt("first", scans=2000, lists=3000), attempt("second", lists=40)], "replicas", "value"))
 
