@@ -42,6 +42,8 @@ x-cli: &cli
 # Prometheus reaches the management ports on the containers' network, with TLS and a client certificate.
 x-environment: &environment
   SPRING_PROFILES_INCLUDE: management-tls
+  # The flags that list the replicas of a service, which `myriad scale cluster --compose` changes; see docker/cli/compose-certificates.
+  SPRING_CONFIG_IMPORT: file:/pki/replicas.properties
 
 x-service: &service
   <<: *container
@@ -70,7 +72,6 @@ x-store: &store
     - --data-dir=/var/lib/myriad
     - --listen-client-urls=https://0.0.0.0:2379
     - --listen-peer-urls=https://0.0.0.0:2380
-    - --initial-cluster=store-1=https://store-1:2380,store-2=https://store-2:2380,store-3=https://store-3:2380
     - --initial-cluster-token=myriad
     # A member with a new or damaged volume replaces itself, once the others agree.
     - --rejoin-when-empty
@@ -105,14 +106,13 @@ x-apiserver: &apiserver
   cpu_shares: 4096
   image: ${IMAGE_REGISTRY:-myriad}/apiserver:${IMAGE_TAG:-0.6.0}
   command:
-    - --etcd-servers=https://store-1:2379,https://store-2:2379,https://store-3:2379
     - --emulated-version=${KUBERNETES_VERSION:-}
     - --etcd-cafile=/pki/etcd/ca.crt
     - --etcd-certfile=/pki/apiserver-etcd-client.crt
     - --etcd-keyfile=/pki/apiserver-etcd-client.key
     - --bind-address=0.0.0.0
     - --secure-port=6443
-    # Nodes outside know the first server alone, at its port on this machine.
+    # Nodes outside know only the load balancer's port on this machine.
     - --advertise-address=${LISTEN:-}
     - --advertise-port=${LISTEN:+${APISERVER_PORT:-6443}}
     - --tls-cert-file=/pki/apiserver.crt
@@ -138,7 +138,15 @@ x-apiserver: &apiserver
     - --simulated-metrics=true
     - --enable-bootstrap-token-auth=true
     - --bootstrap-objects=/pki/bootstrap-objects.jsonl
+    - --managed-encryption-config=/pki/encryption.yaml
+    # By the end of this time, the load balancer sends new connections elsewhere.
+    - --shutdown-delay-duration=3s
     - --management-port=8082
+  # The load balancer finds all API servers by this name.
+  networks:
+    default: {aliases: [apiserver]}
+  # For the myriad command, at a free port of this machine.
+  ports: ["127.0.0.1::6443"]
   # A service retries until its dependencies answer, which takes less time than waiting for their health checks.
   depends_on: [store-1, store-2, store-3]
   volumes: ["keys-apiserver:/pki:ro"]
@@ -158,7 +166,6 @@ x-controller: &controller
   command:
     - --kubeconfig=/pki/controller-manager.conf
     - --emulated-version=${KUBERNETES_VERSION:-}
-    - --servers=https://apiserver-1:6443,https://apiserver-2:6443
     - --leader-elect=true
     - --leader-elect-lease-duration=12s
     - --leader-elect-renew-deadline=8s
@@ -169,7 +176,7 @@ x-controller: &controller
     - --service-account-private-key-file=/pki/sa.key
     - --root-ca-file=/pki/ca.crt
     - --simulated-load-balancers=true
-    - --cluster-signing-cert-file=/pki/ca.crt
+    - --cluster-signing-cert-file=/pki/signing-ca.crt
     - --cluster-signing-key-file=/pki/ca.key
     - --bind-address=0.0.0.0
     - --secure-port=10257
@@ -189,7 +196,6 @@ x-scheduler: &scheduler
   command:
     - --kubeconfig=/pki/scheduler.conf
     - --emulated-version=${KUBERNETES_VERSION:-}
-    - --servers=https://apiserver-2:6443,https://apiserver-1:6443
     - --leader-elect=true
     - --leader-elect-lease-duration=12s
     - --leader-elect-renew-deadline=8s
@@ -217,15 +223,7 @@ services:
     command:
       - --kubernetes-version=${KUBERNETES_VERSION:-}
       - --server=https://apiserver-1:6443
-      - --host=store-1
-      - --host=store-2
-      - --host=store-3
-      - --host=apiserver-1
-      - --host=apiserver-2
-      - --host=controller-1
-      - --host=controller-2
-      - --host=scheduler-1
-      - --host=scheduler-2
+      - --host=load-balancer
       - --host=hollow-nodes
       - --endpoint=${LISTEN:+${LISTEN-}:${APISERVER_PORT:-6443}}
     volumes:
@@ -236,6 +234,7 @@ services:
       - keys-scheduler:/keys/scheduler
       - keys-hollow-nodes:/keys/hollow-nodes
       - keys-dashboard:/keys/dashboard
+      - load-balancer-config:/keys/load-balancer
       - keys-prometheus:/keys/prometheus
       - keys-grafana:/keys/grafana
       # Gives the new volume to the user that Prometheus runs as.
@@ -293,17 +292,58 @@ services:
       ETCD_INITIAL_ADVERTISE_PEER_URLS: https://store-3:2380
     volumes: ["keys-store:/pki:ro", "store-3:/var/lib/myriad"]
 
+  # Services with a profile are for `myriad scale cluster --compose`, which activates it in .env.
+  store-4:
+    <<: *store
+    profiles: [store-4]
+    environment:
+      <<: *environment
+      ETCD_NAME: store-4
+      ETCD_ADVERTISE_CLIENT_URLS: https://store-4:2379
+      ETCD_INITIAL_ADVERTISE_PEER_URLS: https://store-4:2380
+    volumes: ["keys-store:/pki:ro", "store-4:/var/lib/myriad"]
+
+  store-5:
+    <<: *store
+    profiles: [store-5]
+    environment:
+      <<: *environment
+      ETCD_NAME: store-5
+      ETCD_ADVERTISE_CLIENT_URLS: https://store-5:2379
+      ETCD_INITIAL_ADVERTISE_PEER_URLS: https://store-5:2380
+    volumes: ["keys-store:/pki:ro", "store-5:/var/lib/myriad"]
+
   apiserver-1:
     <<: *apiserver
     build:
       <<: *build
       target: apiserver
       tags: ["${IMAGE_REGISTRY:-myriad}/apiserver:latest"]
-    ports: ["${LISTEN:-127.0.0.1}:${APISERVER_PORT:-6443}:6443"]
 
   apiserver-2:
     <<: *apiserver
     ports: ["${LISTEN:-127.0.0.1}:${APISERVER_2_PORT:-6444}:6443"]
+
+  apiserver-3:
+    <<: *apiserver
+    profiles: [apiserver-3]
+
+  apiserver-4:
+    <<: *apiserver
+    profiles: [apiserver-4]
+
+  # The cluster's address. It passes TLS through to the API servers that are ready.
+  load-balancer:
+    <<: *container
+    image: ${HAPROXY_IMAGE:-haproxy:3.2-alpine}
+    pull_policy: missing
+    restart: unless-stopped
+    user: "10001:10001"
+    cpu_shares: 4096
+    entrypoint: [haproxy, -db, -f, /config/haproxy.cfg]
+    depends_on: [apiserver-1, apiserver-2]
+    volumes: ["load-balancer-config:/config:ro"]
+    ports: ["${LISTEN:-127.0.0.1}:${APISERVER_PORT:-6443}:6443"]
 
   # A replica's host name is its identity in the Lease.
   controller-1:
@@ -318,6 +358,11 @@ services:
     <<: *controller
     hostname: controller-2
 
+  controller-3:
+    <<: *controller
+    profiles: [controller-3]
+    hostname: controller-3
+
   scheduler-1:
     <<: *scheduler
     build:
@@ -329,6 +374,11 @@ services:
   scheduler-2:
     <<: *scheduler
     hostname: scheduler-2
+
+  scheduler-3:
+    <<: *scheduler
+    profiles: [scheduler-3]
+    hostname: scheduler-3
 
   hollow-nodes:
     <<: *client
@@ -346,7 +396,6 @@ services:
     command:
       - --kubeconfig=/pki/hollow-nodes.conf
       - --emulated-version=${KUBERNETES_VERSION:-}
-      - --servers=https://apiserver-1:6443,https://apiserver-2:6443
       - --nodes=${NODES:-10}
       - --node-name-prefix=node-
       - --pools=${POOLS:+/etc/myriad/pools.yaml}
@@ -366,7 +415,7 @@ services:
     mem_limit: ${DASHBOARD_MEMORY:-1g}
     cpu_shares: 512
     # Its management port stays on the container's loopback address.
-    environment: {}
+    environment: {SPRING_CONFIG_IMPORT: "file:/pki/replicas.properties"}
     volumes: ["keys-dashboard:/pki:ro"]
     image: ${IMAGE_REGISTRY:-myriad}/dashboard:${IMAGE_TAG:-0.6.0}
     build:
@@ -375,13 +424,7 @@ services:
       tags: ["${IMAGE_REGISTRY:-myriad}/dashboard:latest"]
     command:
       - --kubeconfig=/pki/kubeconfig
-      - --servers=https://apiserver-2:6443,https://apiserver-1:6443
       - --cluster-name=${COMPOSE_PROJECT_NAME:-myriad}
-      - --actuators=store-1=https://store-1:8081,store-2=https://store-2:8081,store-3=https://store-3:8081
-      - --actuators=apiserver-1=https://apiserver-1:8082,apiserver-2=https://apiserver-2:8082
-      - --actuators=controller-1=https://controller-1:8083,controller-2=https://controller-2:8083
-      - --actuators=scheduler-1=https://scheduler-1:8084,scheduler-2=https://scheduler-2:8084
-      - --actuators=hollow-nodes=https://hollow-nodes:8085
       - --actions=${DASHBOARD_ACTIONS:-false}
       - --bind-address=0.0.0.0
       - --external-url=http://127.0.0.1:${DASHBOARD_PORT:-8480}
@@ -390,6 +433,30 @@ services:
     healthcheck:
       <<: *health
       test: [CMD, myriad-health, "8086", readiness]
+
+  # Saves verified snapshots into a volume of their own; see docs/operations.md.
+  backup:
+    <<: *container
+    image: ${IMAGE_REGISTRY:-myriad}/cli:${IMAGE_TAG:-0.6.0}
+    restart: unless-stopped
+    mem_limit: 512m
+    cpu_shares: 512
+    command:
+      - snapshot
+      - run-schedule
+      - /backups
+      - --every=${BACKUP_INTERVAL:-6h}
+      - --keep=${BACKUP_KEEP:-12}
+      - --recipient=${BACKUP_RECIPIENTS:-}
+      - --pki=/pki
+      - --stores=https://store-1:2379,https://store-2:2379,https://store-3:2379
+      - --server=https://load-balancer:6443
+      - --kubernetes-version=${KUBERNETES_VERSION:-}
+      - --nodes=${NODES:-10}
+    depends_on:
+      load-balancer: {condition: service_started}
+      apiserver-1: {condition: service_healthy}
+    volumes: ["pki:/pki:ro", "backups:/backups"]
 
   prometheus:
     image: ${PROMETHEUS_IMAGE:-prom/prometheus:v3.5.0}
@@ -440,13 +507,14 @@ services:
       scheduler-2: {condition: service_healthy}
       hollow-nodes: {condition: service_healthy}
       dashboard: {condition: service_healthy}
+      backup: {condition: service_started}
 
 secrets:
   maven-settings:
     file: ${MAVEN_SETTINGS:-docker/maven-settings.xml}
 
 volumes:
-  # All keys, the authorities' too: no service has it.
+  # All keys, the authorities' too: only the backups have it.
   pki:
   keys-store:
   keys-apiserver:
@@ -456,6 +524,8 @@ volumes:
   keys-dashboard:
   keys-prometheus:
   keys-grafana:
+  load-balancer-config:
+  backups:
   grafana-config:
   grafana-dashboards:
   prometheus-config:
@@ -463,3 +533,5 @@ volumes:
   store-1:
   store-2:
   store-3:
+  store-4:
+  store-5:

@@ -96,6 +96,7 @@
     <jraft.version>1.4.1</jraft.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+    <jagged.version>1.0.0</jagged.version>
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <commons-compress.version>1.28.0</commons-compress.version>

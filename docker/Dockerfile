@@ -24,9 +24,11 @@ LABEL org.opencontainers.image.title=Myriad org.opencontainers.image.description
 
 FROM base AS cli
 COPY --chmod=755 docker/cli/ /usr/local/bin/
+COPY --chmod=644 docker/haproxy.cfg /opt/
 COPY --from=build /out/cli/ /opt/myriad/
 # A new volume takes the owner of the directory that it is mounted over.
-RUN set -- /pki /prometheus /keys/store /keys/apiserver /keys/controller /keys/scheduler /keys/hollow-nodes /keys/dashboard /keys/prometheus /keys/grafana \
+RUN set -- /pki /backups /prometheus /keys/store /keys/apiserver /keys/controller /keys/scheduler /keys/hollow-nodes /keys/dashboard \
+    /keys/load-balancer /keys/prometheus /keys/grafana \
     && mkdir -p "$@" && chown 10001:10001 "$@"
 USER 10001:10001
 ENTRYPOINT ["myriad"]

@@ -517,3 +517,24 @@ tests:
               summary: More than 1% of the requests for single objects take over a second at a
               runbook: docs/runbook.md#apiserverslow
       - {eval_time: 30m, alertname: ApiServerSlow}
+
+  - name: backups that have stopped or have never begun
+    interval: 1m
+    input_series:
+      - {series: 'myriad_backup_last_success_timestamp_seconds{job="apiserver",release="current",instance="a"}', values: 1+60x100}
+      - {series: 'myriad_backup_interval_seconds{job="apiserver",release="current",instance="a"}', values: 600x100}
+      - {series: 'myriad_backup_last_success_timestamp_seconds{job="apiserver",release="stopped",instance="a"}', values: 1x100}
+      - {series: 'myriad_backup_interval_seconds{job="apiserver",release="stopped",instance="a"}', values: 600x100}
+      - {series: 'myriad_backup_last_success_timestamp_seconds{job="apiserver",release="never",instance="a"}', values: 0x100}
+      - {series: 'myriad_backup_interval_seconds{job="apiserver",release="never",instance="a"}', values: 0x100}
+    alert_rule_test:
+      - {eval_time: 25m, alertname: BackupTooOld}
+      - eval_time: 60m
+        alertname: BackupTooOld
+        exp_alerts:
+          - exp_labels: {severity: warning, job: apiserver, release: stopped}
+            exp_annotations: &backup-too-old
+              summary: No backup has been saved for two intervals of its schedule
+              runbook: docs/runbook.md#backuptooold
+          - exp_labels: {severity: warning, job: apiserver, release: never}
+            exp_annotations: *backup-too-old

@@ -1,4 +1,5 @@
 # What Prometheus scrapes in docker-compose.yml: the Actuator of each service, with the certificate of the group system:monitoring.
+# The job `certificates` writes the files that list the replicas.
 global:
   scrape_interval: 10s
   evaluation_interval: 10s
@@ -14,29 +15,29 @@ scrape_configs:
       ca_file: /pki/ca.crt
       cert_file: /pki/monitoring.crt
       key_file: /pki/monitoring.key
-    static_configs:
-      - targets: [store-1:8081, store-2:8081, store-3:8081]
+    file_sd_configs:
+      - files: [/pki/targets/store.json]
 
   - job_name: apiserver
     scheme: https
     metrics_path: /actuator/prometheus
     tls_config: *monitoring
-    static_configs:
-      - targets: [apiserver-1:8082, apiserver-2:8082]
+    file_sd_configs:
+      - files: [/pki/targets/apiserver.json]
 
   - job_name: controller
     scheme: https
     metrics_path: /actuator/prometheus
     tls_config: *monitoring
-    static_configs:
-      - targets: [controller-1:8083, controller-2:8083]
+    file_sd_configs:
+      - files: [/pki/targets/controller.json]
 
   - job_name: scheduler
     scheme: https
     metrics_path: /actuator/prometheus
     tls_config: *monitoring
-    static_configs:
-      - targets: [scheduler-1:8084, scheduler-2:8084]
+    file_sd_configs:
+      - files: [/pki/targets/scheduler.json]
 
   - job_name: hollow-nodes
     scheme: https

@@ -293,6 +293,19 @@ groups:
           summary: The simulated nodes of {{ $labels.instance }} are down
           runbook: docs/runbook.md#simulatednodesdown
 
+  - name: backup
+    rules:
+      - alert: BackupTooOld
+        # Both gauges are 0 until the first backup has been saved.
+        expr: |
+          time() - max by (job, release) (myriad_backup_last_success_timestamp_seconds{job="apiserver"})
+            > 2 * max by (job, release) (myriad_backup_interval_seconds{job="apiserver"})
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: No backup has been saved for two intervals of its schedule
+          runbook: docs/runbook.md#backuptooold
+
   - name: services
     rules:
       - alert: HeapAlmostFull

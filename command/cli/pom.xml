@@ -130,6 +130,11 @@
     </dependency>
     <!-- For snapshots. -->
     <dependency>
+      <groupId>com.exceptionfactory.jagged</groupId>
+      <artifactId>jagged-x25519</artifactId>
+      <version>${jagged.version}</version>
+    </dependency>
+    <dependency>
       <groupId>io.myriad</groupId>
       <artifactId>store-api</artifactId>
     </dependency>

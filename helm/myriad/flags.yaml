@@ -254,6 +254,8 @@ apiserver:
   - advertise-port
   - bootstrap-objects
   - management-port
+  - isolated
+  - managed-encryption-config
   - simulated-metrics
   - write-order-controller-levels
   - write-order-node-levels

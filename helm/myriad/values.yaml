@@ -23,7 +23,7 @@ kubernetesVersion: ""
 size: small
 
 store:
-  # 1 or 3 members. It cannot be changed later by changing this value.
+  # 1, 3 or 5 members. Before you lower it, remove members with `myriad scale cluster`.
   replicas: 3
   # Whether to upgrade while one member of three is not ready. Writes then stop while another one is replaced.
   allowQuorumLoss: false
@@ -173,6 +173,30 @@ pki:
     size: 1Gi
   # When to renew the certificates that expire within 90 days.
   renewalSchedule: "17 3 * * 0"
+  # A Secret of the type kubernetes.io/tls with an existing CA, such as cert-manager's, that a new release takes as its cluster CA.
+  caSecretName: ""
+  # A Secret of that type with a certificate that the API servers present to clients that ask for one of its DNS names.
+  servingSecretName: ""
+
+# Verified snapshots, in a claim of their own. They need the release's own store, with persistence.
+backup:
+  enabled: true
+  interval: 6h
+  keep: 12
+  # Public keys of age, such as [age1...], for which the archives are encrypted.
+  recipients: []
+  persistence:
+    size: 10Gi
+    # Empty: that of the store.
+    storageClass: ""
+  # For a sidecar that copies the volume `backups` elsewhere.
+  extraContainers: []
+  extraVolumes: []
+
+guard:
+  # A ValidatingAdmissionPolicy refuses changes that would lose the store's data, also under Argo CD and in `helm rollback`.
+  # It needs Kubernetes 1.30, and the permission to create that cluster-wide object.
+  enabled: true
 
 podDisruptionBudget:
   enabled: true

@@ -93,6 +93,16 @@ helm.sh/chart, by which the myriad command finds the pods.
 {{- join "," $members -}}
 {{- end -}}
 
+{{/* Not empty if the release saves scheduled backups. */}}
+{{- define "myriad.hasBackups" -}}
+{{- if and .Values.store.persistence.enabled (not (include "myriad.externalStore" .)) (ne (toString (.Values.backup).enabled) "false") }}true{{ end -}}
+{{- end -}}
+
+{{/* Annotations that keep a claim when its release is deleted, by Helm, Flux or Argo CD. */}}
+{{- define "myriad.keep" -}}
+{helm.sh/resource-policy: keep, argocd.argoproj.io/sync-options: "Prune=false,Delete=false"}
+{{- end -}}
+
 {{/* What all pods have: (list . "store" .Values.store). */}}
 {{- define "myriad.podSettings" -}}
 {{- $root := index . 0 -}}
@@ -269,7 +279,7 @@ httpGet: {path: {{ $path }}, port: {{ index . 2 }}, scheme: HTTPS}
 {{- define "myriad.volumes" -}}
 {{- $root := index . 0 -}}
 {{- $values := index . 2 -}}
-{{ include "myriad.pkiVolume" (list $root (concat (list "ca.crt" "component.crt" "component.key") (index . 3))) }}
+{{ include "myriad.pkiVolume" (list $root (concat (list "ca.crt" "component.crt" "component.key" "admin-group") (index . 3))) }}
 {{- if $values.files }}
 - name: files
   secret: {secretName: {{ include "myriad.fullname" $root }}-{{ index . 1 }}-files, defaultMode: 0440}

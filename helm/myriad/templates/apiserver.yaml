@@ -1,6 +1,7 @@
 {{- $name := include "myriad.fullname" . -}}
 {{- $etcd := include "myriad.externalStore" . -}}
 {{- $etcdSecret := and $etcd .Values.store.external.secretName -}}
+{{- $serving := (.Values.pki).servingSecretName -}}
 apiVersion: v1
 kind: Service
 metadata:
@@ -25,6 +26,7 @@ metadata:
   labels: {{- include "myriad.labels" (list . "apiserver") | nindent 4 }}
   annotations:
     # Read by the next upgrade.
+    myriad.io/store: {{ empty $etcd | ternary "own" "external" }}
     myriad.io/job-names: {{ include "myriad.jobNames" . }}
     myriad.io/kubernetes-version: {{ include "myriad.kubernetesVersion" . | quote }}
 spec:
@@ -85,6 +87,10 @@ spec:
             - --simulated-metrics=true
             - --enable-bootstrap-token-auth=true
             - --bootstrap-objects=/pki/bootstrap-objects.jsonl
+            - --managed-encryption-config=/pki/encryption.yaml
+            {{- if $serving }}
+            - --tls-sni-cert-key=/serving/tls.crt,/serving/tls.key
+            {{- end }}
             # It leaves the endpoints first; by the end of this every client has heard of it.
             - --shutdown-delay-duration=10s
             - --management-port=8082
@@ -106,13 +112,20 @@ spec:
             {{- if $etcdSecret }}
             - {name: etcd, mountPath: /etcd, readOnly: true}
             {{- end }}
+            {{- if $serving }}
+            - {name: serving, mountPath: /serving, readOnly: true}
+            {{- end }}
         {{- with .Values.apiserver.extraContainers }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
       volumes:
+        {{- with $serving }}
+        - name: serving
+          secret: {secretName: {{ . | quote }}, defaultMode: 0440}
+        {{- end }}
         {{- if $etcdSecret }}
         - name: etcd
           secret: {secretName: {{ $etcdSecret }}, defaultMode: 0440}
         {{- end }}
-        {{- include "myriad.volumes" (list . "apiserver" .Values.apiserver (list "apiserver.crt" "apiserver.key" "etcd/ca.crt" "apiserver-etcd-client.crt" "apiserver-etcd-client.key" "apiserver-kubelet-client.crt" "apiserver-kubelet-client.key" "sa.pub" "sa.key" "front-proxy-ca.crt" "front-proxy-client.crt" "front-proxy-client.key" "bootstrap-objects.jsonl")) | nindent 8 }}
+        {{- include "myriad.volumes" (list . "apiserver" .Values.apiserver (list "apiserver.crt" "apiserver.key" "etcd/ca.crt" "apiserver-etcd-client.crt" "apiserver-etcd-client.key" "apiserver-kubelet-client.crt" "apiserver-kubelet-client.key" "sa.pub" "sa.key" "front-proxy-ca.crt" "front-proxy-client.crt" "front-proxy-client.key" "bootstrap-objects.jsonl" "encryption.yaml")) | nindent 8 }}
 {{- include "myriad.disruptionBudget" (list . "apiserver" .Values.apiserver.replicas) }}

@@ -51,7 +51,7 @@ kind: PersistentVolumeClaim
 metadata:
   name: {{ $name }}-pki
   labels: {{- $labels | nindent 4 }}
-  annotations: {helm.sh/resource-policy: keep}
+  annotations: {{ include "myriad.keep" . }}
 spec:
   accessModes: [ReadWriteOnce]
   {{- with .Values.store.persistence.storageClass }}
@@ -113,7 +113,8 @@ template:
           {{- with .Values.kubernetesVersion }}
           - --kubernetes-version={{ . }}
           {{- end }}
-          {{- range $i := until (int .Values.store.replicas) }}
+          {{- /* Also for members that may be added, so that their peers need no new certificate then. */}}
+          {{- range $i := until 5 }}
           - --host={{ include "myriad.storeHost" (list $root $i) }}
           {{- end }}
           - --host={{ $name }}-component
@@ -129,7 +130,14 @@ template:
           {{- with .Values.apiserver.endpoint }}
           - --endpoint={{ . }}
           {{- end }}
+          {{- if (.Values.pki).caSecretName }}
+          - --ca-certificate=/ca/tls.crt
+          - --ca-key=/ca/tls.key
+          {{- end }}
         volumeMounts:
+          {{- if (.Values.pki).caSecretName }}
+          - {name: ca, mountPath: /ca, readOnly: true}
+          {{- end }}
           - {name: keys, mountPath: /pki}
           - {name: tmp, mountPath: /tmp}
     containers:
@@ -155,6 +163,10 @@ template:
         volumeMounts:
           - {name: tmp, mountPath: /tmp}
     volumes:
+      {{- with (.Values.pki).caSecretName }}
+      - name: ca
+        secret: {secretName: {{ . | quote }}, defaultMode: 0440}
+      {{- end }}
       - name: keys
         {{- if include "myriad.hasPkiClaim" . }}
         persistentVolumeClaim: {claimName: {{ $name }}-pki}

@@ -35,7 +35,7 @@ spec:
             - --service-account-private-key-file=/pki/sa.key
             - --root-ca-file=/pki/ca.crt
             - --simulated-load-balancers=true
-            - --cluster-signing-cert-file=/pki/ca.crt
+            - --cluster-signing-cert-file=/pki/signing-ca.crt
             - --cluster-signing-key-file=/pki/ca.key
             - --bind-address=0.0.0.0
             - --secure-port=10257
@@ -61,6 +61,6 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- end }}
       volumes:
-        {{- include "myriad.volumes" (list . "controller" .Values.controller (list "controller-manager.conf" "sa.key" "ca.key")) | nindent 8 }}
+        {{- include "myriad.volumes" (list . "controller" .Values.controller (list "controller-manager.conf" "sa.key" "signing-ca.crt" "ca.key")) | nindent 8 }}
 {{- include "myriad.disruptionBudget" (list . "controller" .Values.controller.replicas) }}
 {{- end }}

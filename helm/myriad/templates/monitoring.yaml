@@ -59,7 +59,7 @@ metadata:
 spec:
   groups:
     {{- range (fromYaml (regexReplaceAll "\\bjob=~?\"[^\"]+\"" $rules (printf "${0},release=\"%s\"" .Release.Name))).groups }}
-    {{- if or (hasKey $services .name) (not (has .name (list "store" "controller" "scheduler" "hollow-nodes"))) }}
+    {{- if or (hasKey $services .name) (and (eq .name "backup") (include "myriad.hasBackups" $)) (not (has .name (list "store" "controller" "scheduler" "hollow-nodes" "backup"))) }}
     - {{- toYaml . | nindent 6 }}
     {{- end }}
     {{- end }}

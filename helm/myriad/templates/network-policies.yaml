@@ -3,7 +3,7 @@
 {{- $name := include "myriad.fullname" . -}}
 {{- $services := fromYaml (include "myriad.services" .) -}}
 {{- if $services.store }}
-# All data is in the stores: API servers and the other members reach them, and the clients in networkPolicy.storeClients.
+# All data is in the stores: API servers, the backups and the other members reach them, and the clients in networkPolicy.storeClients.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -18,6 +18,10 @@ spec:
       from:
         - podSelector:
             matchLabels: {{- include "myriad.selector" (list . "apiserver") | nindent 14 }}
+        {{- if include "myriad.hasBackups" . }}
+        - podSelector:
+            matchLabels: {{- include "myriad.selector" (list . "backup") | nindent 14 }}
+        {{- end }}
         {{- with $policy.storeClients }}
         {{- toYaml . | nindent 8 }}
         {{- end }}

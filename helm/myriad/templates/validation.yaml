@@ -20,7 +20,7 @@
 {{- end -}}
 {{- end -}}
 
-{{- range $value, $size := dict "store.persistence.size" .Values.store.persistence.size "pki.persistence.size" (default "1Gi" ((.Values.pki).persistence).size) -}}
+{{- range $value, $size := dict "store.persistence.size" .Values.store.persistence.size "pki.persistence.size" (default "1Gi" ((.Values.pki).persistence).size) "backup.persistence.size" (default "10Gi" ((.Values.backup).persistence).size) -}}
 {{- if not (regexMatch "^[0-9]+(Mi|Gi|Ti)$" $size) -}}
 {{- fail (printf "%s %q is not a whole number of Mi, Gi or Ti; use one such as 10Gi" $value $size) -}}
 {{- end -}}
@@ -78,9 +78,9 @@
 {{- $store := fromJson (include "myriad.installed" (list . "apps/v1" "StatefulSet" (printf "%s-store" $name))) -}}
 {{- $apiserver := fromJson (include "myriad.installed" (list . "apps/v1" "Deployment" (printf "%s-apiserver" $name))) -}}
 {{- if and $store $services.store -}}
-{{- /* More members would begin a cluster of their own, and fewer have no quorum. */ -}}
-{{- if ne (int $store.spec.replicas) (int .Values.store.replicas) -}}
-{{- fail (printf "store.replicas cannot be changed after the installation: it is %d; keep that, or restore a snapshot into a new release" (int $store.spec.replicas)) -}}
+{{- /* The admission policy of guard.yaml refuses this too, but only after Helm has changed other objects. */ -}}
+{{- if gt (int $store.spec.replicas) (int .Values.store.replicas) -}}
+{{- fail (printf "store.replicas cannot be lowered from %d, since that would stop voting members; first run: myriad scale cluster --stores %d --release %s --namespace %s" (int $store.spec.replicas) (int .Values.store.replicas) .Release.Name .Release.Namespace) -}}
 {{- end -}}
 {{- $template := first (default (list dict) $store.spec.volumeClaimTemplates) -}}
 {{- if or (ne (not $template) (not .Values.store.persistence.enabled)) (and $template (ne (dig "spec" "storageClassName" "" $template) .Values.store.persistence.storageClass)) -}}

@@ -5,6 +5,7 @@ myriad.management:
   address: ${HOSTNAME}
   pki: /pki
   client-groups: system:monitoring, system:masters
+  admin-group-file: ${myriad.management.pki}/admin-group
   plain-loopback: true
 
 server:

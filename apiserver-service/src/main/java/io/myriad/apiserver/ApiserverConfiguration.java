@@ -22,7 +22,8 @@ import io.myriad.starter.actuator.Readiness;
 @Configuration(proxyBeanMethods = false)
 @Import({ServiceConfiguration.class, ApiserverOptionsConfiguration.class, StorageConfiguration.class,
         SecurityConfiguration.class, RegistryConfiguration.class, ServingConfiguration.class, PostStartHooks.class,
-        ServerAdvertisement.class, StoreCompaction.class, StoreUpgrades.class, DependencyMonitor.class})
+        ServerAdvertisement.class, StoreCompaction.class, StoreUpgrades.class, DependencyMonitor.class,
+        BackupMetrics.class})
 public final class ApiserverConfiguration {
     @Bean
     InstantSource clock() {
@@ -59,6 +60,7 @@ public final class ApiserverConfiguration {
                     ? "connection not established yet"
                     : "initializing watch caches, " + loaded + " objects read";
             return (ready ? Health.up() : Health.outOfService()).withDetail("started", started)
+                    .withDetails(Readiness.progress(loaded))
                     .withDetail("store",
                             ready ? "reachable" : stale ? "no changes arrive, watch caches are stale" : problem)
                     .withDetails(Readiness.warnings(

@@ -178,9 +178,10 @@ public record ApiserverOptions(Store store, Serving serving, Authentication auth
      * @param runtimeConfig the enabled and disabled group versions and resources
      * @param endpointReconciler the reconciler of the {@code kubernetes} Service's endpoints
      * @param bootstrapObjectsFile a file with additional objects to create at startup, or null
+     * @param isolated whether the server leaves alone the webhooks and other machines that objects name
      */
     public record Api(Duration eventTtl, Map<String, Boolean> runtimeConfig,
-            EndpointReconciler endpointReconciler, @Nullable Path bootstrapObjectsFile) {}
+            EndpointReconciler endpointReconciler, @Nullable Path bootstrapObjectsFile, boolean isolated) {}
 
     /**
      * @param certificate the front proxy client certificate for extension API servers, or null

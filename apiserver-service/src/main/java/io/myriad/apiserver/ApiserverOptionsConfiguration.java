@@ -79,7 +79,7 @@ final class ApiserverOptionsConfiguration {
                         api.endpointReconcilerType().equals("lease")
                                 ? EndpointReconciler.LEASE
                                 : EndpointReconciler.NONE,
-                        api.bootstrapObjects()),
+                        api.bootstrapObjects(), api.isolated()),
                 features, api.v(), audit,
                 new KubeletClientConfig(proxy.kubeletCertificateAuthority(), proxy.kubeletClientCertificate(),
                         proxy.kubeletClientKey(), proxy.kubeletTimeout(), proxy.kubeletPreferredAddressTypes()),
@@ -100,10 +100,12 @@ final class ApiserverOptionsConfiguration {
     }
 
     private static ApiserverOptions.Store store(StoreProperties store) {
+        boolean managed = store.encryptionProviderConfig() == null && store.managedEncryptionConfig() != null;
         return new ApiserverOptions.Store(store.etcdServers().stream().map(url -> uri("--etcd-servers", url)).toList(),
                 overrides(store.etcdServersOverrides()), store.etcdCafile(), store.etcdCertfile(), store.etcdKeyfile(),
                 prefix(store.etcdPrefix()), store.etcdCompactionInterval(), store.storageInitializationTimeout(),
-                store.encryptionProviderConfig(), store.encryptionProviderConfigAutomaticReload());
+                managed ? store.managedEncryptionConfig() : store.encryptionProviderConfig(),
+                managed || store.encryptionProviderConfigAutomaticReload());
     }
 
     private static String prefix(String given) {

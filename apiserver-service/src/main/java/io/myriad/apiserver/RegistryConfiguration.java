@@ -70,11 +70,13 @@ final class RegistryConfiguration {
     private final MeterRegistry metrics;
     private final RequestInterceptor interceptor;
     private final boolean sandboxed;
+    private final boolean skipsWebhooks;
 
     RegistryConfiguration(ApiserverOptions options, ResourceCatalog catalog, ObjectLookup lookup, InstantSource clock,
             RandomGenerator random, MeterRegistry metrics, @Nullable RequestInterceptor interceptor,
             @Nullable Sandbox sandbox) {
         this.sandboxed = sandbox != null;
+        this.skipsWebhooks = sandboxed || options.api().isolated();
         this.options = options;
         this.catalog = catalog;
         this.lookup = lookup;
@@ -101,7 +103,9 @@ final class RegistryConfiguration {
             ObjectProvider<AdmissionPlugin> embedded) throws IOException {
         ApiserverOptions.Admission given = options.admission();
         PluginSelection plugins = new PluginSelection(options.features(), given.enabled(),
-                sandboxed ? Sandbox.DISABLED_PLUGINS : given.disabled(),
+                skipsWebhooks
+                        ? Stream.concat(Sandbox.DISABLED_PLUGINS.stream(), given.disabled().stream()).toList()
+                        : given.disabled(),
                 new PluginSelection.PodSettings(given.privileged(), given.notReadySeconds(),
                         given.unreachableSeconds()),
                 given.settings() == null ? AdmissionSettings.NONE : AdmissionSettings.read(given.settings()));
@@ -166,12 +170,12 @@ final class RegistryConfiguration {
     CustomResources customResources(Storages storages, Registry registry, RegistryWriter writer, CelEngine rules,
             WebhookClient webhooks) {
         return new CustomResources(catalog, storages, writer, rules, new InstanceCleanup(registry, writer), clock,
-                sandboxed ? null : new ConversionWebhook.Dependencies(webhooks, random, metrics));
+                skipsWebhooks ? null : new ConversionWebhook.Dependencies(webhooks, random, metrics));
     }
 
     @Bean
     BackendClient backendClient() {
-        return new BackendClient();
+        return new BackendClient(options.api().isolated());
     }
 
     @Bean

@@ -7,10 +7,12 @@ import java.util.Objects;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 import io.myriad.apiserver.audit.AuditTrail;
+import io.myriad.apiserver.authentication.FormerCredentials;
 import io.myriad.apiserver.authentication.ServiceAccountTokens;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.authorization.AuthorizerChain;
@@ -76,11 +78,25 @@ final class SecurityConfiguration {
     }
 
     @Bean
-    ApiServer.Access access(RequestAuthentication authentication, ServerCertificates certificates,
+    FormerCredentials formerCredentials(RequestAuthentication authentication, ServerCertificates certificates)
+            throws IOException {
+        ServiceAccountTokens tokens = authentication.tokens();
+        return new FormerCredentials(authentication.authenticator(),
+                certificates.authorities(options.authentication().clientCaFile()),
+                token -> tokens != null && tokens.isOfFormerKey(token));
+    }
+
+    @Bean
+    InfoContributor formerCredentialsInfoContributor(FormerCredentials former) {
+        return info -> info.withDetail("formerCredentials", former.requests());
+    }
+
+    @Bean
+    ApiServer.Access access(FormerCredentials authenticator, ServerCertificates certificates,
             AuthorizerChain authorizer, ServerHealth health, @Nullable AuditTrail audit) throws IOException {
         Authorizer waiting = new StartupAuthorizer(authorizer, health.whenStarted(), STARTUP_WAIT);
         ApiserverOptions.FrontProxy proxy = options.authentication().frontProxy();
-        return new ApiServer.Access(authentication.authenticator(),
+        return new ApiServer.Access(authenticator,
                 certificates.authorities(options.authentication().clientCaFile()),
                 proxy == null
                         ? null

@@ -10,6 +10,7 @@ import org.springframework.context.annotation.Configuration;
 import io.myriad.api.schema.Schema;
 import io.myriad.apiserver.allocation.AddressRange;
 import io.myriad.apiserver.cache.Storages;
+import io.myriad.apiserver.config.ReloadMetrics;
 import io.myriad.apiserver.custom.DefinitionStrategy;
 import io.myriad.apiserver.custom.RuleMetrics;
 import io.myriad.apiserver.kind.Strategies;
@@ -44,8 +45,9 @@ final class StorageConfiguration {
     }
 
     @Bean
-    Stores stores() throws IOException {
-        return new Stores(options.store(), keys, schema, metrics);
+    Stores stores(InstantSource clock) throws IOException {
+        return new Stores(options.store(), keys, schema, metrics,
+                ReloadMetrics.ofEncryption(metrics, clock, options.serving().advertisedHostPort()));
     }
 
     @Bean

@@ -13,23 +13,20 @@ import java.util.function.Supplier;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import io.myriad.api.schema.Schema;
+import io.myriad.apiserver.config.ReloadMetrics;
 import io.myriad.apiserver.encryption.EncryptedStore;
 import io.myriad.apiserver.encryption.EncryptionConfiguration;
-import io.myriad.apiserver.encryption.KmsPlugins;
+import io.myriad.apiserver.encryption.EncryptionFile;
 import io.myriad.apiserver.storage.CircuitBreaker;
 import io.myriad.apiserver.storage.EtcdConnection;
 import io.myriad.apiserver.storage.EtcdStore;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.StorageKeys;
-import io.myriad.certificates.Reloaded;
 
 /** Connects to the main store and to per-resource stores, and applies the encryption configuration. */
 final class Stores implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(Stores.class);
 
     private final ApiserverOptions.Store options;
     /** Maps a key to its group resource; used only for encryption. */
@@ -40,7 +37,8 @@ final class Stores implements AutoCloseable {
     private final Map<String, EtcdStore> overrides = new HashMap<>();
     private final @Nullable Supplier<EncryptionConfiguration> encryption;
 
-    Stores(ApiserverOptions.Store options, StorageKeys keys, Schema schema, MeterRegistry metrics) throws IOException {
+    Stores(ApiserverOptions.Store options, StorageKeys keys, Schema schema, MeterRegistry metrics,
+            ReloadMetrics reloads) throws IOException {
         this.options = options;
         this.metrics = metrics;
         this.main = open(options.servers(), 0);
@@ -51,7 +49,7 @@ final class Stores implements AutoCloseable {
             overrides.put(group.isEmpty() ? resource : resource + "." + group,
                     open(override.getValue(), overrides.size() + 1));
         }
-        this.encryption = encryption();
+        this.encryption = encryption(reloads);
         this.resources = encryption == null ? key -> null : keys.resources(schema);
     }
 
@@ -96,18 +94,16 @@ final class Stores implements AutoCloseable {
         return opened;
     }
 
-    private @Nullable Supplier<EncryptionConfiguration> encryption() throws IOException {
+    private @Nullable Supplier<EncryptionConfiguration> encryption(ReloadMetrics reloads) throws IOException {
         Path file = options.encryption();
         if (file == null) {
             return null;
         }
-        KmsPlugins plugins = parts.add(new KmsPlugins());
-        Reloaded.Source<EncryptionConfiguration> source = () -> EncryptionConfiguration.read(file, plugins);
+        EncryptionFile configuration = parts.add(new EncryptionFile(file, reloads, metrics));
         if (options.reloadsEncryption()) {
-            return parts.add(Reloaded.every(Reloaded.INTERVAL, List.of(file), source, log::info, log::warn));
+            configuration.follow();
         }
-        EncryptionConfiguration read = source.read();
-        return () -> read;
+        return configuration;
     }
 
     private KeyValueStore encrypted(KeyValueStore plain) {

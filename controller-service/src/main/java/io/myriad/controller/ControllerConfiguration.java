@@ -56,7 +56,8 @@ public final class ControllerConfiguration {
     /** A standby is ready too, so leadership is only a detail. */
     @Bean
     Readiness controllersHealthIndicator(ReplicatedComponent component, Leadership leadership) {
-        return new Readiness(() -> Readiness.of(component.problem()).withDetail("leading", leadership.isLeader())
+        return new Readiness(() -> Readiness.of(component.problem())
+                .withDetails(Readiness.progress(component.listedObjects())).withDetail("leading", leadership.isLeader())
                 .withDetail("leader", leadership.holder()).withDetails(Readiness.warnings(component.warnings()))
                 .build());
     }

@@ -93,7 +93,8 @@ final class DashboardConfiguration {
     ControlPlaneMonitor controlPlaneMonitor(ClientOptions options, ApiClient client) {
         return new ControlPlaneMonitor(properties.actuators().isEmpty()
                 ? new LeaseProbe(client, clock)
-                : new ActuatorProbe(properties.actuators(), properties.actuatorServerName(), options.credentials()),
+                : new ActuatorProbe(properties.actuators(), properties.actuatorServerName(),
+                        properties.actuatorTokenFile(), options.credentials()),
                 clock);
     }
 

@@ -36,6 +36,7 @@ public final class HollowNodeConfiguration {
         return new Readiness(() -> (service.isLive() && service.hasStarted()
                 ? Health.up()
                 : Health.outOfService()).withDetail("nodes", service.nodes()).withDetail("ready", service.readyNodes())
+                .withDetails(Readiness.progress(service.readyNodes()))
                 .withDetails(Readiness.warnings(QueueDelays.warnings(registry))).build());
     }
 

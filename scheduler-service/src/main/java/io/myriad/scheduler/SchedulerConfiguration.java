@@ -50,7 +50,8 @@ public final class SchedulerConfiguration {
     @Bean
     Readiness schedulerHealthIndicator(ReplicatedComponent component, Leadership leadership) {
         return new Readiness(
-                () -> Readiness.of(component.problem()).withDetail("leader", leadership.isLeader())
+                () -> Readiness.of(component.problem()).withDetails(Readiness.progress(component.listedObjects()))
+                        .withDetail("leader", leadership.isLeader())
                         .withDetails(Readiness.warnings(component.warnings())).build());
     }
 }

@@ -1,5 +1,7 @@
 package io.myriad.store;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -16,6 +18,7 @@ import io.myriad.metrics.MetricsText;
 import io.myriad.starter.RestartRequestedEvent;
 import io.myriad.starter.ServiceConfiguration;
 import io.myriad.starter.actuator.Readiness;
+import io.myriad.store.api.Member;
 import io.myriad.store.failpoint.Failpoints;
 import io.myriad.store.server.member.StoreMember;
 
@@ -56,8 +59,21 @@ public final class StoreConfiguration {
             if (member != null) {
                 RaftEndpoint.RaftStatus raft = RaftEndpoint.status(member);
                 info.withDetail("role", raft.role()).withDetail("leader", raft.leader());
+                restartObstacle(member).ifPresent(obstacle -> info.withDetail("restartObstacle", obstacle));
             }
         };
+    }
+
+    /** Returns why the other voters would have no quorum without this member, unless they never can. */
+    private static Optional<String> restartObstacle(StoreMember member) {
+        List<Member> voters = member.machine().membership().voters();
+        List<String> silent = voters.stream()
+                .filter(voter -> voter.getID() != member.bootstrap().self().id()
+                        && !member.replication().responds(voter.getID()))
+                .map(voter -> String.join(",", voter.getPeerURLsList())).toList();
+        return silent.isEmpty() || voters.size() - 1 - silent.size() > voters.size() / 2
+                ? Optional.empty()
+                : Optional.of("the quorum needs it, since there is no response from " + String.join(" and ", silent));
     }
 
     /**
@@ -73,13 +89,15 @@ public final class StoreConfiguration {
         }
         if (member == null) {
             return Health.outOfService().withDetail("leader", "none")
-                    .withDetail("data", "loading, " + (service.loadedBytes() >> 20) + " MiB read").build();
+                    .withDetail("data", "loading, " + (service.loadedBytes() >> 20) + " MiB read")
+                    .withDetails(Readiness.progress(service.loadedBytes())).build();
         }
         if (!member.log().leadership().known()) {
             return Health.outOfService().withDetail("leader", "none").build();
         }
         if (!service.hasCaughtUp() || member.replication().isBehind()) {
-            return Health.outOfService().withDetails(member.replication().progress()).build();
+            return Health.outOfService().withDetails(member.replication().progress())
+                    .withDetails(Readiness.progress(service.loadedBytes() + member.replication().position())).build();
         }
         if (!member.isVoter()) {
             return Health.outOfService().withDetail("vote", "not a voter yet").build();

@@ -17,7 +17,6 @@ import javax.net.ssl.SSLContext;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.allinone.AllInOneApplication;
-import io.myriad.certificates.KeyPairs;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Credentials;
@@ -75,7 +74,6 @@ public final class ControlPlane {
                 options.serviceFlags(tokenFile), ports, directory);
         Cluster cluster = withPorts.apply(freePorts(withPorts.apply(Ports.none())));
         writeFiles(cluster);
-        directory.pki().ensureUser(cluster.certificates(), InstantSource.system(), KeyPairs::generate);
 
         Await.until("the services have not started", () -> AllInOneArguments.appliedGeneration(directory) > 0);
         AllInOneArguments.failure(directory).ifPresent(failure -> {

@@ -48,8 +48,8 @@ final class ServiceAccountKeys {
     private final JWSSigner signer;
     private final JWSHeader header;
     private final List<Verifier> verifiers;
-    /** By the hash of a token. A verification costs many times as much as the rest of a short request. */
-    private final Cache<HashCode, Boolean> verdicts = Caches.withMaximumSize(MAX_VERDICTS);
+    /** The ID of the key that has signed a token, or an empty one, by the token's hash. A verification costs many times as much as the rest of a short request. */
+    private final Cache<HashCode, String> verdicts = Caches.withMaximumSize(MAX_VERDICTS);
 
     /** @throws IllegalArgumentException if a key is unusable, or no verification key matches the signing key */
     ServiceAccountKeys(PrivateKey signingKey, List<PublicKey> verificationKeys) {
@@ -143,8 +143,22 @@ final class ServiceAccountKeys {
 
     /** Whether one of the keys has signed a parsed token. */
     boolean haveSigned(SignedJWT token) {
+        return !signerOf(token).isEmpty();
+    }
+
+    private String signerOf(SignedJWT token) {
         return verdicts.get(Hashing.sha256().hashString(token.getParsedString(), StandardCharsets.UTF_8),
-                _ -> verifiers.stream().anyMatch(verifier -> verifies(verifier, token)));
+                _ -> verifiers.stream().filter(verifier -> verifies(verifier, token)).map(Verifier::keyId).findFirst()
+                        .orElse(""));
+    }
+
+    boolean hasFormerKeys() {
+        return verifiers.size() > 1;
+    }
+
+    /** Whether a token is of a key that only verifies. Tokens in Secrets do not name their key. */
+    boolean isFormer(SignedJWT token) {
+        return haveSigned(token) && !signerOf(token).equals(header.getKeyID());
     }
 
     private static boolean verifies(Verifier verifier, SignedJWT token) {

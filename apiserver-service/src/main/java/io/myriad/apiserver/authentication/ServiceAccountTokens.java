@@ -267,6 +267,16 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
         }
     }
 
+    /** Whether a token is of a verification key that does not sign. */
+    public boolean isOfFormerKey(String token) {
+        try {
+            return keys.hasFormerKeys() && token.length() <= TOKEN_LENGTH_LIMIT
+                    && keys.isFormer(parse(token));
+        } catch (ParseException e) {
+            return false;
+        }
+    }
+
     /** Parses header and claims. Nimbus throws unchecked exceptions for some malformed ones, such as {@code null}. */
     private static SignedJWT parse(String token) throws ParseException {
         try {

@@ -58,6 +58,8 @@ public final class Bootstrap {
     private static final String NODE_LEASES = "kube-node-lease";
     private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
     private static final int CONCURRENT_WRITES = 32;
+    /** The fields that say to whom a managed binding or FlowSchema applies. */
+    private static final List<String> MANAGED_FIELDS = List.of("/subjects", "/spec/rules");
     /** The attempts to add this server's CAs while other servers add theirs. The next repair continues. */
     private static final int TRUST_ATTEMPTS = 8;
     private static final String CLIENT_TRUST = "extension-apiserver-authentication";
@@ -82,7 +84,7 @@ public final class Bootstrap {
      * @param clientTrust the data of the ConfigMap {@code extension-apiserver-authentication}; empty for none
      * @param moreObjects a file with additional objects in the format of {@code objects.jsonl}, or null; entries with
      *         {@code "update":true} also update existing objects, and those with {@code "optional":true} may
-     *         be rejected
+     *         be rejected, and those with {@code "managed":true} are restored while the server runs
      */
     public record Settings(Features features, BiPredicate<String, String> serves, String serviceAddress,
             List<String> serviceRanges, int securePort,
@@ -93,7 +95,7 @@ public final class Bootstrap {
     private final Settings settings;
     private final InstantSource clock;
     private final Set<List<Object>> ensured = ConcurrentHashMap.newKeySet();
-    /** The system namespaces, followed by the objects of {@link #NODE_LEASES}. */
+    /** The system namespaces, followed by the objects of {@link #NODE_LEASES} and the managed ones. */
     private volatile List<Entry> maintained = List.of();
 
     public Bootstrap(ObjectLookup lookup, ObjectWriter writer, Settings settings, InstantSource clock) {
@@ -133,7 +135,8 @@ public final class Bootstrap {
         more.removeAll(classes);
         others.addAll(more);
         maintained = Stream
-                .concat(namespaces.stream(), others.stream().filter(entry -> entry.namespace().equals(NODE_LEASES)))
+                .concat(namespaces.stream(),
+                        others.stream().filter(entry -> entry.managed() || entry.namespace().equals(NODE_LEASES)))
                 .toList();
         // Users may delete these permanently, so create them only in a new cluster, which has no namespaces yet.
         int made = (isNewCluster() ? ensureAll(classes) : 0) + ensureAll(namespaces) + ensureAll(others)
@@ -335,6 +338,10 @@ public final class Bootstrap {
             }
             return;
         }
+        if (entry.managed()) {
+            restoreFields(entry, existing);
+            return;
+        }
         if (entry.update()) {
             // Keep keys that other controllers add, such as signatures.
             ObjectNode data = existing.withObjectProperty("data");
@@ -366,6 +373,18 @@ public final class Bootstrap {
             ArrayNode target = existing.withArrayProperty(list);
             missing.forEach(target::add);
             updateUnlessChanged(() -> writer.update(entry.resource(), entry.namespace(), existing));
+        }
+    }
+
+    private void restoreFields(Entry entry, ObjectNode existing) {
+        ObjectNode wanted = existing.deepCopy();
+        for (String field : List.of("subjects", "spec")) {
+            if (entry.object().has(field)) {
+                wanted.set(field, entry.object().path(field).deepCopy());
+            }
+        }
+        if (!MANAGED_FIELDS.stream().allMatch(field -> wanted.at(field).equals(existing.at(field)))) {
+            updateUnlessChanged(() -> writer.update(entry.resource(), entry.namespace(), wanted));
         }
     }
 

@@ -30,11 +30,12 @@ public final class BootstrapTable {
      *
      * @param update whether the {@code data} of an existing object is updated
      * @param optional whether the server starts even if the object is rejected, for example by a webhook
+     * @param managed whether the running server restores the object, and its {@code subjects} and {@code spec.rules}
      */
     record Entry(GroupVersionResource resource, String namespace, String name, ObjectNode object,
-            boolean update, boolean optional) {
+            boolean update, boolean optional, boolean managed) {
         Entry(GroupVersionResource resource, String namespace, String name, ObjectNode object) {
-            this(resource, namespace, name, object, false, false);
+            this(resource, namespace, name, object, false, false, false);
         }
     }
 
@@ -69,7 +70,8 @@ public final class BootstrapTable {
         for (Entry entry : latest) {
             if (objects.path(VersionedObjects.key(entry.object)) instanceof ObjectNode object) {
                 entries.add(
-                        new Entry(entry.resource, entry.namespace, entry.name, object, entry.update, entry.optional));
+                        new Entry(entry.resource, entry.namespace, entry.name, object, entry.update, entry.optional,
+                                entry.managed));
             }
         }
         return entries;
@@ -116,6 +118,7 @@ public final class BootstrapTable {
         JsonNode metadata = object.path("metadata");
         return new Entry(new GroupVersionResource(kind.group(), kind.version(), row.path("resource").stringValue("")),
                 metadata.path("namespace").stringValue(""), metadata.path("name").stringValue(""), object,
-                row.path("update").booleanValue(false), row.path("optional").booleanValue(false));
+                row.path("update").booleanValue(false), row.path("optional").booleanValue(false),
+                row.path("managed").booleanValue(false));
     }
 }

@@ -58,6 +58,18 @@ public final class ReloadMetrics {
                 server);
     }
 
+    /** Returns the metrics of {@code --encryption-provider-config} for the API server with this identity. */
+    public static ReloadMetrics ofEncryption(MeterRegistry registry, InstantSource clock, String server) {
+        return new ReloadMetrics("apiserver_encryption_config_controller_automatic_reloads_total",
+                "apiserver_encryption_config_controller_automatic_reload_last_timestamp_seconds", registry, clock,
+                server);
+    }
+
+    /** Returns the label that identifies the server. */
+    public Tags identity() {
+        return Tags.of("apiserver_id_hash", server);
+    }
+
     /** Reads a file now and whenever it changes, and logs and records each reload. */
     public <T> Reloaded<T> watch(Path file, Reloaded.Source<T> source) throws IOException {
         return Reloaded.every(Reloaded.INTERVAL, List.of(file), source, reloaded -> {
@@ -78,6 +90,6 @@ public final class ReloadMetrics {
     }
 
     private Tags tags(String status) {
-        return Tags.of("status", status, "apiserver_id_hash", server);
+        return identity().and("status", status);
     }
 }

@@ -2,6 +2,7 @@ package io.myriad.apiserver.encryption;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -183,6 +184,21 @@ public final class EncryptionConfiguration {
         } catch (IllegalArgumentException e) {
             throw secret.invalid("must be base64");
         }
+    }
+
+    /**
+     * Decrypts a stored value.
+     *
+     * @param resource the group resource of its key
+     * @throws GeneralSecurityException if no key decrypts it
+     */
+    public byte[] decrypt(String resource, String key, byte[] stored) throws GeneralSecurityException {
+        return of(resource).read(stored, key);
+    }
+
+    /** Whether a stored value names a KMS plugin that is configured for its resource. */
+    public boolean needsPlugin(String resource, byte[] stored) {
+        return of(resource).keys().stream().anyMatch(key -> key.cipher() instanceof KmsCipher && key.wrote(stored));
     }
 
     /** Whether any provider is a KMS plugin. */

@@ -21,7 +21,8 @@ public record ApiProperties(
         String serviceNodePortRange,
         String endpointReconcilerType,
         int v,
-        @Nullable Path bootstrapObjects) {
+        @Nullable Path bootstrapObjects,
+        boolean isolated) {
     public ApiProperties {
         require(!eventTtl.isZero(), "--event-ttl", "must be positive");
         endpointReconcilerType = oneOf("--endpoint-reconciler-type", endpointReconcilerType, "lease", "none");

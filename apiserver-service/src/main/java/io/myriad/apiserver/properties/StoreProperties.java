@@ -14,6 +14,7 @@ import static io.myriad.flags.FlagValues.requireBoth;
 @ConfigurationProperties("myriad.apiserver")
 public record StoreProperties(
         @Nullable Path encryptionProviderConfig,
+        @Nullable Path managedEncryptionConfig,
         boolean encryptionProviderConfigAutomaticReload,
         @Nullable Path etcdCafile,
         @Nullable Path etcdCertfile,

@@ -1,5 +1,7 @@
 package io.myriad.apiserver.proxy;
 
+import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -19,7 +21,20 @@ public final class BackendClient implements AutoCloseable {
 
     /** The idle connections, most recently used first. */
     private final Deque<Idle> idle = new ArrayDeque<>();
+    private final boolean isolated;
     private boolean closed;
+
+    /** Creates a client, which connects only to the loopback interface if it is isolated. */
+    public BackendClient(boolean isolated) {
+        this.isolated = isolated;
+    }
+
+    void requireAllowed(Backend backend) throws IOException {
+        InetAddress address = backend.address().getAddress();
+        if (isolated && (address == null || !address.isLoopbackAddress())) {
+            throw new IOException("the API server has --isolated, and does not connect to " + backend.authority());
+        }
+    }
 
     /** Prepares one request to a backend. The caller closes the exchange. */
     public Exchange exchange(Backend backend) {

@@ -36,6 +36,7 @@ public final class Exchange implements AutoCloseable {
 
     /** Sends the request and waits for the response headers. */
     public BackendResponse send(BackendRequest request) throws IOException {
+        pool.requireAllowed(backend);
         BackendConnection idle = pool.take(backend);
         if (idle != null && use(idle).isIdle()) {
             try {

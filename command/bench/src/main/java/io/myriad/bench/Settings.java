@@ -44,7 +44,7 @@ public final class Settings {
     /** The shell command that upgrades the cluster. */
     public static final String COMMAND = "command";
     /** The URLs of all API servers, one per line. */
-    public static final String SERVERS = "servers";
+
     /** The {@code MYRIAD_HOME} of the cluster to upgrade. */
     public static final String HOME = "home";
     /** The directory of the build to upgrade to. */

@@ -21,6 +21,7 @@ import io.myriad.cli.cluster.StartCommand;
 import io.myriad.cli.cluster.StopCommand;
 import io.myriad.cli.containers.CertificatesCommand;
 import io.myriad.cli.containers.ChartCommands;
+import io.myriad.cli.containers.ComposeRollCommand;
 import io.myriad.cli.dashboard.DashboardCommand;
 import io.myriad.cli.debug.DebugCollectCommand;
 import io.myriad.cli.help.CompletionCommand;
@@ -36,6 +37,10 @@ import io.myriad.cli.inspect.StatusCommand;
 import io.myriad.cli.inspect.TopClientsCommand;
 import io.myriad.cli.nodes.NodeCommands;
 import io.myriad.cli.nodes.ScaleNodesCommand;
+import io.myriad.cli.rotate.EncryptCommand;
+import io.myriad.cli.rotate.RotateAdminCommand;
+import io.myriad.cli.rotate.RotateCaCommand;
+import io.myriad.cli.scale.ScaleClusterCommand;
 import io.myriad.cli.snapshot.SnapshotCommands;
 import io.myriad.cli.store.FinalizeUpgradeCommand;
 import io.myriad.cli.store.RecoverCommand;
@@ -85,12 +90,24 @@ final class Commands {
                     "myriad throttle jane --block --release myriad", "myriad throttle jane --undo", "myriad throttle")),
             Map.entry("resume", List.of("myriad resume --name prod")),
             Map.entry("snapshot save", List.of("myriad snapshot save backup.zip",
-                    "myriad snapshot save backup.zip --compose",
+                    "myriad snapshot save backup.zip.age --compose --recipient \"$(age-keygen -y key.txt)\"",
                     "myriad snapshot save backup.zip --release myriad --namespace myriad")),
             Map.entry("snapshot restore", List.of("myriad snapshot restore backup.zip",
-                    "myriad snapshot restore backup.zip --release myriad")),
+                    "myriad snapshot restore backup.zip --release myriad --encryption-keys keys.yaml --restore-credentials")),
+            Map.entry("snapshot schedule",
+                    List.of("myriad snapshot schedule ~/backups --every 1h --keep 48",
+                            "myriad snapshot schedule --off")),
+            Map.entry("encrypt",
+                    List.of("myriad encrypt --export keys.yaml", "myriad encrypt --export keys.yaml --compose")),
+            Map.entry("rotate admin", List.of("myriad rotate admin", "myriad rotate admin --release myriad")),
+            Map.entry("rotate ca", List.of("myriad rotate ca", "myriad rotate ca --finish")),
+            Map.entry("scale cluster",
+                    List.of("myriad scale cluster --stores 3 --apiservers 2 --controllers 2 --schedulers 2",
+                            "myriad scale cluster --stores 5 --compose")),
             Map.entry("snapshot status", List.of("myriad snapshot status backup.zip --output json")),
-            Map.entry("recover", List.of("myriad recover", "myriad recover --release myriad --member myriad-store-2")),
+            Map.entry("recover",
+                    List.of("myriad recover --dry-run", "myriad recover",
+                            "myriad recover --release myriad --member myriad-store-2")),
             Map.entry("finalize-upgrade",
                     List.of("myriad finalize-upgrade --dry-run", "myriad finalize-upgrade --compose")),
             Map.entry("debug collect", List.of("myriad debug collect", "myriad debug collect debug.zip --compose")),
@@ -155,7 +172,9 @@ final class Commands {
         root.addSubcommand("kubectl", named(group("kubectl",
                 "Run kubectl against a cluster, regardless of the current context. Further arguments are passed to kubectl.")));
         root.addSubcommand("scale",
-                group("scale", "Change the number of nodes.").addSubcommand("nodes", ScaleNodesCommand.spec()));
+                group("scale", "Change the number of nodes or of replicas.")
+                        .addSubcommand("nodes", ScaleNodesCommand.spec())
+                        .addSubcommand("cluster", ScaleClusterCommand.spec()));
         root.addSubcommand("nodes", NodeCommands.spec());
         root.addSubcommand("what-if", WhatIfCommand.spec());
         root.addSubcommand("check",
@@ -163,6 +182,10 @@ final class Commands {
         root.addSubcommand("explain", ExplainPendingCommand.spec());
         root.addSubcommand("resume", ResumeCommand.spec());
         root.addSubcommand("snapshot", SnapshotCommands.spec());
+        root.addSubcommand("encrypt", EncryptCommand.spec());
+        root.addSubcommand("rotate",
+                group("rotate", "Replace credentials.").addSubcommand("admin", RotateAdminCommand.spec())
+                        .addSubcommand("ca", RotateCaCommand.spec()));
         root.addSubcommand("recover", RecoverCommand.spec());
         root.addSubcommand("finalize-upgrade", FinalizeUpgradeCommand.spec());
         root.addSubcommand("debug", DebugCollectCommand.spec());
@@ -177,6 +200,7 @@ final class Commands {
         root.addSubcommand("train", hide(TrainCommand.spec()));
         root.addSubcommand("prepare-test", hide(PrepareTestCommand.spec()));
         root.addSubcommand("chart", hide(ChartCommands.spec()));
+        root.addSubcommand("compose-roll", hide(ComposeRollCommand.spec()));
         root.addSubcommand("man", hide(ManCommand.spec()));
         root.addOption(OptionSpec.builder("--version").versionHelp(true).description("print the version").build());
         EXAMPLES.forEach((name, examples) -> example(root, name, examples));

@@ -30,7 +30,7 @@ final class ArchitectureTest {
     void groupsOfCommandsAreIndependent() {
         slices().matching("io.myriad.cli.(*)").should().notDependOnEachOther()
                 .ignoreDependency(alwaysTrue(),
-                        resideInAnyPackage("..cli.command", "..cli.installation", "..cli.archive"))
+                        resideInAnyPackage("..cli.command", "..cli.installation", "..cli.archive", "..cli.keys"))
                 .ignoreDependency(resideInAnyPackage("..cli.cluster"), resideInAnyPackage("..cli.snapshot"))
                 .check(CLASSES);
     }
@@ -40,7 +40,7 @@ final class ArchitectureTest {
     void usesNoSpringAndFabric8OnlyForOtherClusters() {
         noClasses().should().dependOnClassesThat().resideInAPackage("org.springframework..").check(CLASSES);
         noClasses().that()
-                .haveNameNotMatching(".*\\.(HostCluster|SecretFiles|HelmRelease|ReleaseObjects)")
+                .haveNameNotMatching(".*\\.(HostCluster|SecretFiles|HelmRelease|ReleaseObjects|ReleaseWorkloads)")
                 .should().dependOnClassesThat()
                 .resideInAPackage("io.fabric8..").check(CLASSES);
     }

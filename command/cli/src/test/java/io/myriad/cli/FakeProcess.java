@@ -29,6 +29,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 
 import io.myriad.certificates.Credential;
+import io.myriad.local.balancer.LoadBalancer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -60,6 +61,10 @@ public final class FakeProcess {
                     System.exit(1);
                 }
             }
+            return;
+        }
+        if (words[main].equals(LoadBalancer.class.getName())) {
+            LoadBalancer.main(arguments.toArray(String[]::new));
             return;
         }
         FakeProcess process = new FakeProcess();
@@ -134,6 +139,8 @@ public final class FakeProcess {
                 Files.exists(unready) ? 503 : 200, Files.exists(unready) ? Files.readString(unready) : "{}"));
         management.createContext("/actuator/prometheus", exchange -> answer(exchange, 200,
                 "etcd_server_is_leader " + ("store-1".equals(flags.get("name")) ? "1.0\n" : "0.0\n")));
+        management.createContext("/actuator/info", exchange -> answer(exchange, 200,
+                "store-1".equals(flags.get("name")) ? "{\"role\":\"leader\"}" : "{}"));
         management.start();
         servers.add(management);
         return new Running("", servers);
@@ -165,6 +172,7 @@ public final class FakeProcess {
         });
         Map<String, String> secrets = new ConcurrentSkipListMap<>();
         server.createContext(SECRETS, exchange -> answerSecrets(exchange, secrets));
+        server.createContext("/readyz", exchange -> answer(exchange, 200, "ok"));
         server.createContext("/apis/coordination.k8s.io/v1/", exchange -> answer(exchange, 200, "{}"));
         server.createContext("/apis/rbac.authorization.k8s.io/v1/", exchange -> answer(exchange, 201, "{}"));
         server.start();

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.CertificateSubject;
-import io.myriad.certificates.KeyPairs;
 import io.myriad.certificates.Pem;
 import io.myriad.local.cluster.BootstrapObjects;
 import io.myriad.local.cluster.Cluster;
@@ -68,8 +67,6 @@ final class MyriadTest {
             users: []
             current-context: work
             """;
-    /** Generating an RSA key takes longer than most of these tests. */
-    private static final String USER_KEY = Pem.encode(KeyPairs.generateRsa().getPrivate());
 
     @TempDir
     private Path directory;
@@ -90,7 +87,6 @@ final class MyriadTest {
                 false);
         session = new Session(terminal, environment, () -> java, InstantSource.system(), new Random()); // other clusters choose ports too
         Files.createDirectory(directory.resolve("home"));
-        Pem.writeSecret(session.clusters().userKey().file(), USER_KEY);
     }
 
     @AfterEach

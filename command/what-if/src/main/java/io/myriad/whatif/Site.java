@@ -114,7 +114,7 @@ final class Site implements AutoCloseable {
                 _ -> false, List.of(SCHEDULER),
                 settings.limit);
         this.release = new HelmRelease(
-                settings.rendering.helm.on(cluster.directory().pki().kubeconfig(Pki.Identity.ADMIN)),
+                settings.rendering.helm.on(cluster.directory().pki().kubeconfig(Pki.Identity.SUPER_ADMIN)),
                 settings.rendering.release, settings.rendering.namespace, settings.limit);
     }
 

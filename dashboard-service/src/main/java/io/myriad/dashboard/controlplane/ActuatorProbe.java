@@ -7,6 +7,7 @@ import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +24,14 @@ import java.util.stream.Stream;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriComponentsBuilder;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 import io.myriad.control.client.Credentials;
+import io.myriad.files.TextFile;
 import io.myriad.flags.FlagValues;
 import io.myriad.flags.InvalidFlagException;
 
@@ -47,10 +50,12 @@ public final class ActuatorProbe implements Probe {
 
     private final List<Target> targets;
     private final boolean byAddress;
+    private final @Nullable Path tokenFile;
     private final HttpClient http;
 
-    /** Creates a probe for the values of {@code --actuators} and {@code --actuator-server-name}. */
-    public ActuatorProbe(List<String> actuators, String serverName, Credentials credentials) {
+    /** Creates a probe for the values of {@code --actuators}, {@code --actuator-server-name} and {@code --actuator-token-file}. */
+    public ActuatorProbe(List<String> actuators, String serverName, @Nullable Path tokenFile, Credentials credentials) {
+        this.tokenFile = tokenFile;
         this.targets = actuators.stream().map(ActuatorProbe::target).toList();
         this.byAddress = !serverName.isEmpty();
         SSLParameters tls = new SSLParameters();
@@ -115,9 +120,12 @@ public final class ActuatorProbe implements Probe {
 
     /** Returns a missing node for an endpoint that the replica lacks, as one of an older release does. */
     private JsonNode get(Target replica, String endpoint) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(replica.url.resolve("/actuator/" + endpoint))
-                .header("Accept", "application/json").build();
-        HttpResponse<byte[]> response = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
+        HttpRequest.Builder request = HttpRequest.newBuilder(replica.url.resolve("/actuator/" + endpoint))
+                .header("Accept", "application/json");
+        if (tokenFile != null) {
+            request.header("Authorization", "Bearer " + TextFile.read(tokenFile).strip());
+        }
+        HttpResponse<byte[]> response = http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
         return response.statusCode() == 200 || response.statusCode() == 503
                 ? JsonMapper.shared().readTree(response.body())
                 : MissingNode.getInstance();
@@ -130,6 +138,7 @@ public final class ActuatorProbe implements Probe {
         String details = health.path("components").valueStream()
                 .filter(part -> !part.path("status").asString("").equals("UP"))
                 .flatMap(part -> part.path("details").propertyStream())
+                .filter(detail -> !detail.getKey().equals("progress"))
                 .map(detail -> detail.getKey() + ": " + detail.getValue().asString(""))
                 .collect(Collectors.joining(", "));
         return details.isEmpty() ? "is not ready" : details;

@@ -18,6 +18,7 @@ public record ClusterProperties(
         String clusterName,
         List<String> actuators,
         String actuatorServerName,
+        @Nullable Path actuatorTokenFile,
         boolean actions,
         @Nullable Path myriadHome,
         @Nullable Path scaleScript) {

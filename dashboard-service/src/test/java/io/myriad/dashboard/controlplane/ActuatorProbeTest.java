@@ -30,7 +30,7 @@ class ActuatorProbeTest {
         unready.start();
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Probe probe = new ActuatorProbe(List.of("scheduler=http://127.0.0.1:" + silent.getLocalPort(),
-                    "store=http://127.0.0.1:" + unready.getAddress().getPort()), "component", Credentials.NONE);
+                    "store=http://127.0.0.1:" + unready.getAddress().getPort()), "component", null, Credentials.NONE);
 
             assertThat(probe.read()).map(reading -> reading.name() + " " + reading.problem())
                     .containsExactly("scheduler@127.0.0.1 does not respond", "store@127.0.0.1 leader: none");

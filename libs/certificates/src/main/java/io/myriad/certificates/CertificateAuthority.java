@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
+import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.DERUTF8String;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
@@ -209,12 +211,19 @@ public final class CertificateAuthority {
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             addUse(builder, hosts, purposes);
             builder.addExtension(Extension.authorityKeyIdentifier, false,
-                    new AuthorityKeyIdentifier(
-                            keyIdentifier(credential.certificate().getPublicKey()).getKeyIdentifier()));
+                    new AuthorityKeyIdentifier(ownKeyIdentifier().getKeyIdentifier()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return sign(builder, keys, new KeyPair(credential.certificate().getPublicKey(), credential.privateKey()));
+    }
+
+    /** OpenSSL finds an issuer by this identifier, which other programs compute in other ways. */
+    private SubjectKeyIdentifier ownKeyIdentifier() {
+        byte[] stated = credential.certificate().getExtensionValue(Extension.subjectKeyIdentifier.getId());
+        return stated == null
+                ? keyIdentifier(credential.certificate().getPublicKey())
+                : SubjectKeyIdentifier.getInstance(ASN1OctetString.getInstance(stated).getOctets());
     }
 
     private static void addUse(X509v3CertificateBuilder builder, List<String> hosts, KeyPurposeId... purposes)
@@ -254,6 +263,16 @@ public final class CertificateAuthority {
         // The overloads for strings would interpret a leading '#' or backslash.
         organizations.forEach(organization -> name.addRDN(BCStyle.O, new DERUTF8String(organization)));
         return name.addRDN(BCStyle.CN, new DERUTF8String(commonName)).build();
+    }
+
+    /** Whether the key of a CA has signed a certificate. */
+    public static boolean isSignedBy(X509Certificate certificate, X509Certificate authority) {
+        try {
+            certificate.verify(authority.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
     }
 
     /** Whether a certificate's subject alternative names include all these DNS names and IP address literals. */

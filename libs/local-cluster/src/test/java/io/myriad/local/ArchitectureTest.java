@@ -18,10 +18,11 @@ final class ArchitectureTest {
         slices().matching("io.myriad.(**)").should().beFreeOfCycles().check(CLASSES);
     }
 
-    /** {@code Management} probes actuators, which are not API servers. */
+    /** {@code Management} probes actuators, which are not API servers, and the load balancer forwards bytes. */
     @Test
     void hasNoApiClientOfItsOwn() {
-        noClasses().that().doNotHaveSimpleName("Management").should().dependOnClassesThat()
+        noClasses().that().doNotHaveSimpleName("Management").and().resideOutsideOfPackage("..balancer").should()
+                .dependOnClassesThat()
                 .haveNameMatching("io\\.netty\\..*|java\\.net\\.http\\..*|.*URLConnection").check(CLASSES);
     }
 }

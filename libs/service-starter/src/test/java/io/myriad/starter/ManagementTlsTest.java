@@ -39,7 +39,7 @@ final class ManagementTlsTest {
     private final int port = FreePorts.one();
 
     @Test
-    void admitsOnlyTheMonitoringGroupFromTheNetwork(@TempDir Path pki) throws Exception {
+    void admitsOnlyMonitoringAndTheAdministratorFromTheNetwork(@TempDir Path pki) throws Exception {
         authority.credential().write(pki.resolve("ca.crt"), pki.resolve("ca.key"));
         authority.issueServer("component", List.of(ADDRESS)).write(pki.resolve("component.crt"),
                 pki.resolve("component.key"));
@@ -49,12 +49,15 @@ final class ManagementTlsTest {
         Credential stranger = CertificateAuthority.create("other", InstantSource.system()).issueClient("prometheus",
                 List.of("system:monitoring"));
 
+        Files.writeString(pki.resolve("admin-group"), "myriad:admins:2\n");
         try (var _ = ActuatorTest.run("--management-port=" + port, "--spring.profiles.include=management-tls",
                 "--myriad.management.address=" + ADDRESS, "--myriad.management.pki=" + pki)) {
             assertThat(get("https", authority.issueClient("prometheus", List.of("a", "system:monitoring"))))
                     .isEqualTo(200);
             assertThat(get("https", authority.issueClient("system:monitoring", List.of("system:nodes"))))
                     .isEqualTo(403);
+            assertThat(get("https", authority.issueClient("admin", List.of("myriad:admins:2")))).isEqualTo(200);
+            assertThat(get("https", authority.issueClient("revoked", List.of("myriad:admins:1")))).isEqualTo(403);
             assertThatThrownBy(() -> get("https", stranger)).isInstanceOf(IOException.class);
             assertThatThrownBy(() -> get("https", CertificateAuthority.of(premature, InstantSource.system())
                     .issueClient("prometheus", List.of("system:monitoring")))).as("the CA is not yet valid")

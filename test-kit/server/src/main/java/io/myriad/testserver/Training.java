@@ -48,7 +48,7 @@ public final class Training {
         ControlPlane plane = operations.controlPlane();
         for (HttpClient.Version version : HttpClient.Version.values()) {
             try (HttpClient client = HttpClient.newBuilder().version(version)
-                    .sslContext(plane.tls(Pki.Identity.ADMIN)).build()) {
+                    .sslContext(plane.tls(Pki.Identity.SUPER_ADMIN)).build()) {
                 HttpRequest list = HttpRequest.newBuilder(URI.create(plane.url() + "/apis/apps/v1/deployments"))
                         .build();
                 Await.until("the pods are not ready", () -> client

@@ -8,9 +8,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.myriad.testing.Await;
 import io.myriad.testing.Peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** The chart in a cluster without nodes: what Helm itself waits for, and what the API server lets an upgrade change. */
 class ChartInstallTest {
@@ -52,13 +54,28 @@ class ChartInstallTest {
 
         Program.Output refused = helm.call("upgrade", "m", CHART, "--reuse-values", "--set", "store.replicas=1");
         assertThat(refused.exitCode()).isOne();
-        assertThat(refused.err()).contains("store.replicas cannot be changed after the installation: it is 3");
+        assertThat(refused.err()).contains("store.replicas cannot be lowered from 3");
+        refuseWhatLosesDataWithoutTemplates(helm, kubectl);
 
         assertThat(jobNames(kubectl)).isEqualTo("prefixed");
         // Releases of chart 0.2 have plain job names, and no annotation.
         kubectl.run("annotate", "deployment/m-myriad-apiserver", "myriad.io/job-names-");
         helm.run("upgrade", "m", CHART, "--reuse-values");
         assertThat(jobNames(kubectl)).isEqualTo("plain");
+    }
+
+    /** As under Argo CD or in a rollback, no template sees the installed release. */
+    private static void refuseWhatLosesDataWithoutTemplates(Program helm, Program kubectl) {
+        helm.run("upgrade", "m", CHART, "--reuse-values", "--set", "store.replicas=5");
+        Await.until("the policy is in effect", () -> kubectl
+                .call("scale", "statefulset/m-myriad-store", "--replicas=3", "--dry-run=server").err()
+                .contains("myriad scale cluster"));
+        assertThat(helm.call("rollback", "m").err()).contains("would stop voting members");
+        String external = helm.run("template", "m", CHART, "--show-only", "templates/apiserver.yaml", "--set",
+                "store.external.endpoints={https://etcd.example.com:2379}");
+        assertThatThrownBy(() -> kubectl.runWith(external, "apply", "--dry-run=server", "--filename=-"))
+                .hasMessageContaining("would lose the store's data");
+        helm.run("upgrade", "m", CHART, "--reuse-values", "--set", "store.replicas=5");
     }
 
     private static String jobNames(Program kubectl) {

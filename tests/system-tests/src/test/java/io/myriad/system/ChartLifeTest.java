@@ -129,7 +129,8 @@ final class ChartLifeTest {
         try (InputStream released = ChartLifeTest.class.getResourceAsStream("/released/snapshot.zip")) {
             Files.copy(released, directory.resolve("other.zip"));
         }
-        assertThat(myriad("snapshot", "restore", "other.zip")).contains("has the snapshot's keys");
+        assertThat(myriad("snapshot", "restore", "other.zip", "--restore-credentials"))
+                .contains("has the snapshot's keys");
         try (KubernetesClient client = client(administrator())) {
             Web.scale(client, 3);
             Web.awaitAvailable(client, 3);
@@ -171,7 +172,7 @@ final class ChartLifeTest {
     private void rollBackWrongValues() {
         assertRejected("serviceClusterIPRange=999/9", "is not an IPv4 CIDR");
         assertRejected("image.tag=typo", "No node reports the images");
-        assertRejected("store.replicas=1", "cannot be changed after the installation");
+        assertRejected("store.replicas=1", "cannot be lowered from 3");
         assertRejected("store.persistence.size=1Gi", "volumes do not shrink");
         assertRejected("store.persistence.size=15Gi", "does not allow expansion");
 
@@ -202,7 +203,7 @@ final class ChartLifeTest {
         helm.run("uninstall", "myriad");
         List<String> claims = List.of("configmap/kube-root-ca.crt", "persistentvolumeclaim/data-myriad-store-0",
                 "persistentvolumeclaim/data-myriad-store-1", "persistentvolumeclaim/data-myriad-store-2",
-                "persistentvolumeclaim/myriad-pki", "serviceaccount/default");
+                "persistentvolumeclaim/myriad-backup", "persistentvolumeclaim/myriad-pki", "serviceaccount/default");
         Await.until("only the claims and the namespace's own objects are left", Duration.ofMinutes(5), () -> {
             List<String> left = kubectl.run("get", KINDS, "--output=name").lines().sorted().toList();
             if (!left.equals(claims)) {

@@ -1,8 +1,6 @@
 package io.myriad.system;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.testing.Await;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+
 /** Creates and deletes namespaces, CRDs, nodes and Jobs under new names, until a leak would show. */
 @Tag("long")
 final class ChurnTest {
@@ -123,11 +121,7 @@ final class ChurnTest {
         Files.writeString(directory.resolve("heap-" + round), histogram);
         List<String> series = new ArrayList<>();
         for (TestCluster.Service service : services) {
-            try (InputStream page = URI.create("http://127.0.0.1:" + service.managementPort() + "/actuator/prometheus")
-                    .toURL().openStream()) {
-                new String(page.readAllBytes(), UTF_8).lines().filter(line -> !line.startsWith("#"))
-                        .forEach(series::add);
-            }
+            service.actuator().body("prometheus").lines().filter(line -> !line.startsWith("#")).forEach(series::add);
         }
         Files.write(directory.resolve("metrics-" + round), series);
         // The history of the watch caches has the last 75 s, so its size depends on the speed of the rounds.

@@ -97,7 +97,7 @@ class ComposeTest {
         try (ComposeContainer compose = compose()) {
             compose.start();
             ContainerState apiServer = container(compose, "apiserver-1");
-            try (KubernetesClient client = client(apiServer)) {
+            try (KubernetesClient client = client(container(compose, "load-balancer"))) {
                 Await.until("all nodes are ready", PATIENCE, () -> {
                     List<Node> nodes = client.nodes().list().getItems();
                     return nodes.size() == NODES && nodes.stream().allMatch(ComposeTest::ready);
@@ -113,13 +113,15 @@ class ComposeTest {
                 Await.until("Prometheus scrapes every Actuator", PATIENCE, () -> scrapedTargets() == 10);
                 assertThat(container(compose, "dashboard").execInContainer("cat", "/tmp/link").getStdout())
                         .startsWith("http://127.0.0.1:" + PORTS.get("DASHBOARD_PORT") + "/#token=");
+                Await.until("a backup is saved", PATIENCE,
+                        () -> container(compose, "backup").getLogs().contains("Saved revision"));
                 restoreSnapshot(apiServer, client);
                 HandOver.run(client, "stopped", (_, holder) -> stopReplica(compose, holder));
                 apiServer.getDockerClient().killContainerCmd(apiServer.getContainerId()).exec();
             }
             assertThat(apiServer.isRunning()).isFalse();
-            try (KubernetesClient other = client(container(compose, "apiserver-2"))) {
-                other.apps().deployments().inNamespace("default").withName("web").scale(NODES);
+            try (KubernetesClient other = client(container(compose, "load-balancer"))) {
+                Web.scale(other, NODES);
                 Await.until("the deployment is scaled through the other server", PATIENCE,
                         () -> Integer.valueOf(NODES).equals(other.apps().deployments().inNamespace("default")
                                 .withName("web").get().getStatus().getAvailableReplicas()));
@@ -143,7 +145,7 @@ class ComposeTest {
                         () -> up(replace, store, "--force-recreate")));
             }
             for (String server : List.of("apiserver-1", "apiserver-2")) {
-                replacements.add(Replacement.disruptive("docker compose up --force-recreate " + server,
+                replacements.add(Replacement.seamless("docker compose up --force-recreate " + server,
                         () -> up(replace, server, "--force-recreate")));
             }
             for (String service : List.of("store-1", "store-2", "store-3", "apiserver-1", "apiserver-2")) {
@@ -157,7 +159,7 @@ class ComposeTest {
                 docker.run("volume", "rm", project + "_store-2");
                 up(replace, "store-2");
             }));
-            Replacement.allUnderLoad(List.of(client(first), client(container(compose, "apiserver-2"))), replacements);
+            Replacement.allUnderLoad(List.of(client(container(compose, "load-balancer"))), replacements);
         }
     }
 
@@ -225,7 +227,7 @@ class ComposeTest {
         return compose.getContainerByServiceName(service + "-1").orElseThrow();
     }
 
-    /** A client of one API server, through its port on this machine, as the user who made the cluster. It shows every failure. */
+    /** A client of a container, through its port on this machine, as the user who made the cluster. It shows every failure. */
     private KubernetesClient client(ContainerState server) {
         String port = server.getContainerInfo().getNetworkSettings().getPorts().getBindings().entrySet().stream()
                 .filter(entry -> entry.getKey().getPort() == API_PORT).findFirst().orElseThrow()

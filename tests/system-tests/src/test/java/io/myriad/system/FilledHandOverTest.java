@@ -1,9 +1,5 @@
 package io.myriad.system;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -65,16 +61,10 @@ class FilledHandOverTest {
     private static double lists(Service service) {
         double[] sum = new double[1];
         Await.until("lists of " + service + " are known", TestCluster.PATIENCE, () -> {
-            sum[0] = ServerFigures.sum(LISTS, metrics(service));
+            sum[0] = ServerFigures.sum(LISTS, service.actuator().body("prometheus"));
             return sum[0] > 0;
         });
         return sum[0];
     }
 
-    private static String metrics(Service service) throws IOException {
-        URI address = URI.create("http://127.0.0.1:" + service.managementPort() + "/actuator/prometheus");
-        try (InputStream body = address.toURL().openStream()) {
-            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
-        }
-    }
 }

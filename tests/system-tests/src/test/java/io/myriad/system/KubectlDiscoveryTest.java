@@ -69,7 +69,7 @@ class KubectlDiscoveryTest {
     @Test
     void whoMayDoWhat() {
         assertThat(kubectl.run("auth", "whoami")).containsPattern("Username +kubernetes-admin")
-                .contains("system:masters", "system:authenticated");
+                .contains("myriad:admins:", "system:authenticated");
         assertThat(kubectl.run("auth", "whoami", "--as=jane", "--as-group=crew"))
                 .containsPattern("Username +jane").contains("crew");
         assertThat(kubectl.run("auth", "can-i", "create", "pods")).isEqualTo("yes\n");

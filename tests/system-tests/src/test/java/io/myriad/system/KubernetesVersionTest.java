@@ -39,7 +39,7 @@ class KubernetesVersionTest {
                     .containsPattern("kubernetes_build_info\\{.*git_version=\"v1\\.34\\..*minor=\"34\"");
             String uid = client.resource(DEPLOYMENT).create().getMetadata().getUid();
             assertThat(scale(client, 2).getTerminatingReplicas()).isNull();
-            assertThat(refusal("1.35")).contains("stop it before the upgrade");
+            assertThat(refusal("1.35")).contains("restart --rolling --kubernetes-version 1.35");
 
             cluster.run("stop");
             assertThat(refusal("1.36")).contains("upgrade it to 1.35 first");

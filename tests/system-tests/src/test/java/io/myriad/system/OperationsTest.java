@@ -29,6 +29,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.metrics.MetricCatalog;
+import io.myriad.testing.ActuatorClient;
 import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -73,6 +74,9 @@ class OperationsTest {
             Map.entry("kubelet_image_volume_mounted_errors_total", "images are not mounted"),
             Map.entry("prober_probe_total", "probes are calculated, not sent"));
     private static final Map<String, String> COLLECTIONS = Map.ofEntries(
+            Map.entry("ValidatingAdmissionPolicy", "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies"),
+            Map.entry("ValidatingAdmissionPolicyBinding",
+                    "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicybindings"),
             Map.entry("ConfigMap", "/api/v1/namespaces/default/configmaps"),
             Map.entry("PersistentVolumeClaim", "/api/v1/namespaces/default/persistentvolumeclaims"),
             Map.entry("Pod", "/api/v1/namespaces/default/pods"),
@@ -118,7 +122,7 @@ class OperationsTest {
 
     @Test
     void theActuatorHasEveryMetricOfTheDashboardsAndRules() throws Exception {
-        Map<String, Integer> ports = system.managementPorts();
+        Map<String, ActuatorClient> ports = system.actuators();
         Await.until("every metric of the dashboards and rules", PATIENCE, () -> {
             Set<String> missing = ScrapedPages.missing(ports, ScrapedPages.OF_PEERS);
             if (!missing.isEmpty()) {
@@ -129,8 +133,17 @@ class OperationsTest {
     }
 
     @Test
+    void theActuatorShowsOtherUsersOnlyItsHealth() throws Exception {
+        for (ActuatorClient owner : system.actuators().values()) {
+            ActuatorClient other = new ActuatorClient(owner.port());
+            assertThat(other.status("health/liveness")).isEqualTo(200);
+            assertThat(List.of("env", "info", "prometheus", "clients")).map(other::status).containsOnly(401);
+        }
+    }
+
+    @Test
     void theActuatorHasEveryMetricOfTheUpstreamPage() throws Exception {
-        Map<String, Integer> management = system.managementPorts();
+        Map<String, ActuatorClient> management = system.actuators();
         for (Map.Entry<String, Integer> service : system.metricsPorts().entrySet()) {
             Set<String> upstream = ScrapedPages.names(system.metrics(service.getKey(), service.getValue()));
             assertThat(upstream).contains("kubernetes_build_info", "process_open_fds");

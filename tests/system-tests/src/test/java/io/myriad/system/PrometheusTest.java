@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.myriad.testing.ActuatorClient;
 import io.myriad.testing.Await;
 import io.myriad.testing.FreePorts;
 
@@ -158,16 +159,17 @@ class PrometheusTest {
     private static String settings() throws Exception {
         StringBuilder text = new StringBuilder("global: {scrape_interval: 10s, evaluation_interval: 2s}\nrule_files: ["
                 + Rules.file() + "]\nscrape_configs:\n");
-        Map<String, Integer> ports = system.managementPorts();
+        Map<String, ActuatorClient> ports = system.actuators();
         for (String job : Query.JOBS) {
             List<String> targets = ports.entrySet().stream()
                     .filter(service -> ScrapedPages.job(service.getKey()).equals(job))
-                    .map(service -> "127.0.0.1:" + service.getValue()).toList();
+                    .map(service -> "127.0.0.1:" + service.getValue().port()).toList();
             text.append("""
                       - job_name: %s
                         metrics_path: /actuator/prometheus
+                        authorization: {credentials_file: "%s"}
                         static_configs: [{targets: [%s]}]
-                    """.formatted(job, String.join(", ", targets)));
+                    """.formatted(job, system.pki().resolveSibling("management.token"), String.join(", ", targets)));
         }
         return text.toString();
     }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.myriad.system.TestCluster.Service;
+import io.myriad.testing.ActuatorClient;
 import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -56,8 +57,8 @@ class ReplicatedClusterTest {
     @Test
     @Order(0)
     void theActuatorsHaveEveryMetricOfTheDashboardsAndRules() throws Exception {
-        Map<String, Integer> ports = cluster.services().stream()
-                .collect(Collectors.toMap(Service::name, Service::managementPort));
+        Map<String, ActuatorClient> ports = cluster.services().stream()
+                .collect(Collectors.toMap(Service::name, Service::actuator));
         // These appear at their first use; OperationsTest provokes it.
         Set<String> unused = Set.of("apiserver_requested_deprecated_apis", "scheduler_unschedulable_pods",
                 "apiserver_flowcontrol_rejected_requests_total", "aggregator_unavailable_apiservice");

@@ -29,6 +29,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.testing.ActuatorClient;
+
 /** What a cluster of the command's shows to Prometheus: pages, ports and who may read them. */
 record RunningSystem(MyriadCommand myriad, String name) {
     /** Where the certificates are. */
@@ -97,11 +99,12 @@ record RunningSystem(MyriadCommand myriad, String name) {
         }
     }
 
-    /** The management ports by service. */
-    Map<String, Integer> managementPorts() throws Exception {
-        Map<String, Integer> ports = new TreeMap<>();
+    /** The Actuators by service. */
+    Map<String, ActuatorClient> actuators() throws Exception {
+        Map<String, ActuatorClient> ports = new TreeMap<>();
         for (JsonNode service : myriad.status(name).path("services")) {
-            ports.put(service.path("name").asString(), service.path("ports").path("management").asInt());
+            ports.put(service.path("name").asString(),
+                    ActuatorClient.of(pki().getParent(), service.path("ports").path("management").asInt()));
         }
         return ports;
     }

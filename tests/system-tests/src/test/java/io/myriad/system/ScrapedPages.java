@@ -1,11 +1,7 @@
 package io.myriad.system;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.condition.OS;
+
+import io.myriad.testing.ActuatorClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,15 +31,10 @@ final class ScrapedPages {
     private ScrapedPages() {}
 
     /** The names of the samples on a management port. */
-    static Set<String> names(int managementPort) throws IOException, InterruptedException {
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpResponse<String> page = client.send(
-                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + managementPort + "/actuator/prometheus"))
-                            .header("Accept", OPEN_METRICS).timeout(Duration.ofSeconds(30)).build(),
-                    HttpResponse.BodyHandlers.ofString());
-            assertThat(page.statusCode()).isEqualTo(200);
-            return names(page.body());
-        }
+    static Set<String> names(ActuatorClient actuator) {
+        HttpResponse<String> page = actuator.get("prometheus", OPEN_METRICS);
+        assertThat(page.statusCode()).isEqualTo(200);
+        return names(page.body());
     }
 
     /** The names of the samples in a page. */
@@ -54,12 +47,11 @@ final class ScrapedPages {
      * Returns the metrics that a dashboard or rule selects from a job and that no replica of it has, each as
      * {@code JOB METRIC}.
      *
-     * @param ports the management ports by service, such as {@code store-1}
+     * @param ports the Actuators by service, such as {@code store-1}
      */
-    static Set<String> missing(Map<String, Integer> ports, Set<String> excused)
-            throws IOException, InterruptedException {
+    static Set<String> missing(Map<String, ActuatorClient> ports, Set<String> excused) throws IOException {
         Map<String, Set<String>> served = new HashMap<>();
-        for (Map.Entry<String, Integer> service : ports.entrySet()) {
+        for (Map.Entry<String, ActuatorClient> service : ports.entrySet()) {
             served.computeIfAbsent(job(service.getKey()), job -> new TreeSet<>()).addAll(names(service.getValue()));
         }
         List<Query> queries = new ArrayList<>(Dashboards.queries());

@@ -38,6 +38,19 @@ final class SnapshotTest {
               providers: [{aescbc: {keys: [{name: one, secret: "%s"}]}}]
             """.formatted(ENCRYPTION_KEY);
 
+    /** It would reject all new pods if it were called. */
+    private static final String DEAD_WEBHOOK = """
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: ValidatingWebhookConfiguration
+            metadata: {name: dead}
+            webhooks:
+            - name: dead.example.com
+              clientConfig: {service: {namespace: default, name: missing}}
+              rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+              sideEffects: None
+              admissionReviewVersions: [v1]
+            """;
+
     @TempDir
     Path home;
 
@@ -54,7 +67,11 @@ final class SnapshotTest {
             client.resource(new SecretBuilder().withNewMetadata().withName("key").endMetadata()
                     .addToStringData("key", "hunter2").build()).create();
             createConfigMap(client, "saved");
-            cluster.run("snapshot", "save", "one.zip");
+            cluster.run("snapshot", "save", "one.zip", "--include-encryption-keys");
+            cluster.run("snapshot", "save", "without-keys.zip");
+            assertThat(contents(home.resolve("without-keys.zip"))).doesNotContain(ENCRYPTION_KEY, "hunter2");
+            assertThat(myriad.call("create", "cluster", "--from-snapshot", "without-keys.zip").output())
+                    .contains("nothing was changed", "secrets/default/key");
             client.configMaps().withName("saved").delete();
             createConfigMap(client, "later");
             Web.scale(client, 5);
@@ -92,9 +109,13 @@ final class SnapshotTest {
         myriad.run("create", "cluster", "--from-snapshot", "one.zip");
         try (KubernetesClient clone = client(myriad, "one-clone")) {
             assertThat(clone.secrets().withName("key").get().getData()).containsEntry("key", "aHVudGVyMg==");
+            clone.resource(DEAD_WEBHOOK).create();
             Web.scale(clone, 4);
             Web.awaitAvailable(clone, 4);
             assertThat(clone.pods().resource(Web.pods(clone).getFirst()).getLog()).isNotEmpty();
+            assertThat(clone.getConfiguration().getCaCertData())
+                    .isNotEqualTo(
+                            Config.fromKubeconfig(myriad.run("get", "kubeconfig", "--name", "one")).getCaCertData());
         } finally {
             myriad.call("delete", "cluster", "--name", "one-clone");
         }
@@ -111,7 +132,10 @@ final class SnapshotTest {
                 .contains("\"version\": \"0.3.0\"");
         try (TestCluster cluster = TestCluster.create(home, "new", "--nodes", "2", "--stores", "3")) {
             Path replacedKey = Files.copy(cluster.directory().resolve("pki/ca.key"), home.resolve("replaced.key"));
-            assertThat(cluster.run("snapshot", "restore", "released.zip")).contains("has the snapshot's keys");
+            assertThat(cluster.run("snapshot", "restore", "released.zip")).contains("keeps its own keys");
+            assertThat(cluster.directory().resolve("pki/ca.key")).hasSameBinaryContentAs(replacedKey);
+            assertThat(cluster.run("snapshot", "restore", "released.zip", "--restore-credentials"))
+                    .contains("has the snapshot's keys");
             try (Stream<Path> saved = Files.list(home.resolve("myriad/replaced-keys"))) {
                 assertThat(saved).singleElement().satisfies(
                         keys -> assertThat(keys.resolve("ca.key")).hasSameBinaryContentAs(replacedKey));

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.testing.ActuatorClient;
 import io.myriad.testing.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,7 +31,7 @@ final class TestCluster implements AutoCloseable {
     private final String name;
 
     /** One service as {@code status} shows it. */
-    record Service(String name, String process, long pid, boolean ready, boolean leader, int managementPort) {
+    record Service(String name, String process, long pid, boolean ready, boolean leader, ActuatorClient actuator) {
         /** What it is an instance of: {@code store} of {@code store-2}. */
         String kind() {
             return name.replaceAll("-\\d+$", "");
@@ -78,7 +79,8 @@ final class TestCluster implements AutoCloseable {
         for (JsonNode service : status().path("services")) {
             services.add(new Service(service.path("name").asString(), service.path("process").asString(),
                     service.path("pid").longValue(0), service.path("ready").asBoolean(false),
-                    service.path("leader").asBoolean(false), service.path("ports").path("management").intValue(0)));
+                    service.path("leader").asBoolean(false),
+                    ActuatorClient.of(directory(), service.path("ports").path("management").intValue(0))));
         }
         return services;
     }

@@ -20,10 +20,15 @@ public enum Role {
         if (isComponent(user.name())) {
             return COMPONENT;
         }
-        if (user.groups().contains(AuthorizerChain.MASTERS) || user.groups().contains("kubeadm:cluster-admins")) {
+        if (user.groups().stream().anyMatch(Role::isAdministrators)) {
             return ADMINISTRATOR;
         }
         return user.groups().contains("system:nodes") ? NODE : OTHER;
+    }
+
+    private static boolean isAdministrators(String group) {
+        return group.equals(AuthorizerChain.MASTERS) || group.equals("kubeadm:cluster-admins")
+                || group.startsWith("myriad:admins:");
     }
 
     public static boolean isComponent(String user) {

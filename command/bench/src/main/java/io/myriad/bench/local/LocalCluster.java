@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 import io.myriad.bench.ServerUsage;
 import io.myriad.bench.Settings;
@@ -17,7 +18,6 @@ import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.ClusterState;
 import io.myriad.local.cluster.Component;
-import io.myriad.local.cluster.Port;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.lifecycle.Lifecycle;
 import io.myriad.terminal.UserError;
@@ -33,7 +33,7 @@ public record LocalCluster(Cluster cluster) {
     public static Optional<LocalCluster> find(Settings settings, URI server) {
         for (Path directory : settings.files(Settings.CLUSTERS)) {
             Cluster cluster = ClusterState.read(new ClusterDirectory(directory)).cluster();
-            if (cluster.apiServerUrls().stream()
+            if (Stream.concat(Stream.of(cluster.serverUrl()), cluster.apiServerUrls().stream())
                     .anyMatch(url -> server.getAuthority().equals(URI.create(url).getAuthority()))) {
                 return Optional.of(new LocalCluster(cluster));
             }
@@ -92,6 +92,6 @@ public record LocalCluster(Cluster cluster) {
     }
 
     private Management management(Component component) {
-        return new Management(cluster.port(component, Port.MANAGEMENT));
+        return Management.of(cluster, component);
     }
 }

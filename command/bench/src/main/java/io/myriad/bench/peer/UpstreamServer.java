@@ -90,7 +90,7 @@ public final class UpstreamServer implements AutoCloseable {
 
     /** Returns the administrator's kubeconfig. */
     public Path kubeconfig() {
-        return pki.kubeconfig(Pki.Identity.ADMIN);
+        return pki.kubeconfig(Pki.Identity.SUPER_ADMIN);
     }
 
     /** Returns the first API server's URL, once it has started. */

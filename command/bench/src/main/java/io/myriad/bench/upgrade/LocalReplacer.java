@@ -20,12 +20,12 @@ import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.ClusterState;
 import io.myriad.local.cluster.Clusters;
 import io.myriad.local.cluster.Component;
-import io.myriad.local.cluster.Port;
 import io.myriad.local.cluster.ServiceKind;
-import io.myriad.local.lifecycle.RollingRestart;
+import io.myriad.local.lifecycle.LocalRestart;
 import io.myriad.local.lifecycle.Session;
 import io.myriad.local.process.ProcessExit;
 import io.myriad.local.process.Supervisor;
+import io.myriad.local.rolling.RollingRestart;
 import io.myriad.terminal.UserError;
 
 /** Replaces the processes of a cluster of this machine: by a rolling restart, or by killing each in turn. */
@@ -65,24 +65,25 @@ final class LocalReplacer implements Replacer {
     }
 
     private void restartAll(Observer observer) throws IOException, InterruptedException {
-        new RollingRestart(session, ClusterState.read(cluster.directory())).run(limit, new RollingRestart.Listener() {
-            @Override
-            public void replacing(String process, boolean leads) {
-                try {
-                    Component component = cluster.requireComponent(process);
-                    expiredWatches.stopping(component);
-                    observer.replacing(component.kind(), leads);
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                    throw new UserError("interrupted", e);
-                }
-            }
+        LocalRestart.all(session, ClusterState.read(cluster.directory()), cluster.version(), limit,
+                new RollingRestart.Listener() {
+                    @Override
+                    public void replacing(String process, boolean leads) {
+                        try {
+                            Component component = cluster.requireComponent(process);
+                            expiredWatches.stopping(component);
+                            observer.replacing(component.kind(), leads);
+                        } catch (InterruptedException e) {
+                            Thread.currentThread().interrupt();
+                            throw new UserError("interrupted", e);
+                        }
+                    }
 
-            @Override
-            public void replaced(RollingRestart.Step step) {
-                observer.replaced(step.process() + " ready", step.ready());
-            }
-        });
+                    @Override
+                    public void replaced(RollingRestart.Step step) {
+                        observer.replaced(step.process() + " ready", step.ready());
+                    }
+                });
     }
 
     private void killAll(Observer observer) throws IOException, InterruptedException {
@@ -178,6 +179,6 @@ final class LocalReplacer implements Replacer {
     }
 
     private Management management(Component component) {
-        return new Management(cluster.port(component, Port.MANAGEMENT));
+        return Management.of(cluster, component);
     }
 }

@@ -28,7 +28,7 @@ import io.myriad.terminal.Progress;
 import io.myriad.terminal.Terminal;
 import io.myriad.terminal.UserError;
 
-/** Chooses the addresses of the cluster under test and the way of replacing its processes, and runs the load. */
+/** Chooses the way of replacing the processes of the cluster under test, and runs the load. */
 public final class UpgradeLoad {
     /** The flags of {@code create cluster} for a cluster that can spare any one process. */
     public static final List<String> CLUSTER_FLAGS = List.of("--stores=3", "--apiservers=2", "--controllers=2",
@@ -48,10 +48,7 @@ public final class UpgradeLoad {
 
     public Report run(Target target) throws IOException, InterruptedException {
         Optional<Cluster> local = LocalCluster.find(settings, target.server()).map(LocalCluster::cluster);
-        List<String> servers = settings.has(Settings.SERVERS)
-                ? settings.text(Settings.SERVERS, "").lines().toList()
-                : local.map(Cluster::apiServerUrls).orElse(List.of(target.server().toString()));
-        List<Figure> figures = measure(target, servers, replacer(local, target.server()));
+        List<Figure> figures = measure(target, List.of(target.server().toString()), replacer(local, target.server()));
         if (!settings.has(Settings.ETCD)) {
             return Report.of(target.server().toString(), Load.UPGRADE, figures);
         }

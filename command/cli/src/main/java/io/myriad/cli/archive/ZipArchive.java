@@ -2,6 +2,7 @@ package io.myriad.cli.archive;
 
 import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -13,6 +14,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.CheckedOutputStream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -35,15 +40,23 @@ public final class ZipArchive implements AutoCloseable {
     private final Path temporary;
     private final Watchdog watchdog;
     private final FileChannel channel;
+    private final CRC32C written = new CRC32C();
     private final ZipOutputStream zip;
 
-    private ZipArchive(Path file, Path temporary) throws IOException {
+    private ZipArchive(Path file, Path temporary, List<String> recipients) throws IOException {
         this.file = file;
         this.temporary = temporary;
         this.watchdog = new Watchdog(temporary);
-        this.channel = FileChannel.open(temporary, StandardOpenOption.WRITE);
+        this.channel = FileChannel.open(temporary, StandardOpenOption.READ, StandardOpenOption.WRITE);
         var _ = lock(channel);
-        this.zip = new ZipOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES));
+        OutputStream out = new CheckedOutputStream(Channels.newOutputStream(channel), written) {
+            @Override
+            public void close() {
+                // The channel holds the lock until the archive has its name.
+            }
+        };
+        this.zip = new ZipOutputStream(
+                new BufferedOutputStream(recipients.isEmpty() ? out : Age.encrypting(out, recipients), BUFFER_BYTES));
         zip.setLevel(Deflater.BEST_SPEED);
     }
 
@@ -53,13 +66,19 @@ public final class ZipArchive implements AutoCloseable {
      * @throws UserError if the file cannot be created
      */
     public static ZipArchive create(Path file) {
+        return create(file, List.of());
+    }
+
+    /** Begins an archive, which is encrypted if there are public keys of recipients. */
+    public static ZipArchive create(Path file, List<String> recipients) {
+        Age.check(recipients);
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new UserError(file + " is not a regular file; name a file for the archive");
         }
         Path directory = file.toAbsolutePath().resolveSibling("");
         deleteAbandoned(directory);
         try {
-            return new ZipArchive(file, Files.createTempFile(directory, PREFIX, SUFFIX));
+            return new ZipArchive(file, Files.createTempFile(directory, PREFIX, SUFFIX), recipients);
         } catch (IOException e) {
             String reason = FileErrors.describe(e);
             throw new UserError("cannot write to " + directory + ": " + reason.replaceFirst("^.*\\.part: ", "")
@@ -115,12 +134,17 @@ public final class ZipArchive implements AutoCloseable {
         write(() -> zip.write(content));
     }
 
-    /** Syncs the archive to disk, and gives it its name. */
+    /** Syncs the archive to disk, reads it back, and gives it its name. */
     public void finish() {
         write(() -> {
-            zip.finish();
-            zip.flush();
+            zip.close();
             channel.force(true);
+            CheckedInputStream stored = new CheckedInputStream(Channels.newInputStream(channel.position(0)),
+                    new CRC32C());
+            stored.transferTo(OutputStream.nullOutputStream());
+            if (stored.getChecksum().getValue() != written.getValue()) {
+                throw new IOException("the disk returns other bytes than were written");
+            }
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         });
     }

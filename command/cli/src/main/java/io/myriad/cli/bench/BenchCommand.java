@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import picocli.CommandLine.ParseResult;
 
@@ -102,8 +103,10 @@ final class BenchCommand implements Action {
                 Cluster cluster = clusters.loadRunning(name).cluster();
                 settings.merge(Settings.CLUSTERS, cluster.directory().root() + "\n", String::concat);
                 for (Cluster.ProcessSpec process : cluster.processes()) {
-                    cluster.directory().supervisor().process(process.name()).ifPresent(running -> cluster
-                            .apiServerUrls().forEach(url -> addProcess(settings, url, running, process.name())));
+                    cluster.directory().supervisor().process(process.name())
+                            .ifPresent(running -> Stream
+                                    .concat(Stream.of(cluster.serverUrl()), cluster.apiServerUrls().stream()).distinct()
+                                    .forEach(url -> addProcess(settings, url, running, process.name())));
                 }
             } catch (UserError | IOException e) {
                 // A stopped or damaged cluster must not prevent a load on another one.

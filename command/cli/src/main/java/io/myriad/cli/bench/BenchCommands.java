@@ -105,8 +105,7 @@ public final class BenchCommands {
                         "kill each process during a rolling update of the pods, then delete one store member's data"))
                 .addOption(text(BenchUpgradeCommand.COMMAND, "COMMAND", "shell command that replaces the processes, "
                         + "such as 'docker/rolling-update --force --no-build' (a rolling restart of a local cluster)"))
-                .addOption(text(BenchUpgradeCommand.SERVERS, "URL,URL",
-                        "addresses of the API servers (those of a local cluster, or the kubeconfig's)"))
+
                 .addOption(flag(KEEP, "keep the objects in the cluster of --kubeconfig"))
                 .addOption(flag(COMPARE,
                         "use only stores and API servers, and compare with three members of etcd and two kube-apiservers"))

@@ -1,8 +1,6 @@
 package io.myriad.cli.bench;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -25,7 +23,6 @@ import io.myriad.terminal.UserError;
 final class BenchUpgradeCommand implements Action {
     static final String KILL = "--kill";
     static final String COMMAND = "--command";
-    static final String SERVERS = "--servers";
 
     private final CommandRunner myriad;
 
@@ -41,9 +38,7 @@ final class BenchUpgradeCommand implements Action {
         if (arguments.hasMatchedOption(COMMAND)) {
             settings.put(Settings.COMMAND, arguments.matchedOptionValue(COMMAND, ""));
         }
-        if (arguments.hasMatchedOption(SERVERS)) {
-            settings.put(Settings.SERVERS, servers(arguments.matchedOptionValue(SERVERS, "")));
-        }
+
         if (Arguments.isSet(arguments, BenchCommands.COMPARE)) {
             settings.put(Settings.ETCD,
                     BenchCommand.program(arguments, BenchCommands.ETCD, session).toAbsolutePath().toString());
@@ -54,7 +49,7 @@ final class BenchUpgradeCommand implements Action {
     }
 
     private static void validate(ParseResult arguments) {
-        require(arguments, Arguments.KUBECONFIG, COMMAND, SERVERS, BenchCommands.KEEP);
+        require(arguments, Arguments.KUBECONFIG, COMMAND, BenchCommands.KEEP);
         require(arguments, BenchCommands.COMPARE, BenchCommands.ETCD, BenchCommands.KUBE_APISERVER);
         Arguments.refuseBoth(Arguments.KUBECONFIG, LoadOption.NODES.flag(), arguments);
         Arguments.refuseBoth(KILL, COMMAND, arguments);
@@ -70,23 +65,6 @@ final class BenchUpgradeCommand implements Action {
             if (arguments.hasMatchedOption(flag) && !arguments.hasMatchedOption(needed)) {
                 throw new UserError(flag + " needs " + needed);
             }
-        }
-    }
-
-    private static String servers(String list) {
-        List<String> urls = List.of(list.split(",", -1));
-        if (!urls.stream().allMatch(BenchUpgradeCommand::isServer)) {
-            throw new UserError(SERVERS + ": '" + list
-                    + "' is not a list of URLs, such as https://localhost:6443,https://localhost:6444");
-        }
-        return String.join("\n", urls);
-    }
-
-    private static boolean isServer(String url) {
-        try {
-            return url.startsWith("https://") && new URI(url).getHost() != null;
-        } catch (URISyntaxException e) {
-            return false;
         }
     }
 

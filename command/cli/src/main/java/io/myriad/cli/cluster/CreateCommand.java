@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -13,9 +14,10 @@ import picocli.CommandLine.ParseResult;
 import io.myriad.api.version.KubernetesVersion;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
-import io.myriad.cli.command.Version;
+import io.myriad.cli.command.CommandSpecs;
 import io.myriad.cli.snapshot.Clone;
 import io.myriad.cli.snapshot.SnapshotFile;
+import io.myriad.cli.snapshot.SourceOptions;
 import io.myriad.control.kubeconfig.KubeConfigEditor;
 import io.myriad.files.FileErrors;
 import io.myriad.importer.launch.ImportProcess;
@@ -46,6 +48,7 @@ import static io.myriad.cli.command.CommandSpecs.updatedKubeconfig;
 public final class CreateCommand implements Action {
     private static final String CONFIG = "--config";
     private static final String FROM_SNAPSHOT = "--from-snapshot";
+    private static final String CONNECT = "--connect";
 
     /** A copy has the Nodes of its source, and those of pools only on request. */
     private static final ConfigFile IMPORT_DEFAULTS = new ConfigFile(Map.of(Setting.NODES, "0", Setting.WAIT, "10m"),
@@ -71,8 +74,10 @@ public final class CreateCommand implements Action {
                         "a YAML file with these settings: 'apiVersion: config.myriad.io/v1alpha1', 'kind: Cluster', the names of the options that have a variable as keys, 'pools' as a list, and 'extraFlags' by service. Flags override variables, and variables override the file")
                 .build());
         spec.addOption(OptionSpec.builder(FROM_SNAPSHOT).type(Path.class).paramLabel("FILE")
-                .description("start with the data, keys and settings of a snapshot; other settings override its own")
+                .description("start with the data and settings of a snapshot; other settings override its own")
                 .build());
+        SourceOptions.addTo(spec).addOption(CommandSpecs.flag(CONNECT,
+                "let the clone of a snapshot contact the original's webhooks, extension servers and real nodes"));
         spec.addOption(text(Arguments.FROM, "SOURCE",
                 "start as a copy of another cluster, without its secrets: a kubeconfig context, a YAML or JSON dump, or an etcd snapshot"));
         return spec.addOption(updatedKubeconfig());
@@ -83,11 +88,16 @@ public final class CreateCommand implements Action {
         Arguments.refuseBoth(Arguments.FROM, FROM_SNAPSHOT, arguments);
         Optional<Path> file = Arguments.file(arguments, FROM_SNAPSHOT);
         if (file.isEmpty()) {
+            Stream.concat(SourceOptions.NAMES.stream(), Stream.of(CONNECT)).filter(arguments::hasMatchedOption)
+                    .findFirst().ifPresent(option -> {
+                        throw new UserError(option + " needs " + FROM_SNAPSHOT);
+                    });
             create(arguments, session, Optional.empty());
             return;
         }
-        try (SnapshotFile snapshot = SnapshotFile.open(file.get(), Version.number())) {
-            create(arguments, session, Optional.of(new Clone(snapshot)));
+        SourceOptions options = SourceOptions.read(arguments);
+        try (SnapshotFile snapshot = options.open(file.get())) {
+            create(arguments, session, Optional.of(new Clone(snapshot, options, Arguments.isSet(arguments, CONNECT))));
         }
     }
 
@@ -117,6 +127,7 @@ public final class CreateCommand implements Action {
             boolean created = false;
             try {
                 if (clone.isPresent()) {
+                    clone.get().prepareDecryption(state.cluster(), session);
                     clone.get().extract(state.cluster().directory(), settings.size().stores(), progress);
                 }
                 ServiceCheck.runForNew(session, state.cluster(), settings);
@@ -142,6 +153,9 @@ public final class CreateCommand implements Action {
                 lifecycle.start(settings.waitLimit(), clone.isPresent());
                 if (clone.isPresent() || source.isPresent()) {
                     lifecycle.releaseInitialSnapshot();
+                }
+                if (clone.isPresent()) {
+                    clone.get().finish(state.cluster());
                 }
                 state.cluster().directory().finish();
                 created = true;

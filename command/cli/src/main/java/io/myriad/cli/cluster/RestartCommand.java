@@ -2,23 +2,28 @@ package io.myriad.cli.cluster;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.api.version.KubernetesVersion;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
+import io.myriad.cli.command.CommandSpecs;
+import io.myriad.cli.installation.InstallationOptions;
 import io.myriad.local.cluster.ClusterState;
 import io.myriad.local.cluster.Clusters;
 import io.myriad.local.cluster.Component;
 import io.myriad.local.lifecycle.Lifecycle;
-import io.myriad.local.lifecycle.RollingRestart;
+import io.myriad.local.lifecycle.LocalRestart;
 import io.myriad.local.lifecycle.Session;
+import io.myriad.local.settings.Setting;
 import io.myriad.terminal.UserError;
 
 import static io.myriad.cli.command.CommandSpecs.command;
 import static io.myriad.cli.command.CommandSpecs.flag;
-import static io.myriad.cli.command.CommandSpecs.named;
 import static io.myriad.cli.command.CommandSpecs.positional;
 import static io.myriad.cli.command.CommandSpecs.waiting;
 
@@ -29,11 +34,15 @@ public final class RestartCommand implements Action {
     private static final String ROLLING = "--rolling";
 
     public static CommandSpec spec() {
-        return named(command(new RestartCommand(), "Restart one service of a cluster, or all in turn."))
+        return InstallationOptions
+                .addTo(command(new RestartCommand(),
+                        "Restart one service of a local cluster, or all services in turn."))
                 .addPositional(positional("COMPONENT", "a name from 'myriad status'").toBuilder().arity("0..1")
                         .required(false).build())
                 .addOption(flag(ROLLING,
                         "restart all processes with the current build, each when the others are ready; leaders last"))
+                .addOption(CommandSpecs.kubernetesVersion(
+                        "with --rolling, raise a local cluster to the next minor version of Kubernetes", "its own"))
                 .addOption(flag(GRACEFUL, "shut the service down gracefully, as in an upgrade (default)"))
                 .addOption(flag(KILL, "kill the service to simulate a crash"))
                 .addOption(
@@ -55,16 +64,37 @@ public final class RestartCommand implements Action {
         if (rolling && !wait.isPositive()) {
             throw new UserError(ROLLING + " waits for each process, so --wait must be longer than 0s");
         }
+        Optional<KubernetesVersion> version = Arguments.kubernetesVersion(arguments);
+        if (version.isPresent() && !rolling) {
+            throw new UserError(Setting.KUBERNETES_VERSION.flag() + " needs " + ROLLING);
+        }
+        if (!InstallationOptions.isLocal(arguments)) {
+            restartContainers(arguments, session, rolling && version.isEmpty());
+            return;
+        }
+        InstallationOptions.validate(arguments);
         String name = Arguments.clusterName(arguments, session);
         Clusters clusters = session.clusters();
         try (Clusters.Lock lock = clusters.lock(name)) {
             ClusterState state = clusters.loadRunning(name);
             if (rolling) {
-                new RollingRestart(session, state).run(wait, step -> {});
+                LocalRestart.all(session, state, version.orElse(state.cluster().version()), wait, step -> {});
                 return;
             }
             Component component = state.cluster().requireComponent(Arguments.argument(arguments));
             new Lifecycle(session, state).restart(component, !kill, wait);
         }
+    }
+
+    private static void restartContainers(ParseResult arguments, Session session, boolean supported)
+            throws IOException, InterruptedException {
+        if (!supported) {
+            throw new UserError("containers can only be restarted with " + ROLLING + " alone; change their version with"
+                    + " docker/rolling-update or helm upgrade");
+        }
+        InstallationOptions.change(arguments, session, (installation, pki, limit) -> {
+            installation.publishKeys(pki, List.of(), limit);
+            installation.restart(_ -> true, limit);
+        });
     }
 }

@@ -49,8 +49,8 @@ public final class StartCommand implements Action {
             Supervisor supervisor = state.cluster().directory().supervisor();
             if (supervisor.supervisor().isPresent()) {
                 if (!version.equals(own)) {
-                    throw new UserError("cluster '" + name + "' is running; stop it before the upgrade with '"
-                            + state.cluster().command("stop") + "'");
+                    throw new UserError("cluster '" + name + "' is running; upgrade it with '"
+                            + state.cluster().command("restart --rolling --kubernetes-version " + version) + "'");
                 }
                 if (lifecycle.isReady()) {
                     throw new UserError("cluster '" + name + "' is already running; see '"

@@ -14,14 +14,18 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 import io.myriad.api.version.KubernetesVersion;
+import io.myriad.certificates.Credential;
+import io.myriad.certificates.Pem;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.command.CommandSpecs;
 import io.myriad.cli.installation.HostCluster;
 import io.myriad.cli.installation.SecretFiles;
+import io.myriad.cli.keys.ExistingAuthority;
 import io.myriad.files.ControlCharacters;
 import io.myriad.files.TextFile;
 import io.myriad.local.cluster.BootstrapObjects;
+import io.myriad.local.cluster.CaRotation;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceRange;
@@ -59,6 +63,9 @@ public final class CertificatesCommand implements Action {
                         .paramLabel("HOST")
                         .description("a DNS name or IP address of the services; can be repeated")
                         .build())
+                .addOption(text(ExistingAuthority.CERTIFICATE, "FILE",
+                        "an existing CA to use as the cluster's, if it has none yet"))
+                .addOption(text(ExistingAuthority.KEY, "FILE", "the private key of that CA"))
                 .addOption(text(SECRET, "NAME", "store the files in this Secret; only in a pod"))
                 .addOption(OptionSpec.builder(Arguments.SERVER).type(String.class).paramLabel("URL").required(true)
                         .description("URL of the API server for the kubeconfig files").build())
@@ -81,6 +88,7 @@ public final class CertificatesCommand implements Action {
         ServiceRange services = serviceRange(arguments.matchedOptionValue(SERVICE_CIDR,
                 ServiceRange.DEFAULT.text()));
         services.apiServerAddress().filter(ip -> !services.equals(ServiceRange.DEFAULT)).ifPresent(apiServerHosts::add);
+        Optional<Credential> authority = ExistingAuthority.read(arguments);
         String secretName = arguments.matchedOptionValue(SECRET, "");
         KubernetesVersion version = Arguments.kubernetesVersion(arguments).orElse(KubernetesVersion.LATEST);
         Path directory = Path.of(Arguments.argument(arguments)).toAbsolutePath().normalize();
@@ -100,6 +108,9 @@ public final class CertificatesCommand implements Action {
                 recordVersion(directory, version);
             }
             Pki pki = new Pki(directory);
+            if (authority.isPresent()) {
+                adopt(pki, authority.get(), session);
+            }
             pki.ensure(request, session.clock());
             BootstrapObjects.write(directory.resolve(BootstrapObjects.FILE), pki, version,
                     endpoint.isEmpty() ? request.serverUrl() : "https://" + endpoint, services, !endpoint.isEmpty(),
@@ -110,6 +121,19 @@ public final class CertificatesCommand implements Action {
         }
         session.terminal().err().println("Certificates and kubeconfig files are in "
                 + (secretName.isEmpty() ? directory : "the Secret " + secretName));
+    }
+
+    /** Another CA is only reported, since a failure would also stop the renewal of certificates. */
+    private static void adopt(Pki pki, Credential authority, Session session) throws IOException {
+        Path current = pki.certificate(Pki.Authority.CLUSTER);
+        if (Files.notExists(current) || (CaRotation.read(pki).isEmpty()
+                && Pem.readCertificate(current).getPublicKey().equals(authority.certificate().getPublicKey()))) {
+            pki.adopt(authority);
+        } else {
+            session.progress().line("Warning: the cluster keeps its CA, which is not the given one. To change it, run"
+                    + " 'myriad rotate ca' with " + ExistingAuthority.CERTIFICATE + " and " + ExistingAuthority.KEY
+                    + ".");
+        }
     }
 
     /** Refuses a version to which the services of an existing directory cannot be upgraded, and records any other. */

@@ -41,7 +41,7 @@ public sealed interface DashboardTarget {
         public List<String> flags(boolean actions) {
             Pki pki = cluster.directory().pki();
             Path kubeconfig = pki.kubeconfig(actions ? Pki.Identity.DASHBOARD_ACTIONS : Pki.Identity.DASHBOARD);
-            if (!Files.exists(kubeconfig)) {
+            if (!Files.exists(kubeconfig) || !Files.exists(cluster.directory().managementToken())) {
                 throw new UserError("cluster '" + cluster.name()
                         + "' was started by an older release; " + cluster.restartAdvice());
             }
@@ -49,7 +49,8 @@ public sealed interface DashboardTarget {
                     .map(one -> one.name() + "=http://" + Cluster.ADDRESS + ":" + cluster.port(one, Port.MANAGEMENT))
                     .collect(Collectors.joining(","));
             return List.of("--kubeconfig=" + kubeconfig, "--servers=" + String.join(",", cluster.apiServerUrls()),
-                    "--cluster-name=" + cluster.name(), "--actuators=" + actuators, "--actions=" + actions,
+                    "--cluster-name=" + cluster.name(), "--actuators=" + actuators,
+                    "--actuator-token-file=" + cluster.directory().managementToken(), "--actions=" + actions,
                     "--myriad-home=" + home);
         }
     }

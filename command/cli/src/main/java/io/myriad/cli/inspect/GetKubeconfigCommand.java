@@ -49,7 +49,7 @@ public final class GetKubeconfigCommand implements Action {
                 .addOption(text(USER, "NAME", "issue a new key and certificate for this user"))
                 .addOption(repeated(GROUP, "NAME", "a group of that user"))
                 .addOption(text(TTL, "DURATION",
-                        "how long that certificate is valid; it cannot be revoked (" + DEFAULT_TTL + ")"))
+                        "how long that certificate is valid (" + DEFAULT_TTL + ")"))
                 .addOption(text(Arguments.SERVER, "URL",
                         "the API server's URL in the kubeconfig (the cluster's own; for a release, its Service)"));
     }

@@ -20,12 +20,12 @@ import io.myriad.files.ControlCharacters;
 import io.myriad.files.FileErrors;
 import io.myriad.local.client.Management;
 import io.myriad.local.cluster.AllInOneArguments;
+import io.myriad.local.cluster.CaRotation;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.Cluster.ProcessSpec;
 import io.myriad.local.cluster.ClusterState;
 import io.myriad.local.cluster.Component;
 import io.myriad.local.cluster.Pki;
-import io.myriad.local.cluster.Port;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.lifecycle.Session;
 import io.myriad.local.process.ProcessExit;
@@ -76,11 +76,11 @@ public final class StatusCommand implements Action {
             Optional<ProcessIdentity> identity = supervisor.process(process.name());
             OptionalLong residentBytes = identity.map(ProcessIdentity::residentBytes).orElse(OptionalLong.empty());
             for (Component component : process.components()) {
-                Management management = new Management(cluster.port(component, Port.MANAGEMENT));
+                Management management = Management.of(cluster, component);
                 boolean running = identity.isPresent();
                 Management.Health health = running
                         ? management.health()
-                        : new Management.Health(Optional.empty(), List.of());
+                        : new Management.Health(Optional.empty(), List.of(), 0);
                 services.add(new ServiceStatus(component, process.name(), running,
                         health.problem(), health.warnings(),
                         running ? leader(component, management) : "-",
@@ -88,17 +88,27 @@ public final class StatusCommand implements Action {
             }
         }
         Optional<ProcessIdentity> guard = supervisor.supervisor();
-        Optional<String> certificates = certificateWarning(cluster, session.clock().instant());
+        List<String> warnings = new ArrayList<>(
+                certificateWarning(cluster, session.clock().instant()).stream().toList());
+        CaRotation.read(cluster.directory().pki()).ifPresent(_ -> warnings.add("The CAs are being rotated, and the old"
+                + " credentials are still valid. To continue, run '" + cluster.command("rotate ca") + "'."));
+        Map<String, Long> others = new LinkedHashMap<>();
+        for (ProcessSpec process : cluster.processes()) {
+            if (process.components().isEmpty()) {
+                others.put(process.name(), supervisor.process(process.name()).map(ProcessIdentity::pid).orElse(0L));
+            }
+        }
         switch (Arguments.output(arguments)) {
             case json -> {
                 Map<String, Object> json = json(cluster, services, guard, supervisor.exits());
-                json.put("warnings", certificates.stream().toList());
+                json.put("otherProcesses", others);
+                json.put("warnings", warnings);
                 session.terminal().out().println(Json.of(json));
             }
             case text -> {
                 session.terminal().out()
-                        .print(text(cluster, services, guard, supervisor.exits(), session.clock().instant()));
-                certificates.ifPresent(warning -> session.terminal().out().println("\n" + warning));
+                        .print(text(cluster, services, others, guard, supervisor.exits(), session.clock().instant()));
+                warnings.forEach(warning -> session.terminal().out().println("\n" + warning));
             }
         }
     }
@@ -123,24 +133,28 @@ public final class StatusCommand implements Action {
         return component.leaderGauge().map(gauge -> management.isGaugeSet(gauge) ? "yes" : "no").orElse("-");
     }
 
-    private static String text(Cluster cluster, List<ServiceStatus> services, Optional<ProcessIdentity> guard,
+    private static String text(Cluster cluster, List<ServiceStatus> services, Map<String, Long> others,
+            Optional<ProcessIdentity> guard,
             List<ProcessExit> exits, Instant now) {
         boolean running = services.stream().anyMatch(ServiceStatus::running);
         StringBuilder text = new StringBuilder("Cluster " + cluster.name() + ": " + (running ? "running" : "stopped"));
-        text.append(", API at ").append(String.join(" ", cluster.apiServerUrls())).append(", kubectl context ")
+        text.append(", API at ").append(cluster.serverUrl()).append(", kubectl context ")
                 .append(cluster.contextName()).append("\n\n");
         TextTable table = new TextTable("SERVICE", "STATE", "HEALTH", "LEADER", "PORTS", "PROCESS", "PID", "MEMORY",
                 "FAILURES");
         for (ServiceStatus service : services) {
-            long failures = exits.stream().filter(exit -> exit.name().equals(service.process()) && exit.isFailure())
-                    .count();
+
             table.row(service.component().name(), service.running() ? "running" : "stopped",
                     service.running() ? service.ready() ? "ready" : "not ready" : "-",
                     service.leader(), ports(cluster, service.component()), service.process(),
                     service.pid() == 0 ? "-" : Long.toString(service.pid()),
                     service.residentBytes().isPresent() ? (service.residentBytes().getAsLong() >> 20) + " MiB" : "-",
-                    Long.toString(failures));
+                    failures(exits, service.process()));
         }
+        others.forEach((name, pid) -> table.row(name, pid == 0 ? "stopped" : "running", "-", "-",
+                name.equals(Cluster.LOAD_BALANCER) ? "secure " + cluster.ports().loadBalancer().orElseThrow() : "-",
+                name,
+                pid == 0 ? "-" : pid.toString(), "-", failures(exits, name)));
         text.append(table);
         if (cluster.size().definesPools()) {
             text.append('\n').append(GetPoolsCommand.table(cluster));
@@ -168,6 +182,10 @@ public final class StatusCommand implements Action {
         return text.toString();
     }
 
+    private static String failures(List<ProcessExit> exits, String process) {
+        return Long.toString(exits.stream().filter(exit -> exit.name().equals(process) && exit.isFailure()).count());
+    }
+
     private static String line(ProcessExit exit, Instant now) {
         String line = "  " + Durations.age(Duration.between(exit.time(), now)) + " ago " + exit.name() + " (pid "
                 + exit.pid() + ") after " + Durations.age(exit.ran())
@@ -187,6 +205,7 @@ public final class StatusCommand implements Action {
         json.put("name", cluster.name());
         json.put("kubernetesVersion", cluster.version().gitVersion());
         json.put("context", cluster.contextName());
+        json.put("server", cluster.serverUrl());
         json.put("servers", cluster.apiServerUrls());
         json.put("nodes", cluster.size().nodes());
         json.put("pools", GetPoolsCommand.json(cluster.size().pools()));

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
@@ -19,7 +20,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.Pki;
+import io.myriad.local.rolling.RollingRestart;
 import io.myriad.terminal.Progress;
+import io.myriad.terminal.Terminal;
 import io.myriad.terminal.TextTable;
 import io.myriad.terminal.UserError;
 
@@ -33,12 +36,14 @@ public final class ComposeProject extends ContainerInstallation {
     private static final String KUBECONFIG = "kubeconfig";
     private static final String PROMETHEUS = "prometheus";
 
+    private final Terminal terminal;
     private final Docker docker;
     private final String project;
     /** The result of {@code docker inspect}, by service. */
     private final Map<String, JsonNode> containers = new TreeMap<>();
 
-    private ComposeProject(Docker docker, String project) {
+    private ComposeProject(Terminal terminal, Docker docker, String project) {
+        this.terminal = terminal;
         this.docker = docker;
         this.project = project;
     }
@@ -48,21 +53,28 @@ public final class ComposeProject extends ContainerInstallation {
      *
      * @throws UserError if there are none
      */
-    public static ComposeProject find(Path program, String name) throws IOException, InterruptedException {
-        ComposeProject project = new ComposeProject(new Docker(program, REQUEST_LIMIT), name);
-        List<String> inspect = new ArrayList<>(List.of("inspect"));
-        new String(project.docker.run("ps", "--all", "--quiet", "--filter", "label=com.docker.compose.project=" + name,
-                "--filter", "label=com.docker.compose.oneoff=False"), UTF_8).lines().forEach(inspect::add);
-        if (inspect.size() > 1) {
-            for (JsonNode container : JsonMapper.shared().readTree(project.docker.run("", false, inspect))) {
-                project.containers.put(container.at("/Config/Labels/com.docker.compose.service").asString(), container);
-            }
-        }
+    public static ComposeProject find(Terminal terminal, Path program, String name)
+            throws IOException, InterruptedException {
+        ComposeProject project = new ComposeProject(terminal, new Docker(program, REQUEST_LIMIT), name);
+        project.refresh();
         if (!project.containers.containsKey(CERTIFICATES)) {
             throw new UserError(project.description()
                     + " was not found; start it with 'docker compose up', or name another with --project-name");
         }
         return project;
+    }
+
+    @Override
+    public void refresh() throws IOException, InterruptedException {
+        List<String> inspect = new ArrayList<>(List.of("inspect"));
+        new String(docker.run("ps", "--all", "--quiet", "--filter", "label=com.docker.compose.project=" + project,
+                "--filter", "label=com.docker.compose.oneoff=False"), UTF_8).lines().forEach(inspect::add);
+        containers.clear();
+        if (inspect.size() > 1) {
+            for (JsonNode container : JsonMapper.shared().readTree(docker.run("", false, inspect))) {
+                containers.put(container.at("/Config/Labels/com.docker.compose.service").asString(), container);
+            }
+        }
     }
 
     @Override
@@ -78,11 +90,25 @@ public final class ComposeProject extends ContainerInstallation {
         return instances;
     }
 
+    boolean has(String service) {
+        return containers.containsKey(service);
+    }
+
+    /** Returns a label that Compose has given to a service's container, by the end of its name. */
+    String label(String service, String name) {
+        return container(service).at("/Config/Labels").path("com.docker.compose." + name).asString("");
+    }
+
+    /** Returns a client whose commands may wait for a container. */
+    Docker docker(Duration limit) {
+        return new Docker(docker.program(), limit.plus(REQUEST_LIMIT));
+    }
+
     private JsonNode container(String service) {
         return Objects.requireNonNull(containers.get(service), service);
     }
 
-    private String id(String service) {
+    String id(String service) {
         return container(service).path("Id").asString();
     }
 
@@ -143,31 +169,52 @@ public final class ComposeProject extends ContainerInstallation {
     }
 
     @Override
-    public void replaceKeys(Pki keys, Progress progress, Duration limit) throws IOException, InterruptedException {
-        Docker patient = new Docker(docker.program(), limit.plus(REQUEST_LIMIT));
-        progress.step("Replacing the keys", step -> {
+    public void publishKeys(Pki pki, List<Path> changed, Duration limit) throws IOException, InterruptedException {
+        new Progress(terminal).step("Distributing the keys", _ -> {
             StringBuilder script = new StringBuilder("set -e; umask 077; cd /pki\n");
-            for (Path file : keys.keyFiles()) {
+            for (Path file : changed) {
                 script.append("echo ").append(Base64.getEncoder().encodeToString(Files.readAllBytes(file)))
-                        .append(" | base64 -d > ").append(keys.directory().relativize(file)).append('\n');
+                        .append(" | base64 -d > .new; mv -f .new ").append(pki.directory().relativize(file))
+                        .append('\n');
             }
             docker.run(script.toString(), false, List.of("run", "--rm", "--interactive", "--network=none",
                     "--volumes-from", id(CERTIFICATES), "--entrypoint=sh",
                     container(CERTIFICATES).path("Image").asString()));
             for (String service : List.of(CERTIFICATES, KUBECONFIG)) {
                 if (containers.containsKey(service)) {
-                    patient.run("start", "--attach", id(service));
+                    // The job of an interrupted command may still be running, with the previous files.
+                    docker(limit).run("wait", id(service));
+                    docker(limit).run("start", "--attach", id(service));
                 }
             }
-            return "";
+            return pki(pki.directory());
         });
-        progress.step("Restarting all services", step -> {
+    }
+
+    @Override
+    public void restart(Predicate<Instance> chosen, Duration limit) throws IOException, InterruptedException {
+        ComposeReplicas replicas = new ComposeReplicas(this, docker(limit));
+        new RollingRestart(replicas, terminal, limit).run(
+                replicas.all().stream().filter(replica -> chosen.test(replicas.instance(replica))).toList(), _ -> {});
+        if (has(DASHBOARD)) {
+            docker(limit).run("restart", id(DASHBOARD));
+        }
+    }
+
+    @Override
+    public Scaler scaler(Duration limit) {
+        return new ComposeScaler(this, new Progress(terminal), limit);
+    }
+
+    @Override
+    void restartAtOnce(Duration limit) throws IOException, InterruptedException {
+        new Progress(terminal).step("Restarting all services", step -> {
             List<String> ids = containers.keySet().stream()
                     .filter(service -> kind(service).isPresent() || service.equals(PROMETHEUS)
                             || service.equals(DASHBOARD))
                     .map(this::id).toList();
             for (String command : List.of("stop", "start")) {
-                patient.run("", false, Stream.concat(Stream.of(command), ids.stream()).toList());
+                docker(limit).run("", false, Stream.concat(Stream.of(command), ids.stream()).toList());
             }
             return "";
         });

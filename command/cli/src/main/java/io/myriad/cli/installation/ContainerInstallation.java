@@ -4,25 +4,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import io.myriad.local.client.Management;
+import io.myriad.cli.archive.ScratchDirectory;
 import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceKind;
-import io.myriad.local.cluster.ServiceRange;
 import io.myriad.local.kubeconfig.UserKubeconfig;
 import io.myriad.local.settings.ConfigFile;
 import io.myriad.local.settings.ExtraFlags;
 import io.myriad.local.settings.PoolSettings;
 import io.myriad.local.settings.Setting;
-
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /** What Compose and the chart have in common: services run in Myriad's images, and commands can be run beside them. */
 abstract sealed class ContainerInstallation implements Installation permits ComposeProject, HelmRelease {
@@ -38,7 +34,6 @@ abstract sealed class ContainerInstallation implements Installation permits Comp
     /** The images have no HTTP client. The management port needs no certificate on the loopback address. */
     private static final String GET = "exec 3<> /dev/tcp/127.0.0.1/$0"
             + " && printf 'GET /actuator/%s HTTP/1.0\\r\\nAccept: %s\\r\\n\\r\\n' \"$1\" \"$2\" >&3 && cat <&3";
-    private static final String END_OF_HEADERS = "\r\n\r\n";
 
     /** Returns the port in its container for the clients of a store member or an API server. */
     static int clientPort(Instance instance) {
@@ -70,25 +65,14 @@ abstract sealed class ContainerInstallation implements Installation permits Comp
     public byte[] actuator(Instance instance, String endpoint, String mediaType)
             throws IOException, InterruptedException {
         String port = instance.flag("management-port").orElseThrow(() -> new IOException("no --management-port"));
-        byte[] response = exec(instance, "bash", "-c", GET, port, endpoint, mediaType);
-        String text = new String(response, ISO_8859_1);
-        int headers = text.indexOf(END_OF_HEADERS);
-        String status = text.lines().findFirst().orElse("no response");
-        if (headers < 0) {
-            throw new IOException(status);
-        }
-        if (!status.contains(" 200 ")) {
-            throw new Management.ErrorResponseException(status, text.substring(headers).strip());
-        }
-        return Arrays.copyOfRange(response, headers + END_OF_HEADERS.length(), response.length);
+        return ActuatorResponse.body(exec(instance, "bash", "-c", GET, port, endpoint, mediaType));
     }
 
     /** A clone has one process, and inherits only the settings without which the data would be misread. */
     @Override
     public ConfigFile exportSettings(ClusterDirectory target) throws IOException, InterruptedException {
-        Map<Setting, String> settings = new EnumMap<>(Setting.class);
-        exportVersion(settings);
-        settings.put(Setting.NODES, flag(ServiceKind.HOLLOW_NODES, "nodes").orElse("0"));
+        ConfigFile basic = basicSettings();
+        Map<Setting, String> settings = new EnumMap<>(basic.settings());
         Optional<PoolSettings> pools = Optional.empty();
         Path poolsFile = target.root().resolve("pools.yaml");
         if (copy(ServiceKind.HOLLOW_NODES, "pools", poolsFile)) {
@@ -102,22 +86,26 @@ abstract sealed class ContainerInstallation implements Installation permits Comp
         if (copy(ServiceKind.SCHEDULER, "config", target.scheduling())) {
             settings.put(Setting.SCHEDULING, target.relative(target.scheduling()));
         }
-        String apiserver = ServiceKind.APISERVER.key();
-        ExtraFlags flags = ExtraFlags.NONE;
-        Optional<String> range = flag(ServiceKind.APISERVER, ServiceRange.FLAG);
-        if (range.isPresent() && !range.get().equals(ServiceRange.DEFAULT.text())) {
-            flags = flags.plus(apiserver, new ExtraFlags.Flag(ServiceRange.FLAG, range.get()));
-        }
+        ExtraFlags flags = basic.extraFlags();
         Path encryption = target.root().resolve("encryption.yaml");
         if (copy(ServiceKind.APISERVER, ExtraFlags.ENCRYPTION, encryption)) {
-            flags = flags.plus(apiserver, new ExtraFlags.Flag(ExtraFlags.ENCRYPTION, target.relative(encryption)));
+            flags = flags.plus(ServiceKind.APISERVER.key(),
+                    new ExtraFlags.Flag(ExtraFlags.ENCRYPTION, target.relative(encryption)));
         }
         return new ConfigFile(settings, flags, pools);
     }
 
-    private Optional<String> flag(ServiceKind kind, String name) {
-        return instances(kind).stream().flatMap(instance -> instance.flag(name).stream()).findFirst();
+    @Override
+    public void replaceKeys(Pki keys, Duration limit) throws IOException, InterruptedException {
+        try (ScratchDirectory scratch = ScratchDirectory.create()) {
+            Pki copy = new Pki(scratch.path());
+            publishKeys(copy, keys.copyKeysTo(copy), limit);
+        }
+        restartAtOnce(limit);
     }
+
+    /** Restarts all services together, as is needed when they no longer trust each other. */
+    abstract void restartAtOnce(Duration limit) throws IOException, InterruptedException;
 
     /** Copies the file that a flag names from the first replica that runs. Returns false without the flag. */
     private boolean copy(ServiceKind kind, String flag, Path target) throws IOException, InterruptedException {

@@ -6,7 +6,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,12 +42,14 @@ public final class HelmRelease extends ContainerInstallation {
     private static final String COMPONENT = "app.kubernetes.io/component";
     private static final String CHART = "helm.sh/chart";
 
+    private final Progress progress;
     private final HostCluster host;
     private final String release;
     private final Map<String, LocalPortForward> forwards = new HashMap<>();
     private List<Pod> pods = List.of();
 
-    private HelmRelease(HostCluster host, String release) {
+    private HelmRelease(Progress progress, HostCluster host, String release) {
+        this.progress = progress;
         this.host = host;
         this.release = release;
     }
@@ -57,10 +59,10 @@ public final class HelmRelease extends ContainerInstallation {
      *
      * @throws UserError if there are none
      */
-    public static HelmRelease find(HostCluster host, String name) throws IOException {
-        HelmRelease release = new HelmRelease(host, name);
+    public static HelmRelease find(Progress progress, HostCluster host, String name) throws IOException {
+        HelmRelease release = new HelmRelease(progress, host, name);
         try {
-            release.listPods();
+            release.refresh();
             if (release.instances().isEmpty()) {
                 throw new UserError(release.description() + " has no pods at " + host.server()
                         + "; check --namespace and --context with 'helm list --all-namespaces'");
@@ -72,7 +74,8 @@ public final class HelmRelease extends ContainerInstallation {
         }
     }
 
-    private void listPods() throws IOException {
+    @Override
+    public void refresh() throws IOException {
         pods = host.call("list pods", client -> client.pods().withLabel(RELEASE, release).list().getItems()).stream()
                 .filter(pod -> pod.getMetadata().getLabels().getOrDefault(CHART, "").startsWith("myriad-")).toList();
     }
@@ -185,28 +188,63 @@ public final class HelmRelease extends ContainerInstallation {
     }
 
     @Override
-    public void replaceKeys(Pki keys, Progress progress, Duration limit) throws IOException, InterruptedException {
+    public void publishKeys(Pki pki, List<Path> changed, Duration limit) throws IOException, InterruptedException {
         String name = pkiName();
-        progress.step("Replacing the keys", step -> {
+        progress.step("Distributing the keys", step -> {
             CronJob renewal = host.call("read CronJob " + name,
                     client -> client.batch().v1().cronjobs().withName(name).require());
             // Not generateName: fabric8 repeats a request that may have been stored, which would start two Jobs.
-            String jobName = name + "-" + Long.toString(Instant.now().getEpochSecond(), Character.MAX_RADIX);
+            String jobName = name + "-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
             Job job = new JobBuilder().withNewMetadata().withName(jobName).withNamespace(host.namespace())
                     .endMetadata().withSpec(renewal.getSpec().getJobTemplate().getSpec()).build();
             job.addOwnerReference(renewal);
-            // Between the next two changes, the certificates do not match their CAs.
+            // The change must not be stored unless its Job can follow.
             host.call("create a Job", client -> client.resource(job).dryRun().create());
-            new SecretFiles(host, name).update(keys.directory(), keys.keyFiles());
+            new SecretFiles(host, name).update(pki.directory(), changed);
             try {
-                return host.call("issue certificates",
+                host.call("issue certificates",
                         client -> client.resource(client.resource(job).createOr(existing -> job))
                                 .waitUntilCondition(HelmRelease::isComplete, limit.toSeconds(), TimeUnit.SECONDS));
             } catch (IOException e) {
-                throw new UserError(e.getMessage() + "; to finish the restore, run a Job of CronJob " + name
-                        + ", and then delete the release's pods", e);
+                throw new UserError(e.getMessage() + "; see the pod of Job " + jobName + ", and repeat the command", e);
             }
+            return pki(pki.directory());
         });
+    }
+
+    /** Kubernetes replaces the pods of a service one at a time, as in an upgrade. */
+    @Override
+    public void restart(Predicate<Instance> chosen, Duration limit) throws IOException, InterruptedException {
+        if (!hasPersistentData() && instances(ServiceKind.STORE).size() == 1) {
+            throw new UserError(description() + " has one store member without a volume, whose data a restart would"
+                    + " lose; raise store.replicas first");
+        }
+        List<String> components = Stream.concat(instances().stream().filter(chosen).map(Instance::kind).distinct()
+                .sorted().map(ServiceKind::key), Stream.of(DASHBOARD)).toList();
+        for (String component : components) {
+            awaitReady("the restart has stopped", progress, limit);
+            progress.step("Restarting the pods of " + component, _ -> {
+                new ReleaseWorkloads(host, Map.of(RELEASE, release, COMPONENT, component)).restart(limit);
+                return "";
+            });
+            // Pods that are still terminating have the previous keys.
+            Polling.until("old pods of " + component + " are still running", limit, () -> {
+                refresh();
+                return pods.stream().noneMatch(pod -> component(pod).equals(component)
+                        && pod.getMetadata().getDeletionTimestamp() != null);
+            });
+        }
+    }
+
+    @Override
+    public Scaler scaler(Duration limit) {
+        return new ReleaseScaler(
+                new ReleaseWorkloads(host, Map.of(RELEASE, release, COMPONENT, ServiceKind.STORE.key())),
+                pkiName().replaceFirst("pki$", "store"), progress, limit);
+    }
+
+    @Override
+    void restartAtOnce(Duration limit) throws IOException, InterruptedException {
         progress.step("Restarting all services", step -> {
             List<Instance> before = instances();
             for (String pod : Stream
@@ -218,7 +256,7 @@ public final class HelmRelease extends ContainerInstallation {
             Set<String> deleted = pods.stream().filter(pod -> kind(component(pod)).isPresent())
                     .map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());
             Polling.until("the pods of " + description() + " are not replaced", limit, () -> {
-                listPods();
+                refresh();
                 return pods.stream().noneMatch(pod -> deleted.contains(pod.getMetadata().getUid()))
                         && instances().size() >= before.size();
             });

@@ -1,26 +1,25 @@
 package io.myriad.cli.installation;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-import io.myriad.api.version.KubernetesVersion;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 import io.myriad.local.client.Polling;
-import io.myriad.local.cluster.Cluster;
-import io.myriad.local.cluster.ClusterDirectory;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceKind;
-import io.myriad.local.settings.ConfigFile;
 import io.myriad.local.settings.ExtraFlags;
-import io.myriad.local.settings.Setting;
 import io.myriad.terminal.Progress;
+import io.myriad.terminal.UserError;
 
 /** A cluster whose services run as local processes, in Compose or in pods. Failures are messages for the user. */
-public interface Installation extends AutoCloseable {
+public interface Installation extends ClusterAccess, AutoCloseable {
     /**
      * One instance of a service.
      *
@@ -42,27 +41,11 @@ public interface Installation extends AutoCloseable {
      */
     record Endpoint(String clusterName, String url) {}
 
-    /** Returns its name for messages, such as {@code cluster 'myriad'}. */
-    String description();
-
-    /** Returns the instances that should be running. */
-    List<Instance> instances();
-
-    default List<Instance> instances(ServiceKind kind) {
-        return instances().stream().filter(instance -> instance.kind() == kind).toList();
-    }
-
-    /** Returns the address on this machine for the clients of a store member or an API server. A restart may change it. */
-    InetSocketAddress address(Instance instance) throws IOException, InterruptedException;
-
-    /** Returns the certificates and keys. They are copied to the given directory unless they are on this machine. */
-    Pki pki(Path scratch) throws IOException, InterruptedException;
+    /** Looks again for instances, which others may have replaced. */
+    default void refresh() throws IOException, InterruptedException {}
 
     /** Returns the endpoint for users, given the result of {@link #pki}. */
     Endpoint endpoint(Pki pki) throws IOException;
-
-    /** Returns the settings for a local clone, and copies the files that they name to the given directory. */
-    ConfigFile exportSettings(ClusterDirectory target) throws IOException, InterruptedException;
 
     /** Reads a file that one of an instance's flags names. */
     byte[] readFile(Instance instance, String path) throws IOException, InterruptedException;
@@ -97,8 +80,49 @@ public interface Installation extends AutoCloseable {
         return true;
     }
 
-    /** Replaces the CAs and the service account key, issues new certificates, and restarts all services. */
-    void replaceKeys(Pki keys, Progress progress, Duration limit) throws IOException, InterruptedException;
+    /** Replaces the CAs and the service account key, issues new certificates, and restarts all services at once. */
+    void replaceKeys(Pki keys, Duration limit) throws IOException, InterruptedException;
+
+    /**
+     * Stores changed files of the result of {@link #pki}, issues the files that follow from them, and hands them to the
+     * services and to the user's kubeconfig. Afterwards the given PKI has the issued files too.
+     */
+    void publishKeys(Pki pki, List<Path> changed, Duration limit) throws IOException, InterruptedException;
+
+    /** Restarts some instances one at a time, and the dashboard if the installation runs it. */
+    void restart(Predicate<Instance> chosen, Duration limit) throws IOException, InterruptedException;
+
+    /** Returns the steps that change the number of replicas. */
+    Scaler scaler(Duration limit);
+
+    /** Whether the API servers' encryption configuration is the file among the keys, and not the user's own. */
+    default boolean managesEncryption() {
+        return flag(ServiceKind.APISERVER, ExtraFlags.MANAGED_ENCRYPTION).isPresent()
+                && flag(ServiceKind.APISERVER, ExtraFlags.ENCRYPTION).isEmpty();
+    }
+
+    /**
+     * Requires that no API server runs an earlier release.
+     *
+     * @throws UserError otherwise
+     */
+    default void requireUpgraded() throws InterruptedException {
+        for (Instance server : instances(ServiceKind.APISERVER)) {
+            try {
+                if (!info(server).has("formerCredentials")) {
+                    throw new UserError(
+                            server.name() + " runs an earlier release; upgrade " + description() + " first");
+                }
+            } catch (IOException e) {
+                // The command waits for this server later, and reports it then.
+            }
+        }
+    }
+
+    /** Returns an instance's {@code /actuator/info}. */
+    default JsonNode info(Instance instance) throws IOException, InterruptedException {
+        return JsonMapper.shared().readTree(actuator(instance, "info", "application/json"));
+    }
 
     @Override
     default void close() {}
@@ -108,17 +132,4 @@ public interface Installation extends AutoCloseable {
         byte[] read() throws IOException, InterruptedException;
     }
 
-    /** Returns the version of Kubernetes that its API servers emulate. */
-    default KubernetesVersion kubernetesVersion() {
-        return instances(ServiceKind.APISERVER).stream()
-                .flatMap(server -> server.flag(ExtraFlags.EMULATED_VERSION).stream())
-                .flatMap(text -> KubernetesVersion.find(text).stream()).findFirst().orElse(KubernetesVersion.LATEST);
-    }
-
-    /** Adds the version to exported settings, unless it is the one that earlier releases, which reject the key, assume. */
-    default void exportVersion(Map<Setting, String> settings) {
-        if (!kubernetesVersion().equals(Cluster.UNRECORDED_VERSION)) {
-            settings.put(Setting.KUBERNETES_VERSION, kubernetesVersion().toString());
-        }
-    }
 }

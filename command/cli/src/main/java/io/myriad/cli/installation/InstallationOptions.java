@@ -12,11 +12,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
+import io.myriad.cli.archive.ScratchDirectory;
 import io.myriad.cli.command.Arguments;
-import io.myriad.local.cluster.ClusterState;
 import io.myriad.local.cluster.Clusters;
+import io.myriad.local.cluster.Pki;
 import io.myriad.local.kubeconfig.KubeconfigFile;
-import io.myriad.local.lifecycle.Lifecycle;
 import io.myriad.local.lifecycle.Session;
 import io.myriad.local.settings.Setting;
 import io.myriad.terminal.UserError;
@@ -52,15 +52,35 @@ public final class InstallationOptions {
                         .description("kubeconfig file with that context ($KUBECONFIG, or ~/.kube/config)").build());
     }
 
+    /** A command's work on an installation. */
+    public interface Change {
+        void apply(Installation installation, Pki pki, Duration limit) throws IOException, InterruptedException;
+    }
+
+    /** Makes a change to the running installation that the flags choose, under its lock. It must run this release. */
+    public static void change(ParseResult arguments, Session session, Change change)
+            throws IOException, InterruptedException {
+        Duration limit = waitLimit(arguments);
+        try (Clusters.Lock _ = lock(arguments, session);
+                Installation installation = open(arguments, session);
+                ScratchDirectory scratch = ScratchDirectory.create()) {
+            if (isLocal(arguments)) {
+                session.clusters().loadRunning(Arguments.clusterNameQuietly(arguments, session));
+            }
+            installation.requireUpgraded();
+            change.apply(installation, installation.pki(scratch.directory("pki")), limit);
+        }
+    }
+
     /** Whether the flags choose a cluster of {@code create cluster}. */
     public static boolean isLocal(ParseResult arguments) {
         return !arguments.hasMatchedOption(COMPOSE) && !arguments.hasMatchedOption(RELEASE);
     }
 
-    /** Returns {@code --wait} for a command that restarts the store. */
+    /** Returns {@code --wait} for a command that restarts services. */
     public static OptionSpec waitOption() {
         return text(Setting.WAIT.flag(), Setting.WAIT.placeholder(),
-                "how long to wait for each service afterwards (" + DEFAULT_WAIT + ")");
+                "how long to wait for each service (" + DEFAULT_WAIT + ")");
     }
 
     public static Duration waitLimit(ParseResult arguments) {
@@ -72,8 +92,8 @@ public final class InstallationOptions {
         return isLocal(arguments) ? session.clusters().lock(Arguments.clusterNameQuietly(arguments, session)) : null;
     }
 
-    /** Opens the installation that the flags choose. */
-    public static Installation open(ParseResult arguments, Session session) throws IOException, InterruptedException {
+    /** Rejects flags that contradict each other. */
+    public static void validate(ParseResult arguments) {
         List<String> chosen = Stream.of(Arguments.NAME, COMPOSE, RELEASE).filter(arguments::hasMatchedOption).toList();
         if (chosen.size() > 1) {
             throw new UserError(String.join(" and ", chosen) + " are mutually exclusive");
@@ -83,25 +103,24 @@ public final class InstallationOptions {
                 throw new UserError(option + " needs " + needed);
             }
         });
-        if (chosen.contains(COMPOSE)) {
-            return ComposeProject.find(
+    }
+
+    /** Opens the installation that the flags choose. */
+    public static Installation open(ParseResult arguments, Session session) throws IOException, InterruptedException {
+        validate(arguments);
+        if (arguments.hasMatchedOption(COMPOSE)) {
+            return ComposeProject.find(session.terminal(),
                     session.findOnPath("docker").orElseThrow(
                             () -> new UserError("docker was not found on the PATH; " + COMPOSE + " needs it")),
                     arguments.matchedOptionValue(PROJECT,
                             session.environment().getOrDefault("COMPOSE_PROJECT_NAME", "myriad")));
         }
-        if (chosen.contains(RELEASE)) {
-            return HelmRelease.find(HostCluster.ofKubeconfig(
+        if (arguments.hasMatchedOption(RELEASE)) {
+            return HelmRelease.find(session.progress(), HostCluster.ofKubeconfig(
                     KubeconfigFile.sources(Arguments.file(arguments, Arguments.KUBECONFIG), session.environment()),
                     arguments.matchedOptionValue(CONTEXT, ""), arguments.matchedOptionValue(NAMESPACE, "")),
                     arguments.matchedOptionValue(RELEASE, ""));
         }
-        ClusterState state = session.clusters().load(Arguments.clusterName(arguments, session));
-        return new LocalInstallation(state.cluster(), (change, limit) -> {
-            Lifecycle lifecycle = new Lifecycle(session, state);
-            lifecycle.stop(Lifecycle.STOP_GRACE);
-            change.apply();
-            lifecycle.start(limit, true);
-        });
+        return new LocalInstallation(session, session.clusters().load(Arguments.clusterName(arguments, session)));
     }
 }

@@ -1,7 +1,6 @@
 package io.myriad.cli.installation;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,19 +12,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 import io.myriad.local.client.Management;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.ClusterDirectory;
+import io.myriad.local.cluster.ClusterState;
+import io.myriad.local.cluster.Component;
 import io.myriad.local.cluster.FlagFiles;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.Port;
 import io.myriad.local.cluster.ServiceKind;
+import io.myriad.local.lifecycle.Lifecycle;
+import io.myriad.local.lifecycle.LocalRestart;
+import io.myriad.local.lifecycle.LocalScaling;
+import io.myriad.local.lifecycle.Renewal;
+import io.myriad.local.lifecycle.Session;
 import io.myriad.local.settings.ConfigFile;
 import io.myriad.local.settings.ExtraFlags;
 import io.myriad.local.settings.PoolSettings;
 import io.myriad.local.settings.Setting;
-import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
 
 /** A cluster of {@code create cluster}. */
@@ -34,23 +40,14 @@ public final class LocalInstallation implements Installation {
     private static final Set<String> NOT_INHERITED = Set.of("audit-log-path", "value-store", "initial-snapshot",
             "force-new-cluster");
 
-    private final Cluster cluster;
-    private final Restart restart;
+    private final Session session;
+    private ClusterState state;
+    private Cluster cluster;
 
-    /** Stops a cluster and starts it again. */
-    public interface Restart {
-        /** Makes a change while the cluster is stopped. */
-        void around(Change change, Duration limit) throws IOException, InterruptedException;
-    }
-
-    /** A change to a stopped cluster's files. */
-    public interface Change {
-        void apply() throws IOException;
-    }
-
-    public LocalInstallation(Cluster cluster, Restart restart) {
-        this.cluster = cluster;
-        this.restart = restart;
+    public LocalInstallation(Session session, ClusterState state) {
+        this.session = session;
+        this.state = state;
+        this.cluster = state.cluster();
     }
 
     @Override
@@ -60,8 +57,11 @@ public final class LocalInstallation implements Installation {
 
     @Override
     public List<Instance> instances() {
-        return cluster.components()
-                .map(component -> new Instance(component.name(), component.kind(), cluster.flags(component))).toList();
+        return cluster.components().map(this::instance).toList();
+    }
+
+    private Instance instance(Component component) {
+        return new Instance(component.name(), component.kind(), cluster.flags(component));
     }
 
     @Override
@@ -70,12 +70,13 @@ public final class LocalInstallation implements Installation {
             throw new UserError(description() + " is not running; start it with 'myriad start --name " + cluster.name()
                     + "', or replace a damaged one with 'myriad create cluster --from-snapshot FILE'");
         }
-        return new InetSocketAddress(InetAddress.ofLiteral(Cluster.ADDRESS),
-                port(instance, instance.kind() == ServiceKind.STORE ? Port.CLIENT : Port.SECURE));
+        return instance.kind() == ServiceKind.STORE
+                ? new InetSocketAddress(Cluster.ADDRESS, cluster.port(component(instance), Port.CLIENT))
+                : new InetSocketAddress(cluster.listen(), cluster.port(component(instance), Port.SECURE));
     }
 
-    private int port(Instance instance, Port port) {
-        return cluster.port(cluster.component(instance.name()).orElseThrow(), port);
+    private Component component(Instance instance) {
+        return cluster.requireComponent(instance.name());
     }
 
     @Override
@@ -85,7 +86,7 @@ public final class LocalInstallation implements Installation {
 
     @Override
     public Endpoint endpoint(Pki pki) {
-        return new Endpoint(cluster.contextName(), cluster.certificates().serverUrl());
+        return new Endpoint(cluster.contextName(), cluster.serverUrl());
     }
 
     @Override
@@ -128,7 +129,7 @@ public final class LocalInstallation implements Installation {
 
     @Override
     public byte[] actuator(Instance instance, String endpoint, String mediaType) throws IOException {
-        return new Management(port(instance, Port.MANAGEMENT)).read(endpoint, mediaType);
+        return Management.of(cluster, component(instance)).read(endpoint, mediaType);
     }
 
     /** Names each file, since an audit log may be in the same directory. */
@@ -158,7 +159,62 @@ public final class LocalInstallation implements Installation {
     }
 
     @Override
-    public void replaceKeys(Pki keys, Progress progress, Duration limit) throws IOException, InterruptedException {
-        restart.around(() -> keys.copyKeysTo(cluster.directory().pki()), limit);
+    public void replaceKeys(Pki keys, Duration limit) throws IOException, InterruptedException {
+        Lifecycle lifecycle = new Lifecycle(session, state);
+        lifecycle.stop(Lifecycle.STOP_GRACE);
+        keys.copyKeysTo(cluster.directory().pki());
+        lifecycle.start(limit, true);
+    }
+
+    @Override
+    public void publishKeys(Pki pki, List<Path> changed, Duration limit) throws IOException {
+        Renewal.run(session, state);
+    }
+
+    @Override
+    public void restart(Predicate<Instance> chosen, Duration limit) throws IOException, InterruptedException {
+        LocalRestart.run(session, state, component -> chosen.test(instance(component)), limit, _ -> {});
+    }
+
+    @Override
+    public Scaler scaler(Duration limit) {
+        return new LocalScaler(limit);
+    }
+
+    private final class LocalScaler implements Scaler {
+        private final Duration limit;
+
+        LocalScaler(Duration limit) {
+            this.limit = limit;
+        }
+
+        @Override
+        public void check(Map<ServiceKind, Integer> counts) {
+            // A local cluster can have any numbers that 'create cluster' accepts.
+        }
+
+        @Override
+        public String name(ServiceKind kind, int number) {
+            return cluster.components(kind).skip(number - 1L).findFirst().map(Component::name)
+                    .orElse(kind.key() + "-" + number);
+        }
+
+        @Override
+        public void remove(Instance replica) throws IOException {
+            LocalScaling.remove(cluster, component(replica));
+        }
+
+        @Override
+        public boolean resize(Map<ServiceKind, Integer> counts) throws IOException, InterruptedException {
+            boolean separate = !cluster.size().inOneProcess();
+            state = LocalScaling.resize(session, state, counts, limit);
+            cluster = state.cluster();
+            return separate;
+        }
+
+        @Override
+        public boolean add(ServiceKind kind, String name) throws IOException, InterruptedException {
+            return LocalScaling.add(session, state, cluster.requireComponent(name), limit);
+        }
     }
 }

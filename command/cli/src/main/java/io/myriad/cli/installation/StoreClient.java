@@ -3,6 +3,7 @@ package io.myriad.cli.installation;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;
@@ -21,9 +22,14 @@ import io.myriad.certificates.SingleKeyManager;
 import io.myriad.certificates.TrustedAuthorities;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceKind;
+import io.myriad.store.api.ClusterGrpc;
 import io.myriad.store.api.DeleteRangeRequest;
 import io.myriad.store.api.KVGrpc;
 import io.myriad.store.api.MaintenanceGrpc;
+import io.myriad.store.api.Member;
+import io.myriad.store.api.MemberListRequest;
+import io.myriad.store.api.MemberRemoveRequest;
+import io.myriad.store.api.MoveLeaderRequest;
 import io.myriad.store.api.RangeRequest;
 import io.myriad.store.api.RangeResponse;
 import io.myriad.store.api.SnapshotRequest;
@@ -47,6 +53,9 @@ public final class StoreClient implements AutoCloseable {
     private static final Duration TRANSFER_LIMIT = Duration.ofHours(1);
     private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
 
+    /** Secrets have up to a mebibyte each. */
+    private static final int PAGE_KEYS = 32;
+
     private final String name;
     private final ManagedChannel channel;
 
@@ -65,7 +74,7 @@ public final class StoreClient implements AutoCloseable {
      *
      * @throws UserError if it has none
      */
-    public static List<Installation.Instance> members(Installation installation) {
+    public static List<Installation.Instance> members(ClusterAccess installation) {
         List<Installation.Instance> members = installation.instances(ServiceKind.STORE);
         if (members.isEmpty()) {
             throw new UserError(installation.description() + " has no store of its own; use etcd's tools for an"
@@ -74,10 +83,10 @@ public final class StoreClient implements AutoCloseable {
         return members;
     }
 
-    public static StoreClient connect(Installation installation, Installation.Instance member, Pki pki)
+    public static StoreClient connect(ClusterAccess installation, Installation.Instance member, Pki pki)
             throws IOException, InterruptedException {
         InetSocketAddress address = installation.address(member);
-        return new StoreClient(member.name(), NettyChannelBuilder.forAddress(address.getAddress().getHostAddress(),
+        return new StoreClient(member.name(), NettyChannelBuilder.forAddress(address.getHostString(),
                 address.getPort(), TlsChannelCredentials.newBuilder()
                         .keyManager(SingleKeyManager.of(CredentialChain.read(pki.certificate(Pki.Identity.STORE_CLIENT),
                                 pki.key(Pki.Identity.STORE_CLIENT))))
@@ -111,6 +120,42 @@ public final class StoreClient implements AutoCloseable {
         return call(() -> KVGrpc.newBlockingStub(channel).withDeadlineAfter(REQUEST_LIMIT)
                 .range(RangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS).setCountOnly(true)
                         .setSerializable(!linearizable).build()));
+    }
+
+    /** Returns the keys below a prefix whose values do not begin with a text. */
+    public List<String> keysWithout(String prefix, String valuePrefix) throws IOException {
+        List<String> found = new ArrayList<>();
+        ByteString end = ByteString.copyFromUtf8(prefix).concat(ByteString.copyFrom(new byte[]{(byte) 0xff}));
+        RangeRequest.Builder page = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(prefix)).setRangeEnd(end)
+                .setLimit(PAGE_KEYS);
+        while (true) {
+            RangeResponse response = call(() -> KVGrpc.newBlockingStub(channel).withDeadlineAfter(REQUEST_LIMIT)
+                    .withMaxInboundMessageSize(Integer.MAX_VALUE).range(page.build()));
+            response.getKvsList().stream()
+                    .filter(entry -> !entry.getValue().startsWith(ByteString.copyFromUtf8(valuePrefix)))
+                    .forEach(entry -> found.add(entry.getKey().toStringUtf8()));
+            if (!response.getMore()) {
+                return found;
+            }
+            page.setKey(response.getKvsList().getLast().getKey().concat(ALL_KEYS));
+        }
+    }
+
+    /** Returns the members that a quorum agrees on. */
+    public List<Member> memberList() throws IOException {
+        return call(() -> ClusterGrpc.newBlockingStub(channel).withDeadlineAfter(REQUEST_LIMIT)
+                .memberList(MemberListRequest.newBuilder().setLinearizable(true).build())).getMembersList();
+    }
+
+    public void removeMember(long id) throws IOException {
+        call(() -> ClusterGrpc.newBlockingStub(channel).withDeadlineAfter(REQUEST_LIMIT)
+                .memberRemove(MemberRemoveRequest.newBuilder().setID(id).build()));
+    }
+
+    /** Makes another member the leader instead of this one. */
+    public void moveLeader(long id) throws IOException {
+        call(() -> MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(REQUEST_LIMIT)
+                .moveLeader(MoveLeaderRequest.newBuilder().setTargetID(id).build()));
     }
 
     public void delete(String key) throws IOException {

@@ -1,24 +1,32 @@
 package io.myriad.cli.snapshot;
 
 import java.io.IOException;
-import java.nio.file.Path;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
+
+import com.google.protobuf.ByteString;
 
 import io.myriad.cli.archive.ScratchDirectory;
 import io.myriad.cli.installation.Installation;
 import io.myriad.cli.installation.Installation.Instance;
 import io.myriad.cli.installation.StoreClient;
+import io.myriad.cli.keys.Administrator;
+import io.myriad.cli.keys.EncryptionRollout;
+import io.myriad.cli.keys.KeyObjects;
+import io.myriad.control.client.ApiClient;
 import io.myriad.files.FileErrors;
-import io.myriad.files.TextFile;
 import io.myriad.local.client.Polling;
+import io.myriad.local.cluster.CaRotation;
+import io.myriad.local.cluster.EncryptionKeys;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.cluster.Upgrade;
+import io.myriad.local.lifecycle.Session;
 import io.myriad.local.settings.ExtraFlags;
 import io.myriad.model.pool.PoolOwnership;
 import io.myriad.store.api.Revisions;
@@ -26,66 +34,111 @@ import io.myriad.store.api.StatusResponse;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 /**
  * Restores a snapshot into a running installation. Every store member first builds the new data beside its current
  * data, and nothing is replaced until all have succeeded.
  *
  * @param clusterId the ID of the restored store, which keeps members with old and with new data apart; random, not 0
  * @param limit how long to wait for each restart
- * @param replacedKeys the directory below which the installation's keys are saved if the snapshot has others
  */
-public record Restore(Installation installation, SnapshotFile snapshot, Progress progress, long clusterId,
-        Duration limit, Path replacedKeys) {
-    /** The first key of an EncryptionConfiguration, with which objects are written. */
-    private static final Pattern ENCRYPTION_KEY = Pattern.compile("\\bsecret\"?\\s*:\\s*[\"']?([\\w+/=]+)");
-
-    /** Restores the data and, if they differ, the keys. Returns whether the keys were replaced. */
-    public boolean run() throws IOException, InterruptedException {
+public record Restore(Installation installation, SnapshotFile snapshot, SourceOptions options, Session session,
+        long clusterId, Duration limit) {
+    /** Restores the data and, on request, the keys. Returns a sentence about the keys, or nothing if they are the same. */
+    public String run() throws IOException, InterruptedException {
         Upgrade.require("the snapshot", snapshot.kubernetesVersion(), installation.kubernetesVersion());
         List<Instance> members = StoreClient.members(installation);
         try (ScratchDirectory scratch = ScratchDirectory.create()) {
-            Pki pki = installation.pki(scratch.directory("before"));
-            checkEncryption();
+            Pki pki = installation.pki(scratch.directory("pki"));
             boolean otherKeys = !pki.hasKeysOf(snapshot.keys());
-            if (otherKeys) {
-                Pki saved = new Pki(replacedKeys.resolve(Long.toHexString(clusterId)));
+            boolean replacesKeys = otherKeys && options.credentials();
+            if (replacesKeys && CaRotation.read(pki).isPresent()) {
+                throw new UserError("the CAs are being rotated; finish that before " + SourceOptions.CREDENTIALS);
+            }
+            prepareDecryption(pki);
+            if (replacesKeys) {
+                Pki saved = new Pki(
+                        session.clusters().home().resolve("replaced-keys").resolve(Long.toHexString(clusterId)));
                 pki.copyKeysTo(saved);
-                progress.line("The snapshot has other keys. The current ones are saved in " + saved.directory());
+                progress().line("The snapshot has other keys. The current ones are saved in " + saved.directory());
             }
             restoreData(members, pki);
-            if (otherKeys) {
-                installation.replaceKeys(snapshot.keys(), progress, limit);
+            if (replacesKeys) {
+                installation.replaceKeys(snapshot.keys(), limit);
+                installation.pki(pki.directory());
                 if (!installation.hasPersistentData()) {
                     awaitReady();
-                    restoreData(members, installation.pki(scratch.directory("after")));
+                    restoreData(members, pki);
                 }
             }
             awaitReady();
-            return otherKeys;
+            repairCredentials(pki, otherKeys && !replacesKeys);
+            return replacesKeys
+                    ? " It now has the snapshot's keys, so copies of its kubeconfig need renewing."
+                    : otherKeys
+                            ? " It keeps its own keys: the kubeconfigs, nodes and tokens of the snapshot's time are not valid."
+                                    + " To reinstate them, repeat the command with " + SourceOptions.CREDENTIALS + "."
+                            : "";
         }
     }
 
-    private void checkEncryption() throws IOException, InterruptedException {
-        for (ExtraFlags.Flag flag : snapshot.settings().extraFlags().of(ServiceKind.APISERVER.key())) {
-            if (flag.name().equals(ExtraFlags.ENCRYPTION) && flag.namesInput()) {
-                Matcher key = ENCRYPTION_KEY.matcher(TextFile.readAscii(Path.of(flag.value())));
-                requireEncryptionKey(key.find() ? key.group(1) : "");
-            }
+    private Progress progress() {
+        return session.progress();
+    }
+
+    /** Proves that the API servers will be able to read the data, and only then gives them the keys that they lack. */
+    private void prepareDecryption(Pki pki) throws IOException, InterruptedException {
+        Decryption decryption = new Decryption(snapshot, options, session);
+        if (!installation.managesEncryption() || Files.notExists(pki.encryptionConfiguration())) {
+            requireOwnConfigurations(decryption);
+            return;
+        }
+        EncryptionRollout rollout = new EncryptionRollout(installation, pki, progress(), limit);
+        EncryptionKeys own = rollout.current();
+        EncryptionKeys offered = decryption.offeredKeys();
+        EncryptionKeys all = own.decryptingWith(offered.keys());
+        decryption.require(all, installation.storePrefix());
+        if (!all.equals(own)) {
+            rollout.apply("Adding the snapshot's encryption keys", all);
+        }
+        if (!own.encrypts() && offered.encrypts()) {
+            rollout.apply("Enabling encryption at rest", all.encryptingWith(offered.keys().getFirst()));
         }
     }
 
-    private void requireEncryptionKey(String key) throws IOException, InterruptedException {
+    private void requireOwnConfigurations(Decryption decryption) throws IOException, InterruptedException {
+        Set<Optional<ByteString>> configurations = new HashSet<>();
         for (Instance server : installation.instances(ServiceKind.APISERVER)) {
             Optional<String> file = server.flag(ExtraFlags.ENCRYPTION);
-            // Without its NUL characters, a file in UTF-16 is ASCII.
-            if (file.isEmpty()
-                    || !new String(installation.readFile(server, file.get()), UTF_8).replace("\0", "").contains(key)) {
-                throw new UserError("the snapshot is encrypted with a key that " + server.name() + " does not have; add"
-                        + " the keys of the snapshot's encryption configuration to its --" + ExtraFlags.ENCRYPTION
-                        + ", or use 'myriad create cluster --from-snapshot'");
+            configurations.add(file.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(ByteString.copyFrom(installation.readFile(server, file.get()))));
+        }
+        for (Optional<ByteString> configuration : configurations) {
+            if (configuration.isPresent()) {
+                decryption.require(configuration.get().toByteArray(), installation.storePrefix());
+            } else {
+                decryption.require(EncryptionKeys.NONE, installation.storePrefix());
             }
+        }
+    }
+
+    /** Whether the snapshot binds another administrator than the installation's, who may have been revoked. */
+    private boolean hasOtherAdministrator(Pki pki) throws IOException {
+        return Files.exists(pki.adminGroupFile()) && (Files.notExists(snapshot.keys().adminGroupFile())
+                || !snapshot.keys().adminGroup().equals(pki.adminGroup()));
+    }
+
+    private void repairCredentials(Pki pki, boolean foreign) throws IOException, InterruptedException {
+        if (Files.exists(pki.adminGroupFile())) {
+            Administrator.await(installation, pki, limit);
+        }
+        if (foreign) {
+            progress().step("Withdrawing the snapshot's credentials", _ -> {
+                try (ApiClient client = installation.client(pki)) {
+                    new KeyObjects(client, pki).dropFormerCredentials();
+                }
+                return "";
+            });
         }
     }
 
@@ -113,7 +166,7 @@ public record Restore(Installation installation, SnapshotFile snapshot, Progress
         } finally {
             clients.forEach(StoreClient::close);
         }
-        progress.step("Waiting for the store to restart", step -> {
+        progress().step("Waiting for the store to restart", step -> {
             for (Instance member : members) {
                 Polling.until(member.name() + " does not serve the restored data", limit, () -> {
                     try (StoreClient client = StoreClient.connect(installation, member, pki)) {
@@ -122,17 +175,17 @@ public record Restore(Installation installation, SnapshotFile snapshot, Progress
                     }
                 });
             }
-            retainNodes(members.getFirst(), pki);
+            // Without this record, the simulator retains the restored Nodes that the installation's pools do not have.
+            delete(members.getFirst(), pki, "/configmaps/" + PoolOwnership.NAMESPACE + "/" + PoolOwnership.NAME);
+            if (hasOtherAdministrator(pki)) {
+                delete(members.getFirst(), pki, "/clusterrolebindings/" + Administrator.BINDING);
+            }
             return "";
         });
     }
 
-    /** Keeps the simulator from deleting the restored Nodes that the installation's pools do not have. */
-    private void retainNodes(Instance member, Pki pki) throws InterruptedException {
-        String prefix = installation.instances(ServiceKind.APISERVER).stream()
-                .flatMap(server -> server.flag("etcd-prefix").stream()).findFirst().orElse("/registry");
-        String key = String.join("/", "", prefix, "configmaps", PoolOwnership.NAMESPACE, PoolOwnership.NAME)
-                .replaceAll("/+", "/");
+    private void delete(Instance member, Pki pki, String object) throws InterruptedException {
+        String key = installation.storePrefix() + object;
         Polling.until(member.name() + " does not accept writes", limit, () -> {
             try (StoreClient client = StoreClient.connect(installation, member, pki)) {
                 client.delete(key);
@@ -142,7 +195,7 @@ public record Restore(Installation installation, SnapshotFile snapshot, Progress
     }
 
     private void prepare(StoreClient member, long revision, int members) throws IOException, InterruptedException {
-        progress.step("Loading the snapshot into " + member.name(), step -> {
+        progress().step("Loading the snapshot into " + member.name(), step -> {
             try {
                 snapshot.readData(step,
                         (offset, chunk) -> member.upload(clusterId, snapshot.dataBytes(), offset, chunk));
@@ -166,7 +219,7 @@ public record Restore(Installation installation, SnapshotFile snapshot, Progress
         try {
             member.commit(clusterId);
         } catch (IOException e) {
-            progress.line(member.name() + " did not confirm the restore (" + e.getMessage()
+            progress().line(member.name() + " did not confirm the restore (" + e.getMessage()
                     + "); repeat the command if it keeps its old data.");
         } finally {
             if (interrupted) {
@@ -190,6 +243,6 @@ public record Restore(Installation installation, SnapshotFile snapshot, Progress
     }
 
     private void awaitReady() throws IOException, InterruptedException {
-        installation.awaitReady("the snapshot is restored", progress, limit);
+        installation.awaitReady("the snapshot is restored", progress(), limit);
     }
 }

@@ -18,6 +18,7 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.version.KubernetesVersion;
+import io.myriad.cli.archive.Age;
 import io.myriad.cli.archive.ScratchDirectory;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.ClusterDirectory;
@@ -83,7 +84,25 @@ public final class SnapshotFile implements AutoCloseable {
      * @throws UserError if the file is not a snapshot that this version can use
      */
     public static SnapshotFile open(Path file, String ownVersion) throws IOException {
-        ZipFile zip = openZip(file);
+        return open(file, Optional.empty(), ownVersion);
+    }
+
+    /** Opens a snapshot that may be encrypted, given the file with the private key for that case. */
+    public static SnapshotFile open(Path file, Optional<Path> identity, String ownVersion) throws IOException {
+        if (!Files.isRegularFile(file) || !Age.isEncrypted(file)) {
+            return open(file, openZip(file, file), ownVersion);
+        }
+        // An open file stays readable after its deletion.
+        try (ScratchDirectory plain = ScratchDirectory.create()) {
+            Path decrypted = plain.path().resolve("snapshot.zip");
+            Age.decrypt(file, identity.orElseThrow(() -> new UserError(
+                    file + " is encrypted; name the file with its private key with " + SourceOptions.IDENTITY)),
+                    decrypted);
+            return open(file, openZip(decrypted, file), ownVersion);
+        }
+    }
+
+    private static SnapshotFile open(Path file, ZipFile zip, String ownVersion) throws IOException {
         ScratchDirectory scratch = null;
         try {
             scratch = ScratchDirectory.create();
@@ -95,12 +114,12 @@ public final class SnapshotFile implements AutoCloseable {
         }
     }
 
-    private static ZipFile openZip(Path file) throws IOException {
-        if (Files.exists(file) && !Files.isRegularFile(file)) {
+    private static ZipFile openZip(Path plain, Path file) throws IOException {
+        if (Files.exists(plain) && !Files.isRegularFile(plain)) {
             throw notASnapshot(file);
         }
         byte[] start;
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = Files.newInputStream(plain)) {
             start = Arrays.copyOf(in.readNBytes(BOLT_MAGIC_OFFSET + BOLT_MAGIC.length),
                     BOLT_MAGIC_OFFSET + BOLT_MAGIC.length);
         }
@@ -113,7 +132,7 @@ public final class SnapshotFile implements AutoCloseable {
             throw notASnapshot(file);
         }
         try {
-            return new ZipFile(file.toFile());
+            return new ZipFile(plain.toFile());
         } catch (ZipException | EOFException e) {
             throw new UserError(file + " is truncated or damaged; copy it again, or use another snapshot", e);
         }

@@ -6,11 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
+import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.cli.archive.ScratchDirectory;
+import io.myriad.cli.command.Arguments;
 import io.myriad.cli.installation.Installation;
 import io.myriad.cli.installation.Installation.Instance;
 import io.myriad.cli.installation.InstallationOptions;
@@ -20,16 +24,19 @@ import io.myriad.local.client.Management;
 import io.myriad.local.client.Polling;
 import io.myriad.local.cluster.Clusters;
 import io.myriad.local.cluster.Pki;
+import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.lifecycle.Session;
 import io.myriad.store.api.StatusResponse;
 import io.myriad.terminal.Progress;
 
 import static io.myriad.cli.command.CommandSpecs.command;
+import static io.myriad.cli.command.CommandSpecs.flag;
 import static io.myriad.cli.command.CommandSpecs.text;
 
 /** {@code recover}: continues from one store member when the others have lost their data. */
 public final class RecoverCommand {
     private static final String MEMBER = "--member";
+    private static final String DRY_RUN = "--dry-run";
     /** A member without a leader accepts clients after ten seconds. */
     private static final Duration SURVEY_LIMIT = Duration.ofSeconds(30);
 
@@ -49,6 +56,7 @@ public final class RecoverCommand {
                         + " Writes that only the others had are lost."))
                 .addOption(text(MEMBER, "NAME",
                         "the member to continue from, even if others may still have data (the only one with data)"))
+                .addOption(flag(DRY_RUN, "only say which member would continue, and which writes would be lost"))
                 .addOption(InstallationOptions.waitOption());
     }
 
@@ -58,16 +66,21 @@ public final class RecoverCommand {
                 Installation installation = InstallationOptions.open(arguments, session);
                 ScratchDirectory scratch = ScratchDirectory.create()) {
             new RecoverCommand(installation, installation.pki(scratch.directory("pki")))
-                    .recover(Optional.ofNullable(arguments.matchedOptionValue(MEMBER, null)), session.progress(),
+                    .recover(Optional.ofNullable(arguments.matchedOptionValue(MEMBER, null)),
+                            Arguments.isSet(arguments, DRY_RUN), session.progress(),
                             limit);
         }
     }
 
-    private void recover(Optional<String> chosen, Progress progress, Duration limit)
+    private void recover(Optional<String> chosen, boolean dryRun, Progress progress, Duration limit)
             throws IOException, InterruptedException {
         Survey survey = progress.step("Asking the store's members", _ -> awaitSurvey(chosen));
         String name = survey.survivor(chosen);
         Instance survivor = members.stream().filter(member -> member.name().equals(name)).findFirst().orElseThrow();
+        progress.line(survey.describeLoss(name, servedRevision()));
+        if (dryRun) {
+            return;
+        }
         progress.step("Restarting " + name + " as the only member", _ -> {
             installation.expectStoreRestarts(List.of(survivor), "recovery requested");
             try (StoreClient client = StoreClient.connect(installation, survivor, pki)) {
@@ -83,6 +96,20 @@ public final class RecoverCommand {
                 .line(other + " has been removed from the cluster. It rejoins when you move its data directory away."));
         installation.awaitReady("the store is recovered", progress, limit);
         progress.line("Recovered " + installation.description() + " from " + name + ". All watches start again.");
+    }
+
+    /** Returns the highest revision in the API servers' watch caches; empty if none of them has one. */
+    private OptionalLong servedRevision() throws InterruptedException {
+        LongStream.Builder revisions = LongStream.builder();
+        for (Instance server : installation.instances(ServiceKind.APISERVER)) {
+            try {
+                JsonMapper.shared().readTree(installation.actuator(server, "watchcaches", "application/json"))
+                        .findValues("resourceVersion").forEach(version -> revisions.add(version.asLong(0)));
+            } catch (IOException e) {
+                // The result is a lower bound either way.
+            }
+        }
+        return revisions.build().filter(revision -> revision > 0).max();
     }
 
     private Survey awaitSurvey(Optional<String> chosen) throws InterruptedException {

@@ -3,7 +3,9 @@ package io.myriad.cli.store;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 import io.myriad.terminal.UserError;
 
@@ -63,6 +65,25 @@ record Survey(Map<String, State> states) {
                     + " up the others with --member NAME");
         }
         return candidates.getFirst();
+    }
+
+    /**
+     * Says which writes are lost if the store continues from a member.
+     *
+     * @param served the highest revision that an API server is known to have had
+     */
+    String describeLoss(String survivor, OptionalLong served) {
+        long own = states.get(survivor) instanceof HasData data ? data.revision() : 0;
+        long known = LongStream.concat(served.stream(), states.values().stream()
+                .mapToLong(state -> state instanceof HasData data ? data.revision() : 0)).max().orElse(0);
+        String loss = known > own
+                ? "Others have seen revision " + known + ", so " + (known - own) + " or more writes may be lost."
+                : served.isPresent()
+                        ? "No API server that responds has seen a later one, but the very last writes may be lost."
+                        : "No API server can tell whether there were later writes; any are lost.";
+        return "The store continues from " + survivor + ", which has applied revision " + own + ". "
+                + loss
+                + "\nNo member's files are deleted.";
     }
 
     private boolean hasLeader() {

@@ -1,14 +1,11 @@
 package io.myriad.cli.throttle;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import com.google.common.net.InetAddresses;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
@@ -22,7 +19,6 @@ import io.myriad.cli.installation.InstallationOptions;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.TransportException;
 import io.myriad.files.ControlCharacters;
-import io.myriad.local.cluster.AdminClients;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.lifecycle.Session;
 import io.myriad.model.flow.Throttle;
@@ -67,7 +63,8 @@ public final class ThrottleCommand {
         Optional<Throttle> wanted = user.filter(_ -> !actions.contains(UNDO)).map(name -> throttle(name, arguments));
         try (Installation installation = InstallationOptions.open(arguments, session);
                 ScratchDirectory scratch = ScratchDirectory.create();
-                ApiClient client = AdminClients.of(installation.pki(scratch.directory("pki")), servers(installation))) {
+                ApiClient client = installation.client(installation.pki(scratch.directory("pki")))) {
+            requireFlowControl(installation);
             Throttles throttles = new Throttles(client);
             wanted.ifPresentOrElse(throttles::set, () -> user.ifPresent(throttles::remove));
             print(throttles.list(), arguments, session);
@@ -87,26 +84,13 @@ public final class ThrottleCommand {
         }
     }
 
-    /** Returns the URLs of the API servers that can be reached from this machine. */
-    private static List<String> servers(Installation installation) throws InterruptedException {
-        List<String> urls = new ArrayList<>();
-        String problem = "it has none";
+    private static void requireFlowControl(Installation installation) {
         for (Installation.Instance server : installation.instances(ServiceKind.APISERVER)) {
             if (server.flag("enable-priority-and-fairness").filter("false"::equals).isPresent()) {
                 throw new UserError(server.name() + " has --enable-priority-and-fairness=false, and would ignore a"
                         + " throttle; remove that flag");
             }
-            try {
-                InetSocketAddress address = installation.address(server);
-                urls.add("https://" + InetAddresses.toUriString(address.getAddress()) + ":" + address.getPort());
-            } catch (IOException e) {
-                problem = server.name() + ": " + e.getMessage();
-            }
         }
-        if (urls.isEmpty()) {
-            throw new UserError("cannot reach an API server of " + installation.description() + "; " + problem);
-        }
-        return urls;
     }
 
     private static void print(List<Throttle> throttles, ParseResult arguments, Session session) {

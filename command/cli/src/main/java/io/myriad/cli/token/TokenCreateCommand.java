@@ -52,7 +52,7 @@ final class TokenCreateCommand implements Action {
     }
 
     private static String joinCommand(Cluster cluster, BootstrapToken token) throws IOException {
-        return "kubeadm join " + URI.create(cluster.apiServerUrls().getFirst()).getAuthority() + " --token "
+        return "kubeadm join " + URI.create(cluster.serverUrl()).getAuthority() + " --token "
                 + token.token() + " --discovery-token-ca-cert-hash "
                 + cluster.directory().pki().publicKeyHash(Pki.Authority.CLUSTER);
     }

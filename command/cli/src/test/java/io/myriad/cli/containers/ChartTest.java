@@ -87,7 +87,10 @@ final class ChartTest {
                 "Job test-myriad-pki-HASH", "CronJob test-myriad-pki", "PersistentVolumeClaim test-myriad-pki",
                 "NetworkPolicy test-myriad-store", "NetworkPolicy test-myriad-apiserver",
                 "NetworkPolicy test-myriad-controller", "NetworkPolicy test-myriad-scheduler",
-                "NetworkPolicy test-myriad-hollow-nodes", "NetworkPolicy test-myriad-certificates");
+                "NetworkPolicy test-myriad-hollow-nodes", "NetworkPolicy test-myriad-certificates",
+                "Deployment test-myriad-backup", "PersistentVolumeClaim test-myriad-backup",
+                "ValidatingAdmissionPolicy test-myriad.default.myriad.io",
+                "ValidatingAdmissionPolicyBinding test-myriad.default.myriad.io");
         assertThat(flags(objects, "StatefulSet")).contains(
                 "--initial-cluster=test-myriad-store-0=https://test-myriad-store-0.test-myriad-store.default.svc:2380,"
                         + "test-myriad-store-1=https://test-myriad-store-1.test-myriad-store.default.svc:2380,"
@@ -110,7 +113,7 @@ final class ChartTest {
                 render("store.replicas=1", "apiserver.replicas=1", "controller.replicas=0", "scheduler.replicas=0",
                         "hollowNodes.nodes=0", "roleEvents.enabled=false", "networkPolicy.enabled=false",
                         "store.persistence.enabled=false",
-                        "fullnameOverride=m")))
+                        "guard.enabled=false", "fullnameOverride=m")))
                 .containsExactlyInAnyOrder(
                         "Service m-store", "StatefulSet m-store", "Service m-apiserver", "Deployment m-apiserver",
                         "ServiceAccount m-pki", "Role m-pki", "RoleBinding m-pki", "Job m-pki-HASH", "CronJob m-pki");
@@ -130,8 +133,7 @@ final class ChartTest {
                 .filter(object -> name(object).equals("Deployment test-myriad-scheduler"))
                 .findFirst().orElseThrow();
         assertThat(podSpecs(List.of(scheduler)).getFirst().toString()).contains("scheduler.conf").doesNotContain(
-                "ca.key", "admin",
-                "sa.key");
+                "ca.key", "admin.", "sa.key");
     }
 
     @Test
@@ -217,7 +219,8 @@ final class ChartTest {
         String made = "ca.crt ca.key apiserver.crt apiserver.key apiserver-etcd-client.crt apiserver-etcd-client.key "
                 + "apiserver-kubelet-client.crt apiserver-kubelet-client.key etcd/ca.crt etcd/server.crt "
                 + "etcd/server.key etcd/peer.crt etcd/peer.key front-proxy-ca.crt front-proxy-client.crt front-proxy-client.key sa.key "
-                + "sa.pub bootstrap-objects.jsonl component.crt component.key controller-manager.conf scheduler.conf hollow-nodes.conf";
+                + "sa.pub bootstrap-objects.jsonl component.crt component.key controller-manager.conf scheduler.conf hollow-nodes.conf "
+                + "admin-group encryption.yaml signing-ca.crt etcd/ca.key front-proxy-ca.key super-admin.crt super-admin.key";
         TreeSet<String> mounted = new TreeSet<>();
         for (Map<String, Object> pod : podSpecs(render())) {
             for (Map<String, Object> volume : maps(pod, "volumes")) {
@@ -253,7 +256,7 @@ final class ChartTest {
     void theKubeletAsksOverTheNetwork() {
         for (Map<String, Object> pod : podSpecs(render())) {
             for (Map<String, Object> container : maps(pod, "containers")) {
-                if (container.get("name").equals("reconcile")) {
+                if (List.of("reconcile", "backup").contains(container.get("name"))) {
                     continue;
                 }
                 List<String> ports = maps(container, "ports").stream().map(port -> String.valueOf(port.get("name")))

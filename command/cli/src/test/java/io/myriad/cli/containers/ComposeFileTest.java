@@ -3,14 +3,16 @@ package io.myriad.cli.containers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+
+import io.myriad.local.cluster.ServiceKind;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,21 +43,14 @@ final class ComposeFileTest {
     }
 
     @Test
-    void prometheusScrapesTheActuatorOfEveryService() throws IOException {
-        List<String> managed = new ArrayList<>();
-        read("docker-compose.yml").path("services")
-                .forEachEntry((name, service) -> service.path("command").valueStream()
-                        .map(JsonNode::asString).filter(flag -> flag.startsWith("--management-port="))
-                        .forEach(flag -> managed.add(name + ":" + flag.substring(flag.indexOf('=') + 1))));
+    void prometheusHasAJobForEveryService() throws IOException {
         JsonNode jobs = read("observability/prometheus.yml").path("scrape_configs");
-
-        assertThat(jobs.findValues("targets"))
-                .flatMap(targets -> targets.valueStream().map(JsonNode::asString).toList())
-                .hasSize(10).containsExactlyInAnyOrderElementsOf(managed);
+        assertThat(jobs.findValuesAsString("job_name"))
+                .containsExactlyElementsOf(Stream.of(ServiceKind.values()).map(ServiceKind::key).toList());
         assertThat(jobs.findValuesAsString("metrics_path")).hasSize(5).containsOnly("/actuator/prometheus");
     }
 
-    private static JsonNode read(String file) throws IOException {
+    static JsonNode read(String file) throws IOException {
         LoaderOptions options = new LoaderOptions();
         options.setMaxAliasesForCollections(1000);
         Object document = new Yaml(options).load(Files.readString(ROOT.resolve(file)));

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 
@@ -37,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 final class SnapshotFileTest {
+    private static final SourceOptions NO_OPTIONS = new SourceOptions(Optional.empty(), false, Optional.empty(), false);
     private static final String VERSION = "0.3.0";
     private static final String CONFIG = "apiVersion: config.myriad.io/v1alpha1\nkind: Cluster\n";
     private static final Map<String, byte[]> KEYS = new TreeMap<>();
@@ -83,7 +85,8 @@ final class SnapshotFileTest {
         Clusters clusters = Clusters.of(Map.of("MYRIAD_HOME", directory.toString()));
         try (SnapshotFile snapshot = SnapshotFile.open(write(), VERSION)) {
             for (String expected : List.of("big", "big-clone", "big-clone-2")) {
-                assertThat(new Clone(snapshot).settings(clusters).settings()).containsEntry(Setting.NAME, expected);
+                assertThat(new Clone(snapshot, NO_OPTIONS, false).settings(clusters).settings())
+                        .containsEntry(Setting.NAME, expected);
                 Files.createDirectories(clusters.directory(expected).root());
             }
         }

@@ -10,7 +10,6 @@ import io.myriad.allinone.EmbeddedControlPlane;
 import io.myriad.analysis.FailureEvent;
 import io.myriad.apiserver.Sandbox;
 import io.myriad.apiserver.admission.AdmissionPlugin;
-import io.myriad.certificates.KeyPairs;
 import io.myriad.control.component.ReplicatedComponent;
 import io.myriad.control.events.RecordedReasons;
 import io.myriad.controller.WorkQueuesEndpoint;
@@ -74,7 +73,7 @@ final class CopyServices implements AutoCloseable {
         Importer.write(objects, directory);
         TextFile.replace(directory.behavior(), BEHAVIOR);
         directory.pki().ensureServices(cluster.certificates(), InstantSource.system());
-        directory.pki().ensureUser(cluster.certificates(), InstantSource.system(), KeyPairs::generate);
+
         BootstrapObjects.write(directory.bootstrapObjects(), directory.pki(), cluster.version(),
                 cluster.apiServerUrls().getFirst(),
                 cluster.serviceRange(), false, false);

@@ -286,6 +286,11 @@ public final class ReplicatedComponent implements AutoCloseable {
         return Optional.ofNullable(failure).or(() -> synced ? electionProblem() : Optional.of(syncProblem()));
     }
 
+    /** Returns the number of objects that the informers without a synced cache have listed so far. */
+    public long listedObjects() {
+        return synced ? 0 : informers.listedObjects();
+    }
+
     /** Returns a line for each resource whose list or watch the server rejects, and for each queue that is behind. */
     public List<String> warnings() {
         return Stream.concat(informers.rejections().entrySet().stream()

@@ -227,6 +227,11 @@ public final class InformerFactory implements AutoCloseable {
         return members.values().stream().anyMatch(member -> member.informer.synced().isDone());
     }
 
+    /** Returns the number of objects that the informers which have not synced have listed so far. */
+    public long listedObjects() {
+        return unsynced().stream().mapToLong(Unsynced::objects).sum();
+    }
+
     /** Describes the informers that have not synced, such as {@code listed 1200 objects of nodes, pods}; empty if all have. */
     public Optional<String> syncProgress() {
         List<Unsynced> listed = unsynced();

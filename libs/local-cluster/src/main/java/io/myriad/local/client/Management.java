@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +18,11 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.YAMLException;
 
+import io.myriad.files.TextFile;
+import io.myriad.local.cluster.Cluster;
+import io.myriad.local.cluster.Component;
+import io.myriad.local.cluster.Port;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** A client for a service's Actuator, over plain HTTP on the loopback interface. */
@@ -25,10 +32,19 @@ public final class Management {
     private static final int PAGE_TIMEOUT_MILLIS = 20_000;
     private static final String WARNINGS = "warnings";
 
-    private final int port;
+    private static final String PROGRESS = "progress";
 
-    public Management(int port) {
+    private final int port;
+    private final Path tokenFile;
+
+    Management(int port, Path tokenFile) {
         this.port = port;
+        this.tokenFile = tokenFile;
+    }
+
+    /** Returns the client for an instance of a cluster. */
+    public static Management of(Cluster cluster, Component component) {
+        return new Management(cluster.port(component, Port.MANAGEMENT), cluster.directory().managementToken());
     }
 
     /** Whether the service reports that it is ready. A service that does not respond is not. */
@@ -44,8 +60,30 @@ public final class Management {
     /**
      * @param problem why the service is not ready; empty if it is
      * @param warnings failures that affect only part of its work
+     * @param progress a number that changes while the service is catching up
      */
-    public record Health(Optional<String> problem, List<String> warnings) {}
+    public record Health(Optional<String> problem, List<String> warnings, long progress) {
+        /** Parses the body of {@code /actuator/health/readiness}. */
+        public static Health parse(boolean ready, String body) {
+            return ready
+                    ? new Health(Optional.empty(), Management.warnings(body), 0)
+                    : new Health(Optional.of(describe(body)), Management.warnings(body), progressIn(body));
+        }
+
+        /** Returns the health of a service that cannot be asked. */
+        public static Health unknown(String cause) {
+            return new Health(Optional.of(cause), List.of(), 0);
+        }
+    }
+
+    private static long progressIn(String body) {
+        try {
+            return problems(body).filter(detail -> PROGRESS.equals(detail.getKey()))
+                    .mapToLong(detail -> detail.getValue() instanceof Number done ? done.longValue() : 0).sum();
+        } catch (YAMLException e) {
+            return 0;
+        }
+    }
 
     public Health health() {
         try {
@@ -53,11 +91,10 @@ public final class Management {
             boolean ready = connection.getResponseCode() == HttpURLConnection.HTTP_OK;
             InputStream answer = ready ? connection.getInputStream() : connection.getErrorStream();
             try (InputStream body = answer == null ? InputStream.nullInputStream() : answer) {
-                String text = new String(body.readAllBytes(), UTF_8);
-                return new Health(ready ? Optional.empty() : Optional.of(describe(text)), warnings(text));
+                return Health.parse(ready, new String(body.readAllBytes(), UTF_8));
             }
         } catch (IOException e) {
-            return new Health(Optional.of("does not answer at port " + port), List.of());
+            return Health.unknown("does not answer at port " + port);
         }
     }
 
@@ -86,7 +123,8 @@ public final class Management {
     /** Returns the problems as text, such as {@code leader: none}. */
     private static String describe(String text) {
         try {
-            String details = problems(text).map(detail -> detail.getKey() + ": " + detail.getValue())
+            String details = problems(text).filter(detail -> !PROGRESS.equals(detail.getKey()))
+                    .map(detail -> detail.getKey() + ": " + detail.getValue())
                     .collect(Collectors.joining(", "));
             return details.isEmpty() ? "is starting or stopping" : details;
         } catch (YAMLException e) {
@@ -159,6 +197,11 @@ public final class Management {
             this.body = body;
         }
 
+        /** Returns the health that the response reports. */
+        public Health health() {
+            return Health.parse(false, body);
+        }
+
         /** Whether the response is a health report in which a component that is not UP has the named detail. */
         public boolean reports(String detail) {
             try {
@@ -174,6 +217,10 @@ public final class Management {
                 .openConnection();
         connection.setConnectTimeout(TIMEOUT_MILLIS);
         connection.setReadTimeout(TIMEOUT_MILLIS);
+        // Health is asked of stopped services too, whose port another user may have taken.
+        if (!path.startsWith("/actuator/health") && Files.exists(tokenFile)) {
+            connection.setRequestProperty("Authorization", "Bearer " + TextFile.read(tokenFile).strip());
+        }
         return connection;
     }
 }

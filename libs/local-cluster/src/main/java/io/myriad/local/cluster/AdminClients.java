@@ -2,6 +2,7 @@ package io.myriad.local.cluster;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.util.List;
 import javax.net.ssl.TrustManager;
 
@@ -24,9 +25,18 @@ public final class AdminClients {
         return of(cluster.directory().pki(), cluster.apiServerUrls());
     }
 
-    /** Creates a client that tries each server once. It does not use {@code admin.conf}, which users may edit. */
+    /**
+     * Creates a client that tries each server once. It prefers the emergency credential, which depends on no binding,
+     * and does not use a kubeconfig file, which users may edit.
+     */
     public static ApiClient of(Pki pki, List<String> servers) throws IOException {
-        CredentialChain admin = CredentialChain.of(pki.credential(Pki.Identity.ADMIN));
+        return of(pki, Files.exists(pki.key(Pki.Identity.SUPER_ADMIN)) ? Pki.Identity.SUPER_ADMIN : Pki.Identity.ADMIN,
+                servers);
+    }
+
+    /** Creates such a client for a certain identity. */
+    public static ApiClient of(Pki pki, Pki.Identity identity, List<String> servers) throws IOException {
+        CredentialChain admin = CredentialChain.of(pki.credential(identity));
         TrustManager trust = TrustedAuthorities.read(pki.certificate(Pki.Authority.CLUSTER));
         Credentials credentials = new Credentials(() -> admin, trust, () -> null);
         return ApiClient.create(ClientOptions.of(servers.stream().map(URI::create).toList(), credentials, USER_AGENT)

@@ -17,7 +17,7 @@ import io.myriad.files.TextFile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * The additional objects that the API server creates at startup if they are missing: the roles of the simulated nodes,
+ * The additional objects that the API server creates at startup if they are missing: the administrator's binding, the roles of the simulated nodes,
  * role bindings for each controller ({@code docs/design/identities.md}), the configuration and RBAC for
  * {@code kubeadm join}, the default StorageClass, and the kind Stage.
  */
@@ -44,7 +44,8 @@ public final class BootstrapObjects {
         byte[] authority = Files.readAllBytes(pki.certificate(Pki.Authority.CLUSTER));
         TextFile.replace(file, template()
                 .replace("$CERTIFICATE_AUTHORITY", Base64.getEncoder().encodeToString(authority))
-                .replace("$VERSION", version.gitVersion()).replace("$SERVICE_RANGE", services.text())
+                .replace("$ADMIN_GROUP", pki.adminGroup()).replace("$VERSION", version.gitVersion())
+                .replace("$SERVICE_RANGE", services.text())
                 .replace("$DNS_ADDRESS", services.dnsAddress().orElse(""))
                 .replace("$SERVER", serverUrl).replace("\"$UPDATE\"", Boolean.toString(update))
                 + (simulated ? stageDefinition() + "\n" : ""));

@@ -47,6 +47,10 @@ public record Cluster(String name, KubernetesVersion version, ClusterSize size, 
     /** The name of the single process of a cluster with one replica of each service. */
     public static final String ALL_IN_ONE = "all-in-one";
     private static final String ALL_IN_ONE_MAIN_CLASS = "io.myriad.allinone.AllInOneApplication";
+    /** The name of the process that forwards connections to the API servers. */
+    public static final String LOAD_BALANCER = "load-balancer";
+    /** The name of the process that saves scheduled backups. */
+    public static final String BACKUP = "backup";
 
     /** Returns the name of the context, cluster and user in kubeconfig files. */
     public String contextName() {
@@ -90,7 +94,7 @@ public record Cluster(String name, KubernetesVersion version, ClusterSize size, 
         ClusterSize full = new ClusterSize(size.pools(), size.stores(), size.apiservers(),
                 Math.max(1, size.controllers()), Math.max(1, size.schedulers()), Math.max(1, size.simulators()),
                 size.separate());
-        return with(full, ports.withPortsFor(components(full), listen, Set.of(), random));
+        return with(full, ports.withPortsFor(with(full, ports).components(), listen, Set.of(), random));
     }
 
     /** Whether a service has user-supplied files or flags. */
@@ -111,7 +115,7 @@ public record Cluster(String name, KubernetesVersion version, ClusterSize size, 
     public Pki.Request certificates() {
         return new Pki.Request(List.of(),
                 Stream.concat(Stream.of(listen), serviceRange().apiServerAddress().stream()).toList(),
-                apiServerUrls().getFirst(), contextName());
+                serverUrl(), contextName());
     }
 
     /** Returns the service CIDRs. */
@@ -159,17 +163,15 @@ public record Cluster(String name, KubernetesVersion version, ClusterSize size, 
 
     /** Returns all instances of a service. */
     public Stream<Component> components(ServiceKind kind) {
-        return components(size, kind);
-    }
-
-    private static Stream<Component> components(ClusterSize size, ServiceKind kind) {
         int count = kind.count(size);
-        return IntStream.rangeClosed(1, count).mapToObj(number -> new Component(kind, number, count));
+        return IntStream.rangeClosed(1, count).mapToObj(number -> component(kind, number, count));
     }
 
-    /** Returns all instances of a cluster of the given size. */
-    static Stream<Component> components(ClusterSize size) {
-        return Stream.of(ServiceKind.values()).flatMap(kind -> components(size, kind));
+    /** The first instance keeps its name, and so its ports and its data directory, when the number of instances changes. */
+    private Component component(ServiceKind kind, int number, int count) {
+        return Stream.of(kind.key(), kind.key() + "-1").filter(known -> number == 1 && ports.has(known)).findFirst()
+                .map(known -> new Component(kind, number, count, known))
+                .orElseGet(() -> new Component(kind, number, count));
     }
 
     /** Returns the instance with the given name. */
@@ -238,6 +240,12 @@ public record Cluster(String name, KubernetesVersion version, ClusterSize size, 
         return !InetAddress.ofLiteral(listen).isLoopbackAddress();
     }
 
+    /** Returns the cluster's address for users and nodes: that of the load balancer, or else of the first API server. */
+    public String serverUrl() {
+        return ports.loadBalancer().map(port -> "https://" + listen + ":" + port)
+                .orElseGet(() -> apiServerUrls().getFirst());
+    }
+
     /** Returns the URLs of the API servers. */
     public List<String> apiServerUrls() {
         return components(ServiceKind.APISERVER).map(server -> url(server, Port.SECURE)).toList();
@@ -245,12 +253,30 @@ public record Cluster(String name, KubernetesVersion version, ClusterSize size, 
 
     /** Returns the cluster's processes, in dependency order. */
     public List<ProcessSpec> processes() {
+        String token = "--myriad.management.token-file=" + directory.managementToken();
+        List<ProcessSpec> processes = new ArrayList<>();
         if (size.inOneProcess()) {
-            return List.of(new ProcessSpec(ALL_IN_ONE, ALL_IN_ONE_MAIN_CLASS,
-                    List.of("--arguments=" + directory.arguments()), components().toList(), isKubemark()));
+            processes.add(new ProcessSpec(ALL_IN_ONE, ALL_IN_ONE_MAIN_CLASS,
+                    List.of("--arguments=" + directory.arguments(), token), components().toList(), isKubemark()));
+        } else {
+            components().forEach(component -> processes.add(new ProcessSpec(component.name(),
+                    component.kind().mainClass(), Stream.concat(flags(component).stream(), Stream.of(token)).toList(),
+                    List.of(component), isKubemark())));
         }
-        return components().map(component -> new ProcessSpec(component.name(), component.kind().mainClass(),
-                flags(component), List.of(component), isKubemark())).toList();
+        ports.loadBalancer().ifPresent(port -> processes.add(new ProcessSpec(LOAD_BALANCER,
+                "io.myriad.local.balancer.LoadBalancer", List.of(listen, port.toString(),
+                        directory.backends().toString(), directory.pki().directory().toString()),
+                List.of(), false)));
+        if (Files.exists(directory.backupSchedule())) {
+            processes.add(new ProcessSpec(BACKUP, "io.myriad.cli.Myriad", List.of("snapshot", "run-schedule",
+                    "--cluster-directory=" + directory.root(), "@" + directory.backupSchedule()), List.of(), false));
+        }
+        return processes;
+    }
+
+    /** Returns the process of this name, if the cluster has one. */
+    public Optional<ProcessSpec> process(String processName) {
+        return processes().stream().filter(process -> process.name().equals(processName)).findFirst();
     }
 
     /** Returns the process that an instance runs in. */
@@ -282,7 +308,7 @@ public record Cluster(String name, KubernetesVersion version, ClusterSize size, 
      * @param name the instance's name, or {@link #ALL_IN_ONE}
      * @param mainClass its main class
      * @param arguments its arguments
-     * @param components the instances that run in it
+     * @param components the instances that run in it; none for the load balancer and the backups
      * @param kubemark whether the cluster's nodes run in Kubemark mode
      */
     public record ProcessSpec(String name, String mainClass, List<String> arguments, List<Component> components,

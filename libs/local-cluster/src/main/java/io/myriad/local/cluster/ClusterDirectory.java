@@ -10,6 +10,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import java.util.UUID;
 
 import org.jspecify.annotations.Nullable;
 
@@ -114,6 +115,21 @@ public record ClusterDirectory(Path root) {
         return run().resolve("pools.yaml");
     }
 
+    /** Returns the load balancer's file with the URLs of the API servers, one per line. */
+    public Path backends() {
+        return run().resolve("backends");
+    }
+
+    /** Returns the optional file with the arguments of the process that saves scheduled backups. */
+    public Path backupSchedule() {
+        return root.resolve("backup.args");
+    }
+
+    /** Returns the file with the bearer token that the management ports require for everything but health. */
+    public Path managementToken() {
+        return root.resolve("management.token");
+    }
+
     /** Returns the log file of a process. */
     public Path log(String process) {
         return logs().resolve(process + ".log");
@@ -150,10 +166,13 @@ public record ClusterDirectory(Path root) {
         prepare();
     }
 
-    /** Creates the subdirectories that the processes need, which may have been deleted since the last start. */
+    /** Creates the subdirectories and the token that the processes need, which may have been deleted since the last start. */
     public void prepare() throws IOException {
         for (Path directory : new Path[]{data(), logs(), run()}) {
             Files.createDirectories(directory, OWNER_ONLY);
+        }
+        if (Files.notExists(managementToken())) {
+            TextFile.replace(managementToken(), UUID.randomUUID() + "\n");
         }
     }
 

@@ -87,11 +87,6 @@ public final class Clusters {
         }
     }
 
-    /** Returns the user's key, which all their clusters share. */
-    public UserKey userKey() {
-        return new UserKey(directory.resolveSibling("user.key"));
-    }
-
     /** Whether a cluster with this name exists. */
     public boolean exists(String name) {
         return Files.exists(directory(name).root());
@@ -229,13 +224,11 @@ public final class Clusters {
     private ClusterState create(ClusterDirectory cluster, ClusterSettings settings, Path kubeconfig,
             RandomGenerator random, String behavior, String scheduling) throws IOException {
         cluster.create();
-        Ports ports = Ports.none().withPortsFor(Cluster.components(settings.size()), settings.listen(),
-                takenPorts(), random);
-        ClusterState state = new ClusterState(
-                new Cluster(settings.name(), settings.version().orElse(KubernetesVersion.LATEST), settings.size(),
-                        settings.listen(), settings.taint(),
-                        FlagFiles.copy(settings.extraFlags(), cluster), ports, cluster),
-                kubeconfig, 1, Map.of());
+        Cluster withoutPorts = new Cluster(settings.name(), settings.version().orElse(KubernetesVersion.LATEST),
+                settings.size(), settings.listen(), settings.taint(), FlagFiles.copy(settings.extraFlags(), cluster),
+                Ports.none(), cluster);
+        ClusterState state = new ClusterState(withLoadBalancer(withPorts(withoutPorts, random), random), kubeconfig, 1,
+                Map.of());
         if (!settings.behavior().isEmpty()) {
             TextFile.replace(cluster.behavior(), behavior);
         }
@@ -249,10 +242,28 @@ public final class Clusters {
     /** Returns the cluster with another size, and with ports for its new instances. */
     public Cluster resized(Cluster cluster, ClusterSize size, RandomGenerator random) throws IOException {
         try (Lock allPorts = lock("")) {
-            Ports ports = cluster.ports().withPortsFor(Cluster.components(size), cluster.listen(), takenPorts(),
-                    random);
-            return cluster.with(size, ports);
+            return withPorts(cluster.with(size, cluster.ports()), random);
         }
+    }
+
+    private Cluster withPorts(Cluster cluster, RandomGenerator random) throws IOException {
+        return cluster.with(cluster.size(),
+                cluster.ports().withPortsFor(cluster.components(), cluster.listen(), takenPorts(), random));
+    }
+
+    /** Returns the cluster with a load balancer at its address, if it has several API servers. */
+    public Cluster balanced(Cluster cluster, RandomGenerator random) throws IOException {
+        try (Lock allPorts = lock("")) {
+            return withLoadBalancer(cluster, random);
+        }
+    }
+
+    private Cluster withLoadBalancer(Cluster cluster, RandomGenerator random) throws IOException {
+        if (cluster.size().apiservers() == 1 || cluster.ports().loadBalancer().isPresent()) {
+            return cluster;
+        }
+        Component first = cluster.components(ServiceKind.APISERVER).findFirst().orElseThrow();
+        return withPorts(cluster.with(cluster.size(), cluster.ports().givenToLoadBalancer(first)), random);
     }
 
     /**
@@ -275,7 +286,7 @@ public final class Clusters {
             ClusterState adopted = copy.with(owner.isEmpty()
                     ? cluster
                     : cluster.with(cluster.size(),
-                            Ports.none().withPortsFor(cluster.components(), cluster.listen(), takenPorts(), random)));
+                            cluster.ports().chosenAgain(cluster.listen(), takenPorts(), random)));
             // First, so that an interrupted command leaves a copy rather than a cluster with the original's address.
             cluster.directory().pki().deleteKubeconfigs();
             adopted.write();

@@ -8,12 +8,12 @@ import java.util.Optional;
  * @param kind the service
  * @param number the instance's number, from 1
  * @param count the number of instances of the service
+ * @param name its name in commands, logs and files
  */
-public record Component(ServiceKind kind, int number, int count) {
-
-    /** Returns the instance's name: {@code store} for a single instance, {@code store-2} for one of several. */
-    public String name() {
-        return count == 1 ? kind.key() : kind.key() + "-" + number;
+public record Component(ServiceKind kind, int number, int count, String name) {
+    /** Creates an instance of a new cluster: {@code store} if it is the only one, or else {@code store-2}. */
+    public Component(ServiceKind kind, int number, int count) {
+        this(kind, number, count, count == 1 ? kind.key() : kind.key() + "-" + number);
     }
 
     /** Returns the gauge that is 1 while this instance leads; empty for a single instance or a service without a leader. */

@@ -116,10 +116,24 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
 
     /** Returns the command line of a cluster's process. */
     public List<String> of(Cluster.ProcessSpec process, Cluster cluster) {
+        if (process.components().isEmpty()) {
+            return ofAuxiliary(process);
+        }
         long machine = machineMebibytes();
         boolean largeHeap = heapMebibytes(process, machine) > COMPRESSED_HEAP_MEBIBYTES;
         return of(process, cluster.size().nodes() + cluster.directory().importedNodes(), machine,
                 largeHeap ? bytesIn(cluster.directory().data().toFile()) : 0);
+    }
+
+    /** Returns the command line of a process that runs no service, and whose classes are those of the command. */
+    private List<String> ofAuxiliary(Cluster.ProcessSpec process) {
+        List<String> command = new ArrayList<>(List.of(java.toString(), "-cp", build.resolve("cli.jar").toString(),
+                flagsFile(), "-Dmyriad.build=" + build, "-XX:+UseSerialGC", "-Xms16m", "-Xmx256m"));
+        // Backups need the intrinsics for TLS and SHA-256, which only C2 has.
+        command.addAll(process.name().equals(Cluster.BACKUP) ? List.of() : FIRST_COMPILER);
+        command.add(process.mainClass());
+        command.addAll(process.arguments());
+        return command;
     }
 
     /** Returns the size of a file or directory. Files that a running store deletes meanwhile count as empty. */

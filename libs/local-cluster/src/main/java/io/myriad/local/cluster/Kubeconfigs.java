@@ -1,8 +1,10 @@
 package io.myriad.local.cluster;
 
+import java.security.cert.X509Certificate;
 import java.util.Base64;
 
 import io.myriad.certificates.Credential;
+import io.myriad.certificates.Pem;
 import io.myriad.terminal.Json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -49,6 +51,16 @@ public record Kubeconfigs(String clusterName, String serverUrl, String authoriti
                 current-context: %6$s
                 """.formatted(clusterName, serverUrl, base64(authoritiesPem), base64(credential.certificatePem()),
                 base64(credential.privateKeyPem()), name);
+    }
+
+    /** Whether a kubeconfig embeds other CAs than these, or another certificate than this one. */
+    boolean isOutdated(String kubeconfig, X509Certificate client) {
+        return differs(kubeconfig, "certificate-authority-data: ", authoritiesPem)
+                || differs(kubeconfig, "client-certificate-data: ", Pem.encode(client));
+    }
+
+    private static boolean differs(String kubeconfig, String field, String pem) {
+        return kubeconfig.contains(field) && kubeconfig.lines().noneMatch(line -> line.endsWith(field + base64(pem)));
     }
 
     private static String base64(String text) {

@@ -4,24 +4,24 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.myriad.certificates.CertificateAuthority;
+import io.myriad.certificates.CertificateSubject;
 import io.myriad.certificates.Credential;
 import io.myriad.certificates.KeyPairs;
 import io.myriad.certificates.Pem;
@@ -45,6 +45,7 @@ public record Pki(Path directory) {
      */
     private static final Duration RENEWAL = Duration.ofDays(90);
     private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
+    private static final Pattern ADMIN_GROUP = Pattern.compile("myriad:admins:\\p{XDigit}+");
 
     /** The certificate authorities. */
     public enum Authority {
@@ -55,8 +56,8 @@ public record Pki(Path directory) {
         /** Signs the client certificates of authenticating proxies. */
         FRONT_PROXY("front-proxy-ca", "myriad-front-proxy-ca");
 
-        private final String file;
-        private final String commonName;
+        final String file;
+        final String commonName;
 
         Authority(String file, String commonName) {
             this.file = file;
@@ -80,8 +81,10 @@ public record Pki(Path directory) {
         KUBELET_CLIENT("apiserver-kubelet-client", Authority.CLUSTER, Usage.CLIENT, "kube-apiserver-kubelet-client"),
         /** The API server as a client of extension API servers. */
         FRONT_PROXY_CLIENT("front-proxy-client", Authority.FRONT_PROXY, Usage.CLIENT, "front-proxy-client"),
-        /** The user who created the cluster. */
-        ADMIN("admin", Authority.CLUSTER, Usage.API_CLIENT, "kubernetes-admin", "system:masters"),
+        /** The user who created the cluster, in the group of {@link Pki#adminGroup}. */
+        ADMIN("admin", Authority.CLUSTER, Usage.API_CLIENT, "kubernetes-admin"),
+        /** The emergency administrator, whom RBAC cannot restrict. */
+        SUPER_ADMIN("super-admin", Authority.CLUSTER, Usage.API_CLIENT, "kubernetes-super-admin", "system:masters"),
         /** The controllers as an API client. */
         CONTROLLER("controller-manager", Authority.CLUSTER, Usage.API_CLIENT, "system:kube-controller-manager"),
         /** The scheduler as an API client. */
@@ -131,7 +134,7 @@ public record Pki(Path directory) {
      */
     public record Request(List<String> storeHosts, List<String> apiServerHosts, String serverUrl, String contextName) {}
 
-    /** Returns the path of a CA's certificate. */
+    /** Returns the path of a CA's certificate. During a rotation the file has two, that of {@link #key} first. */
     public Path certificate(Authority authority) {
         return directory.resolve(authority.file + ".crt");
     }
@@ -139,6 +142,42 @@ public record Pki(Path directory) {
     /** Returns the path of a CA's private key. */
     Path key(Authority authority) {
         return directory.resolve(authority.file + ".key");
+    }
+
+    /** Returns the path of the cluster CA's certificate alone, as the signers of certificate requests require it. */
+    public Path signingCertificate() {
+        return directory.resolve("signing-ca.crt");
+    }
+
+    /** Returns the path of the API servers' {@link EncryptionKeys}. */
+    public Path encryptionConfiguration() {
+        return directory.resolve("encryption.yaml");
+    }
+
+    /** Returns the path of the file with the name of the administrator's group. */
+    public Path adminGroupFile() {
+        return directory.resolve("admin-group");
+    }
+
+    /** Returns the group that is bound to {@code cluster-admin}. */
+    public String adminGroup() throws IOException {
+        String group = TextFile.readAscii(adminGroupFile()).strip();
+        if (!ADMIN_GROUP.matcher(group).matches()) {
+            throw new IOException(adminGroupFile() + " is damaged; delete it to get a new administrator");
+        }
+        return group;
+    }
+
+    /** Chooses a new group for the administrator. The next {@link #ensure} issues a key and a certificate for it. */
+    public void replaceAdminGroup() throws IOException {
+        Pem.writePublic(adminGroupFile(),
+                "myriad:admins:" + HexFormat.of().toHexDigits(new SecureRandom().nextLong()) + "\n");
+    }
+
+    /** Makes an existing CA the cluster's, or replaces the certificate of that CA. Call {@link #ensure} afterwards. */
+    public void adopt(Credential authority) throws IOException {
+        createDirectories();
+        authority.write(certificate(Authority.CLUSTER), key(Authority.CLUSTER));
     }
 
     /** Returns the hash of a CA's public key in the format of {@code kubeadm join}: {@code sha256:...}. */
@@ -189,7 +228,7 @@ public record Pki(Path directory) {
      */
     public void ensure(Request request, InstantSource clock) throws IOException {
         ensureServices(request, clock);
-        ensureUser(request, clock, KeyPairs::generateRsa);
+        ensureUser(request, clock);
     }
 
     /**
@@ -230,37 +269,54 @@ public record Pki(Path directory) {
         return true;
     }
 
-    /** Copies the {@link #keyFiles} to another PKI, whose next {@link #ensure} issues its certificates again. */
-    public void copyKeysTo(Pki target) throws IOException {
+    /**
+     * Copies the {@link #keyFiles} and the administrator's group to another PKI, whose next {@link #ensure} issues its
+     * certificates again.
+     *
+     * @return the files written
+     */
+    public List<Path> copyKeysTo(Pki target) throws IOException {
         target.createDirectories();
-        for (Path file : keyFiles()) {
-            Pem.writeSecret(target.directory.resolve(directory.relativize(file)), TextFile.readAscii(file));
+        List<Path> written = new ArrayList<>();
+        for (Path file : Stream.concat(keyFiles().stream(), Stream.of(adminGroupFile()).filter(Files::exists))
+                .toList()) {
+            written.add(target.directory.resolve(directory.relativize(file)));
+            Pem.writeSecret(written.getLast(), TextFile.readAscii(file));
         }
+        return written;
     }
 
-    private void createDirectories() throws IOException {
+    /** Creates the directory, which only its owner can read. */
+    public void createDirectories() throws IOException {
         Files.createDirectories(directory.resolve("etcd"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    }
-
-    /** Supplies the user's key pair. */
-    public interface KeySource {
-        KeyPair keys() throws IOException;
     }
 
     /** Performs the part of {@link #ensure} that the services need. */
     public void ensureServices(Request request, InstantSource clock) throws IOException {
         createDirectories();
-        Map<Authority, CertificateAuthority> authorities = new EnumMap<>(Authority.class);
-        for (Authority authority : Authority.values()) {
-            authorities.put(authority, ensure(authority, clock));
+        Optional<CaRotation> rotation = CaRotation.read(this);
+        if (rotation.isPresent()) {
+            rotation.get().writeKeys(this);
         }
-        for (Identity identity : Identity.values()) {
-            CertificateAuthority authority = authorities.get(identity.authority);
-            if (identity != Identity.ADMIN && authority != null && needsIssue(identity, request, clock)) {
-                KeyPair keys = keepsKey(identity) ? KeyPairs.readOrGenerate(key(identity)) : KeyPairs.generate();
-                write(identity, issue(authority.certifying(keys), identity, request), authority, request);
+        for (Authority authority : Authority.values()) {
+            CertificateAuthority current = ensure(authority, clock);
+            for (Identity identity : Identity.values()) {
+                if (identity.authority == authority && identity != Identity.ADMIN) {
+                    boolean held = identity.usage != Usage.API_CLIENT
+                            && rotation.filter(CaRotation::holdsServers).isPresent();
+                    ensure(identity, held ? rotation.orElseThrow().previous(authority, clock) : current, request,
+                            clock);
+                }
             }
+        }
+        CaRotation.writeIfChanged(signingCertificate(),
+                Pem.encode(Pem.readCertificate(certificate(Authority.CLUSTER))));
+        if (Files.notExists(adminGroupFile())) {
+            replaceAdminGroup();
+        }
+        if (Files.notExists(encryptionConfiguration())) {
+            EncryptionKeys.NONE.write(encryptionConfiguration());
         }
         if (!Files.exists(serviceAccountPublicKey())) {
             KeyPair keys = KeyPairs.readOrGenerate(serviceAccountKey());
@@ -274,18 +330,27 @@ public record Pki(Path directory) {
      * seconds, which the services need not wait for. Call it after {@link #ensureServices}, and from one thread at a
      * time.
      */
-    public void ensureUser(Request request, InstantSource clock, KeySource keys) throws IOException {
-        if (needsIssue(Identity.ADMIN, request, clock)) {
-            CertificateAuthority authority = ensure(Identity.ADMIN.authority, clock);
-            KeyPair pair = keepsKey(Identity.ADMIN) ? KeyPairs.readOrGenerate(key(Identity.ADMIN)) : keys.keys();
-            Credential user = authority.issueUser(pair, Identity.ADMIN.commonName, Identity.ADMIN.groups);
-            write(Identity.ADMIN, user, authority, request);
+    public void ensureUser(Request request, InstantSource clock) throws IOException {
+        ensure(Identity.ADMIN, ensure(Identity.ADMIN.authority, clock), request, clock);
+    }
+
+    private void ensure(Identity identity, CertificateAuthority signer, Request request, InstantSource clock)
+            throws IOException {
+        Kubeconfigs kubeconfigs = new Kubeconfigs(request.contextName(), request.serverUrl(),
+                TextFile.readAscii(certificate(Authority.CLUSTER)));
+        List<String> groups = identity == Identity.ADMIN ? List.of(adminGroup()) : identity.groups;
+        boolean keepsKey = Files.exists(key(identity))
+                && (Files.notExists(certificate(identity)) || isIssuedBy(signer, identity, groups));
+        if (keepsKey && isCurrent(identity, kubeconfigs, request, clock.instant())) {
+            return;
         }
-        // Add the namespace to kubeconfigs from earlier releases, since fabric8's client has no default for it.
-        String cluster = "    cluster: " + request.contextName() + "\n";
-        String text = Files.readString(kubeconfig(Identity.ADMIN));
-        if (!text.contains("namespace:") && text.contains(cluster)) {
-            Pem.writeSecret(kubeconfig(Identity.ADMIN), text.replace(cluster, cluster + "    namespace: default\n"));
+        KeyPair keys = keepsKey
+                ? KeyPairs.readOrGenerate(key(identity))
+                : identity == Identity.ADMIN ? KeyPairs.generateRsa() : KeyPairs.generate();
+        Credential credential = issue(signer.certifying(keys), identity, groups, request);
+        credential.write(certificate(identity), key(identity));
+        if (identity.usage == Usage.API_CLIENT) {
+            Pem.writeSecret(kubeconfig(identity), kubeconfigs.of(credential));
         }
     }
 
@@ -316,34 +381,30 @@ public record Pki(Path directory) {
         return created;
     }
 
-    private boolean keepsKey(Identity identity) throws IOException {
-        return Files.exists(key(identity)) && (Files.notExists(certificate(identity)) || isSignedBy(
-                Pem.readCertificate(certificate(identity)), Pem.readCertificate(certificate(identity.authority))));
+    /** Whether an identity's certificate has this issuer and these groups. If not, its key may have leaked. */
+    private boolean isIssuedBy(CertificateAuthority signer, Identity identity, List<String> groups) throws IOException {
+        X509Certificate certificate = Pem.readCertificate(certificate(identity));
+        return CertificateAuthority.isSignedBy(certificate, signer.credential().certificate())
+                && CertificateSubject.of(certificate).organizations().containsAll(groups);
     }
 
-    private boolean needsIssue(Identity identity, Request request, InstantSource clock) throws IOException {
-        Path file = identity.usage == Usage.API_CLIENT ? kubeconfig(identity) : certificate(identity);
-        if (!Stream.of(file, certificate(identity), key(identity)).allMatch(Files::exists)) {
-            return true;
+    private boolean isCurrent(Identity identity, Kubeconfigs kubeconfigs, Request request, Instant now)
+            throws IOException {
+        if (Files.notExists(certificate(identity))) {
+            return false;
         }
         X509Certificate certificate = Pem.readCertificate(certificate(identity));
-        return !isValid(certificate, clock.instant()) || !isValid(certificate, clock.instant().plus(RENEWAL))
-                || !isSignedBy(certificate, Pem.readCertificate(certificate(identity.authority)))
-                || !CertificateAuthority.names(certificate, hosts(identity, request));
+        if (identity.usage == Usage.API_CLIENT && (Files.notExists(kubeconfig(identity))
+                || kubeconfigs.isOutdated(Files.readString(kubeconfig(identity)), certificate))) {
+            return false;
+        }
+        return isValid(certificate, now) && isValid(certificate, now.plus(RENEWAL))
+                && CertificateAuthority.names(certificate, hosts(identity, request));
     }
 
     private static boolean isValid(X509Certificate certificate, Instant time) {
         return !time.isBefore(certificate.getNotBefore().toInstant())
                 && !time.isAfter(certificate.getNotAfter().toInstant());
-    }
-
-    private static boolean isSignedBy(X509Certificate certificate, X509Certificate authority) {
-        try {
-            certificate.verify(authority.getPublicKey());
-            return true;
-        } catch (GeneralSecurityException e) {
-            return false;
-        }
     }
 
     /** Returns a message about an expired or not yet valid certificate; empty if all are valid. */
@@ -386,11 +447,12 @@ public record Pki(Path directory) {
                 Stream.of(Identity.values()).map(this::certificate)).filter(Files::exists).toList();
     }
 
-    private static Credential issue(CertificateAuthority authority, Identity identity, Request request) {
+    private static Credential issue(CertificateAuthority authority, Identity identity, List<String> groups,
+            Request request) {
         return switch (identity.usage) {
             case PEER -> authority.issuePeer(identity.commonName, hosts(identity, request));
             case API_SERVER, SERVER -> authority.issueServer(identity.commonName, hosts(identity, request));
-            case CLIENT, API_CLIENT -> authority.issueClient(identity.commonName, identity.groups);
+            case CLIENT, API_CLIENT -> authority.issueClient(identity.commonName, groups);
         };
     }
 
@@ -402,15 +464,6 @@ public record Pki(Path directory) {
             case SERVER -> join(LOOPBACK, request.apiServerHosts());
             case CLIENT, API_CLIENT -> List.of();
         };
-    }
-
-    private void write(Identity identity, Credential credential, CertificateAuthority authority, Request request)
-            throws IOException {
-        credential.write(certificate(identity), key(identity));
-        if (identity.usage == Usage.API_CLIENT) {
-            Pem.writeSecret(kubeconfig(identity), new Kubeconfigs(request.contextName(), request.serverUrl(),
-                    authority.credential().certificatePem()).of(credential));
-        }
     }
 
     private static List<String> join(List<String> first, List<String> second) {

@@ -28,6 +28,7 @@ public record Ports(Map<String, Integer> numbers) {
     private static final int FIRST = 20_000;
     private static final int LAST = 32_767;
     private static final int ATTEMPTS = 10_000;
+    private static final String LOAD_BALANCER = Cluster.LOAD_BALANCER + "/" + Port.SECURE.key();
 
     public Ports {
         numbers = Map.copyOf(numbers);
@@ -56,6 +57,32 @@ public record Ports(Map<String, Integer> numbers) {
             }
         });
         return new Ports(all);
+    }
+
+    /** Returns other numbers for the same ports. */
+    Ports chosenAgain(String listen, Set<Integer> taken, RandomGenerator random) {
+        Set<Integer> occupied = new TreeSet<>(taken);
+        Map<String, Integer> all = new TreeMap<>(numbers);
+        all.replaceAll((_, _) -> choose(listen, occupied, random));
+        return new Ports(all);
+    }
+
+    /** Returns the port of the load balancer, if the cluster has one. */
+    public Optional<Integer> loadBalancer() {
+        return Optional.ofNullable(numbers.get(LOAD_BALANCER));
+    }
+
+    /** Returns a copy in which the load balancer has the secure port of an API server, which is left without one. */
+    Ports givenToLoadBalancer(Component server) {
+        Map<String, Integer> all = new TreeMap<>(numbers);
+        all.put(LOAD_BALANCER, of(server, Port.SECURE));
+        all.remove(key(server, Port.SECURE));
+        return new Ports(all);
+    }
+
+    /** Whether an instance of this name has ports. */
+    boolean has(String component) {
+        return numbers.containsKey(component + "/" + Port.MANAGEMENT.key());
     }
 
     /** Whether the two sets share a port. */

@@ -4,9 +4,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 import io.myriad.local.settings.ClusterSize;
+import io.myriad.local.settings.ExtraFlags;
 
 /**
  * The services of a cluster with their main classes and flags, in dependency order: each depends on those before it,
@@ -65,13 +67,13 @@ public enum ServiceKind {
             String stores = cluster.components(STORE).map(store -> cluster.size().inOneProcess()
                     ? "in-process://" + Cluster.ADDRESS + ":" + cluster.port(store, Port.CLIENT)
                     : cluster.url(store, Port.CLIENT)).collect(Collectors.joining(","));
-            return List.of("--etcd-servers=" + stores, "--etcd-cafile=" + pki.certificate(Pki.Authority.STORE),
+            List<String> flags = new ArrayList<>(List.of("--etcd-servers=" + stores,
+                    "--etcd-cafile=" + pki.certificate(Pki.Authority.STORE),
                     "--etcd-certfile=" + pki.certificate(Pki.Identity.STORE_CLIENT),
                     "--etcd-keyfile=" + pki.key(Pki.Identity.STORE_CLIENT),
                     "--bind-address=" + cluster.listen(), "--secure-port=" + cluster.port(component, Port.SECURE),
                     "--advertise-address=" + cluster.listen(),
-                    // The endpoints of one IP can have only one port, so only the first server publishes itself.
-                    "--endpoint-reconciler-type=" + (component.number() == 1 ? "lease" : "none"),
+
                     "--tls-cert-file=" + pki.certificate(Pki.Identity.APISERVER),
                     "--tls-private-key-file=" + pki.key(Pki.Identity.APISERVER),
                     "--client-ca-file=" + pki.certificate(Pki.Authority.CLUSTER),
@@ -92,8 +94,12 @@ public enum ServiceKind {
                     "--service-cluster-ip-range=" + ServiceRange.DEFAULT.text(), "--authorization-mode=Node,RBAC",
                     "--allow-privileged=true", "--enable-bootstrap-token-auth=true",
                     "--simulated-metrics=true",
+                    "--" + ExtraFlags.MANAGED_ENCRYPTION + "=" + pki.encryptionConfiguration(),
                     "--bootstrap-objects=" + cluster.directory().bootstrapObjects(),
-                    management(cluster, component));
+                    management(cluster, component)));
+            flags.addAll(advertising(cluster, component));
+
+            return flags;
         }
     },
     /** The replacement for kube-controller-manager. */
@@ -223,6 +229,22 @@ public enum ServiceKind {
     /** Returns the flags of one instance. */
     abstract List<String> flags(Cluster cluster, Component component);
 
+    /** Returns the flags by which an API server publishes the cluster's address, and leaves its load balancer in time. */
+    private static List<String> advertising(Cluster cluster, Component component) {
+        Optional<Integer> balancer = cluster.ports().loadBalancer();
+        if (balancer.isEmpty()) {
+            // The endpoints of one IP can have only one port, so only the first server publishes itself.
+            return List.of("--endpoint-reconciler-type=" + (component.number() == 1 ? "lease" : "none"));
+        }
+        List<String> flags = new ArrayList<>(
+                List.of("--advertise-port=" + balancer.get(), "--shutdown-delay-duration=2s"));
+        if (cluster.isJoinable()) {
+            // Unlike an advertised address, a host stays among the endpoints when one of its servers stops.
+            flags.add("--advertise-host=" + cluster.listen());
+        }
+        return flags;
+    }
+
     private static String management(Cluster cluster, Component component) {
         return "--management-port=" + cluster.port(component, Port.MANAGEMENT);
     }
@@ -242,7 +264,7 @@ public enum ServiceKind {
     }
 
     private static List<String> signing(Pki pki) {
-        return List.of("--cluster-signing-cert-file=" + pki.certificate(Pki.Authority.CLUSTER),
+        return List.of("--cluster-signing-cert-file=" + pki.signingCertificate(),
                 "--cluster-signing-key-file=" + pki.key(Pki.Authority.CLUSTER));
     }
 

@@ -27,6 +27,7 @@ import static io.myriad.control.kubeconfig.KubeConfigEditor.value;
 /** Adds and removes the entries of a cluster in a user's kubeconfig file, which may hold unrelated ones. */
 public final class KubeconfigFile {
     private static final String USERS = "users";
+    private static final String AUTHORITIES = "certificate-authority-data";
     private static final List<String> LISTS = List.of("clusters", "contexts", USERS);
     private static final String CURRENT_CONTEXT = "current-context";
 
@@ -104,21 +105,35 @@ public final class KubeconfigFile {
     }
 
     /**
-     * Replaces the users that another kubeconfig has too. Contexts stay as they are, and no entry is added.
+     * Replaces the users and the clusters' CAs that another kubeconfig has too. Contexts and servers stay as they are, and
+     * no entry is added.
      *
      * @param text the other kubeconfig
      */
-    public void updateUsers(String text) throws IOException {
+    public void updateCredentials(String text) throws IOException {
         if (!Files.exists(file)) {
             return;
         }
-        List<Node> renewed = list(parse(text, "the cluster's kubeconfig"), USERS).getValue();
+        MappingNode source = parse(text, "the cluster's kubeconfig");
+        List<Node> renewed = list(source, USERS).getValue();
         new KubeConfigEditor(file).change(target -> {
+            if (value(target, "clusters") instanceof SequenceNode clusters) {
+                list(source, "clusters").getValue().forEach(cluster -> updateAuthorities(clusters, cluster));
+            }
             if (value(target, USERS) instanceof SequenceNode users) {
                 users.getValue().replaceAll(user -> renewed.stream()
                         .filter(candidate -> nameOf(candidate).equals(nameOf(user))).findFirst().orElse(user));
             }
         });
+    }
+
+    private static void updateAuthorities(SequenceNode clusters, Node renewed) {
+        int position = position(clusters, nameOf(renewed));
+        if (position >= 0 && clusters.getValue().get(position) instanceof MappingNode entry
+                && value(entry, "cluster") instanceof MappingNode target && value(target, AUTHORITIES) != null
+                && renewed instanceof MappingNode other && value(other, "cluster") instanceof MappingNode source) {
+            set(target, AUTHORITIES, required(source, AUTHORITIES));
+        }
     }
 
     /** Removes the cluster, user and context with this name, and unsets the current context if it was this one. */

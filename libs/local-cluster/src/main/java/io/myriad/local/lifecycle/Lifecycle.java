@@ -1,6 +1,7 @@
 package io.myriad.local.lifecycle;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +19,9 @@ import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.TransportException;
 import io.myriad.files.FileErrors;
 import io.myriad.files.TextFile;
+import io.myriad.local.client.Management;
 import io.myriad.local.client.NodeCount;
+import io.myriad.local.client.Polling;
 import io.myriad.local.client.PoolReadiness;
 import io.myriad.local.cluster.AdminClients;
 import io.myriad.local.cluster.AllInOneArguments;
@@ -32,6 +35,8 @@ import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.kubeconfig.KubeconfigFile;
 import io.myriad.local.process.Supervisor;
+import io.myriad.local.rolling.ReplicaWait;
+import io.myriad.local.rolling.RestartRules;
 import io.myriad.local.settings.ClusterSize;
 import io.myriad.model.pool.NodeSizes;
 import io.myriad.terminal.Progress;
@@ -54,9 +59,9 @@ public final class Lifecycle {
     private final Cluster cluster;
     private final Supervisor supervisor;
     private final List<List<Component>> stages;
-    private final ServiceWait wait;
     private ClusterState state;
     private boolean contextMerged;
+    private boolean keepsContext;
     /** The background task that issues the user's certificate; already complete if none is needed. */
     private volatile FutureTask<@Nullable Void> user = done();
 
@@ -67,7 +72,6 @@ public final class Lifecycle {
         this.cluster = state.cluster();
         this.stages = StartOrder.of(cluster);
         this.supervisor = cluster.directory().supervisor();
-        this.wait = new ServiceWait(cluster, session);
     }
 
     public String clusterName() {
@@ -87,7 +91,7 @@ public final class Lifecycle {
      * @param moved whether the stored {@code cluster-info} may have an outdated API server address for joining nodes
      */
     public void start(Duration waitLimit, boolean moved) throws IOException, InterruptedException {
-        int exits = supervisor.exits().size();
+        LocalProbes probes = LocalProbes.fromNow(cluster);
         warnOfNodeSizes();
         cluster.extraFlags().warnings().forEach(warning -> progress.line("Warning: " + warning));
         progress.step("Generating certificates", step -> {
@@ -106,13 +110,19 @@ public final class Lifecycle {
         if (waitLimit.isPositive() && cluster.size().nodes() > 0) {
             Thread.ofPlatform().daemon().name("client-warm-up").start(this::warmUpClient);
         }
-        awaitReady(exits, waitLimit);
+        awaitReady(probes, waitLimit);
+    }
+
+    /** Starts all processes as {@link #start} does, but leaves the user's kubeconfig as it is. */
+    void startKeepingContext(Duration waitLimit) throws IOException, InterruptedException {
+        keepsContext = true;
+        start(waitLimit, false);
     }
 
     /** Resumes a start that was interrupted or timed out. */
     public void resume(Duration waitLimit) throws IOException, InterruptedException {
         issueUser();
-        awaitReady(supervisor.exits().size(), waitLimit);
+        awaitReady(LocalProbes.fromNow(cluster), waitLimit);
     }
 
     /**
@@ -120,20 +130,20 @@ public final class Lifecycle {
      * start, since the store would be restarted if its flags changed.
      */
     public void releaseInitialSnapshot() throws IOException, InterruptedException {
-        wait.ready(API_LIMIT, supervisor.exits().size(), cluster.components(ServiceKind.STORE).toList(), wait.lines());
+        LocalProbes.fromNow(cluster).awaitReady(API_LIMIT, cluster.components(ServiceKind.STORE).toList(),
+                ReplicaWait.lines(progress));
         Files.write(cluster.directory().initialSnapshot(), new byte[0]);
     }
 
     /** Whether all services report that they are ready. */
     public boolean isReady() {
         return cluster.components()
-                .allMatch(component -> wait.management(component).isReady());
+                .allMatch(component -> Management.of(cluster, component).isReady());
     }
 
     private void issueUser() {
         user = new FutureTask<>(() -> {
-            cluster.directory().pki().ensureUser(cluster.certificates(), session.clock(),
-                    session.clusters().userKey()::keys);
+            cluster.directory().pki().ensureUser(cluster.certificates(), session.clock());
             return null;
         });
         Thread.ofPlatform().daemon().name("user-certificate").start(user);
@@ -141,12 +151,9 @@ public final class Lifecycle {
 
     /** Initializes Netty and TLS while the services start, so that waiting for the nodes does not pay for it. */
     private void warmUpClient() {
-        try {
-            awaitUser();
-            try (ApiClient client = AdminClients.of(cluster)) {
-                NodeCount.of(client);
-            }
-        } catch (IOException | InterruptedException | StatusException | TransportException e) {
+        try (ApiClient client = AdminClients.of(cluster)) {
+            NodeCount.of(client);
+        } catch (IOException | StatusException | TransportException e) {
             // Usually the API server does not listen yet. Real failures are reported by the requests that follow.
         }
     }
@@ -169,22 +176,25 @@ public final class Lifecycle {
 
     void writeBootstrapObjects(boolean moved) throws IOException {
         BootstrapObjects.write(cluster.directory().bootstrapObjects(), cluster.directory().pki(), cluster.version(),
-                cluster.apiServerUrls().getFirst(), cluster.serviceRange(), moved, cluster.size().simulators() > 0);
+                cluster.serverUrl(), cluster.serviceRange(), moved, cluster.size().simulators() > 0);
     }
 
-    private void awaitReady(int exits, Duration waitLimit) throws IOException, InterruptedException {
+    private void awaitReady(LocalProbes probes, Duration waitLimit) throws IOException, InterruptedException {
         List<Component> servers = cluster.components(ServiceKind.APISERVER).filter(stages.getFirst()::contains)
                 .toList();
         try {
-            awaitApi(exits, waitLimit.compareTo(API_LIMIT) > 0 ? waitLimit : API_LIMIT, servers);
+            awaitApi(probes, waitLimit.compareTo(API_LIMIT) > 0 ? waitLimit : API_LIMIT, servers);
+            awaitLoadBalancer(probes);
             awaitUser();
             // Merge while the nodes start, but no earlier: a cluster that fails to start must not change the current
             // context.
-            mergeContext();
+            if (!keepsContext) {
+                mergeContext();
+            }
             if (waitLimit.isPositive()) {
                 for (List<Component> stage : stages.subList(1, stages.size())) {
                     launch(stage);
-                    awaitReplicas(exits, waitLimit, stage);
+                    awaitReplicas(probes, waitLimit, stage);
                 }
             }
         } finally {
@@ -192,9 +202,9 @@ public final class Lifecycle {
             launch(cluster.components().toList());
         }
         if (waitLimit.isPositive()) {
-            awaitReplicas(exits, waitLimit,
+            awaitReplicas(probes, waitLimit,
                     stages.getFirst().stream().filter(other -> !servers.contains(other)).toList());
-            awaitNodes(exits, waitLimit);
+            awaitNodes(probes, waitLimit);
         }
     }
 
@@ -250,7 +260,7 @@ public final class Lifecycle {
         }
     }
 
-    /** Starts those of the services that the supervisor does not run yet. */
+    /** Starts the processes of these instances, and the ones without a service, unless the supervisor runs them. */
     private void launch(List<Component> components) throws IOException {
         List<String> defined = supervisor.names();
         List<ProcessSpec> missing = cluster.processes().stream()
@@ -264,42 +274,82 @@ public final class Lifecycle {
         }
     }
 
-    private void awaitApi(int exits, Duration limit, List<Component> servers) throws IOException, InterruptedException {
+    private void awaitApi(LocalProbes probes, Duration limit, List<Component> servers)
+            throws IOException, InterruptedException {
         progress.step("Starting " + summary(), step -> {
             if (cluster.size().inOneProcess()) {
                 // Poll a file first: HTTP requests would slow down a process that is still starting.
-                awaitApplied(limit, exits);
+                awaitApplied(limit, probes);
             }
-            await(limit, exits, servers, step);
+            await(limit, probes, servers, step);
             return "";
         });
     }
 
-    private void awaitReplicas(int exits, Duration limit, List<Component> replicas)
+    private void awaitLoadBalancer(LocalProbes probes) throws IOException, InterruptedException {
+        if (cluster.ports().loadBalancer().isPresent()) {
+            Polling.until(Cluster.LOAD_BALANCER + " does not listen", API_LIMIT, () -> {
+                probes.failOnExit();
+                new Socket(cluster.listen(), cluster.ports().loadBalancer().orElseThrow()).close();
+                return true;
+            });
+        }
+    }
+
+    /** Gives the load balancer the current API servers, and starts it unless it runs. */
+    void launchLoadBalancer() throws IOException {
+        writeArguments();
+        launch(List.of());
+    }
+
+    /** Starts an instance that has been added to the cluster, and waits until it is ready. */
+    void add(Component component, Duration limit) throws IOException, InterruptedException {
+        progress.step("Starting " + component.name(), step -> {
+            LocalProbes probes = LocalProbes.fromNow(cluster);
+            launch(List.of(component));
+            awaitProcess(cluster.process(component), limit, probes, step);
+            return "";
+        });
+    }
+
+    /** Runs the process of the scheduled backups with the current schedule and build, or stops it if there is none. */
+    public void restartBackups() throws IOException {
+        Optional<ProcessSpec> backups = cluster.process(Cluster.BACKUP);
+        if (backups.isEmpty()) {
+            supervisor.remove(Cluster.BACKUP, STOP_GRACE);
+        } else if (supervisor.names().contains(Cluster.BACKUP)) {
+            supervisor.define(Cluster.BACKUP, session.java().get().of(backups.get(), cluster));
+            supervisor.restart(Cluster.BACKUP, "restart requested", STOP_GRACE);
+        } else {
+            launch(List.of());
+        }
+    }
+
+    private void awaitReplicas(LocalProbes probes, Duration limit, List<Component> replicas)
             throws IOException, InterruptedException {
         progress.step("Waiting for " + names(replicas), step -> {
-            await(limit.plus(longestNodeStart()), exits, replicas, step);
+            await(limit.plus(longestNodeStart()), probes, replicas, step);
             return "";
         });
     }
 
-    private void await(Duration limit, int exits, List<Component> components, Progress.Step step)
+    private void await(Duration limit, LocalProbes probes, List<Component> components, Progress.Step step)
             throws IOException, InterruptedException {
-        wait.ready(limit, exits, components, ServiceWait.detailOf(step));
+        probes.awaitReady(limit, components, ReplicaWait.detailOf(step));
     }
 
     static String names(List<Component> components) {
         return components.stream().map(Component::name).collect(Collectors.joining(", "));
     }
 
-    private void awaitNodes(int exits, Duration limit) throws IOException, InterruptedException {
+    private void awaitNodes(LocalProbes probes, Duration limit) throws IOException, InterruptedException {
         int wanted = cluster.size().nodes();
         if (wanted == 0) {
             return;
         }
         NodeCount count = progress.step("Waiting for " + nodes(wanted) + " to be ready", step -> {
             try (ApiClient client = AdminClients.of(cluster)) {
-                NodeCount all = pollNodes(client, exits, limit.plus(longestNodeStart()), step);
+                NodeCount all = pollNodes(client, probes, limit.plus(longestNodeStart()), step);
                 if (all.ready() < all.total()) {
                     step.endAs("Ready nodes: " + all.ready() + " of " + all.total());
                 }
@@ -314,7 +364,7 @@ public final class Lifecycle {
     }
 
     /** Waits until each node of the pools is ready or in an outage, and then counts all nodes. */
-    private NodeCount pollNodes(ApiClient client, int exits, Duration limit, Progress.Step step)
+    private NodeCount pollNodes(ApiClient client, LocalProbes probes, Duration limit, Progress.Step step)
             throws IOException, InterruptedException {
         PoolReadiness readiness = new PoolReadiness(client, cluster.size().pools());
         int wanted = cluster.size().nodes();
@@ -333,13 +383,13 @@ public final class Lifecycle {
                 problem = " (" + e.getMessage() + ")";
             }
             step.detail("(" + ready + ")");
-            wait.failOnExit(exits);
+            probes.failOnExit();
             if (System.nanoTime() > deadlineNanos) {
                 throw new UserError("after " + limit.toSeconds() + " s only " + ready + " of "
                         + nodes(wanted) + " are ready" + problem
-                        + wait.logTail(cluster.components(ServiceKind.HOLLOW_NODES).findFirst().orElseThrow()));
+                        + probes.logTail(cluster.components(ServiceKind.HOLLOW_NODES).findFirst().orElseThrow()));
             }
-            ServiceWait.pauseAfterPoll(startNanos);
+            ReplicaWait.pauseAfterPoll(startNanos);
         }
     }
 
@@ -398,20 +448,31 @@ public final class Lifecycle {
     public void restart(Component component, boolean gracefully, Duration waitLimit)
             throws IOException, InterruptedException {
         ProcessSpec process = cluster.process(component);
-        boolean alone = process.components().size() == 1;
-        boolean newBuild = hasOtherBuild(process);
-        boolean whole = alone || !gracefully || newBuild;
         Renewal.run(session, state);
         // Check all services of the process, since it applies every change to its arguments.
         ServiceCheck.run(session, cluster, process.components().stream().map(Component::kind));
         if (component.kind() == ServiceKind.HOLLOW_NODES) {
             warnOfNodeSizes();
         }
+        restart(component, process.components().size() == 1 || !gracefully || hasOtherBuild(process), gracefully,
+                waitLimit);
+    }
+
+    /** Restarts the process of an instance gracefully, without checking its configuration. */
+    void restartWhole(Component component, Duration waitLimit) throws IOException, InterruptedException {
+        restart(component, true, true, waitLimit);
+    }
+
+    private void restart(Component component, boolean whole, boolean gracefully, Duration waitLimit)
+            throws IOException, InterruptedException {
+        ProcessSpec process = cluster.process(component);
+        boolean alone = process.components().size() == 1;
+        boolean newBuild = hasOtherBuild(process);
         String title = "Restarting " + component.name()
                 + (alone || !whole ? "" : " and everything else in " + process.name())
                 + (newBuild ? " with the new build" : "");
         warnOfInterruption(component, whole, (int) cluster.components(component.kind())
-                .filter(other -> !other.equals(component) && wait.management(other).isReady()).count());
+                .filter(other -> !other.equals(component) && Management.of(cluster, other).isReady()).count());
         progress.step(title, step -> {
             if (whole) {
                 restartProcess(process, gracefully);
@@ -419,17 +480,17 @@ public final class Lifecycle {
                 state = state.withRestart(component);
                 state.write();
                 writeArguments();
-                awaitApplied(API_LIMIT, supervisor.exits().size());
+                awaitApplied(API_LIMIT, LocalProbes.fromNow(cluster));
             }
             if (waitLimit.isPositive()) {
-                awaitProcess(process, waitLimit, supervisor.exits().size(), step);
+                awaitProcess(process, waitLimit, LocalProbes.fromNow(cluster), step);
             }
             return "";
         });
     }
 
     /** Warns if no other instance takes over while one restarts, alone or with its whole process. */
-    void warnOfInterruption(Component component, boolean whole, int readyOthers) {
+    private void warnOfInterruption(Component component, boolean whole, int readyOthers) {
         Optional<String> interruption = whole && cluster.size().inOneProcess()
                 ? Optional.of(Cluster.ALL_IN_ONE + " interrupts all services")
                 : RestartRules.interruption(component, readyOthers).map(effect -> component.name() + " " + effect);
@@ -455,25 +516,25 @@ public final class Lifecycle {
     }
 
     /** Waits until all services of a restarted process are ready. */
-    void awaitProcess(ProcessSpec process, Duration limit, int exits, Progress.Step step)
+    private void awaitProcess(ProcessSpec process, Duration limit, LocalProbes probes, Progress.Step step)
             throws IOException, InterruptedException {
         if (cluster.size().inOneProcess()) {
-            awaitApplied(limit, exits);
+            awaitApplied(limit, probes);
         }
-        wait.ready(limit, exits, process.components(),
-                session.terminal().interactive() ? ServiceWait.detailOf(step) : wait.lines());
+        probes.awaitReady(limit, process.components(),
+                session.terminal().interactive() ? ReplicaWait.detailOf(step) : ReplicaWait.lines(progress));
     }
 
     /** Waits until the all-in-one process has applied the current generation of its arguments. */
-    private void awaitApplied(Duration limit, int exits) throws IOException, InterruptedException {
+    private void awaitApplied(Duration limit, LocalProbes probes) throws IOException, InterruptedException {
         long deadlineNanos = System.nanoTime() + limit.toNanos();
         while (AllInOneArguments.appliedGeneration(cluster.directory()) < state.generation()) {
-            wait.failOnExit(exits);
+            probes.failOnExit();
             if (System.nanoTime() > deadlineNanos) {
                 throw new UserError(Cluster.ALL_IN_ONE + " did not apply its new configuration within "
-                        + limit.toSeconds() + " s" + wait.logTail(Cluster.ALL_IN_ONE));
+                        + limit.toSeconds() + " s" + probes.logTail(Cluster.ALL_IN_ONE));
             }
-            Thread.sleep(ServiceWait.POLL_INTERVAL);
+            Thread.sleep(ReplicaWait.POLL_INTERVAL);
         }
         Optional<String> failure = AllInOneArguments.failure(cluster.directory());
         if (failure.isPresent()) {
@@ -489,7 +550,7 @@ public final class Lifecycle {
             writeBootstrapObjects(false); // the first simulator adds the kind Stage
             writeArguments();
             if (cluster.size().inOneProcess()) {
-                awaitApplied(API_LIMIT, supervisor.exits().size());
+                awaitApplied(API_LIMIT, LocalProbes.fromNow(cluster));
                 return "";
             }
             List<String> defined = supervisor.names();
@@ -506,10 +567,10 @@ public final class Lifecycle {
             return "";
         });
         if (waitLimit.isPositive()) {
-            int exits = supervisor.exits().size();
+            LocalProbes probes = LocalProbes.fromNow(cluster);
             // A simulator is ready once it has also updated its Nodes and their ResourceSlices.
-            wait.ready(waitLimit.plus(longestNodeStart()), exits, simulators, wait.lines());
-            awaitNodes(exits, waitLimit);
+            probes.awaitReady(waitLimit.plus(longestNodeStart()), simulators, ReplicaWait.lines(progress));
+            awaitNodes(probes, waitLimit);
         }
     }
 
@@ -517,6 +578,9 @@ public final class Lifecycle {
     private void writeArguments() throws IOException {
         if (cluster.size().definesPools()) {
             TextFile.replace(cluster.directory().pools(), cluster.size().pools().fileText());
+        }
+        if (cluster.ports().loadBalancer().isPresent()) {
+            TextFile.replace(cluster.directory().backends(), String.join("\n", cluster.apiServerUrls()) + "\n");
         }
         AllInOneArguments.write(state);
     }

@@ -12,12 +12,16 @@ import io.myriad.local.cluster.Pki;
 import io.myriad.local.kubeconfig.KubeconfigFile;
 import io.myriad.terminal.UserError;
 
-/** Renews the certificates of a running cluster that are due. Its services reload them. */
-final class Renewal {
+/** Brings the keys of a running cluster, and the files that follow from them, up to date. Its services reload them. */
+public final class Renewal {
     private Renewal() {}
 
-    /** @throws UserError if a CA or the service account key is missing, since running services would reject a new one */
-    static void run(Session session, ClusterState state) throws IOException {
+    /**
+     * Issues the certificates that are due, and updates the user's kubeconfig.
+     *
+     * @throws UserError if a CA or the service account key is missing, since running services would reject a new one
+     */
+    public static void run(Session session, ClusterState state) throws IOException {
         Cluster cluster = state.cluster();
         Pki pki = cluster.directory().pki();
         Optional<Path> missing = pki.keyFiles().stream().filter(Files::notExists).findFirst();
@@ -28,15 +32,18 @@ final class Renewal {
         }
         Path administrator = pki.kubeconfig(Pki.Identity.ADMIN);
         String before = Files.exists(administrator) ? Files.readString(administrator) : "";
+        cluster.directory().prepare();
         pki.ensureServices(cluster.certificates(), session.clock());
-        pki.ensureUser(cluster.certificates(), session.clock(), session.clusters().userKey()::keys);
+        // The API servers bind a new administrator's group while its key is generated.
+        new Lifecycle(session, state).writeBootstrapObjects(false);
+        pki.ensureUser(cluster.certificates(), session.clock());
         String after = Files.readString(administrator);
         if (after.equals(before)) {
             return;
         }
         String copies = "'" + cluster.command("get kubeconfig") + "'";
         try {
-            new KubeconfigFile(state.kubeconfig()).updateUsers(after);
+            new KubeconfigFile(state.kubeconfig()).updateCredentials(after);
             session.progress().line("Renewed the administrator's certificate. Replace copies of the kubeconfig with "
                     + copies + ".");
         } catch (IOException e) {

@@ -10,7 +10,7 @@ import io.myriad.model.pool.NodePools;
  * The nodes of a cluster, and the number of each service's replicas.
  *
  * @param pools the simulated nodes
- * @param stores the store members, 1 or 3
+ * @param stores the store members, 1, 3 or 5
  * @param apiservers the API servers, 1 or more
  * @param controllers the controller replicas, 0 or more
  * @param schedulers the scheduler replicas, 0 or more

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,6 +27,8 @@ public record ExtraFlags(Map<String, List<Flag>> byService) {
     public static final String KEY = "extraFlags";
     /** The API server's flag for its encryption keys, without which the stored data cannot be read. */
     public static final String ENCRYPTION = "encryption-provider-config";
+    /** The API server's flag for the keys that the command manages, which {@link #ENCRYPTION} overrides. */
+    public static final String MANAGED_ENCRYPTION = "managed-encryption-config";
     /** The services' flag for their version of Kubernetes, which a cluster sets for all of them. */
     public static final String EMULATED_VERSION = "emulated-version";
     /** The service names, as shown by {@code myriad status}. */
@@ -46,7 +49,7 @@ public record ExtraFlags(Map<String, List<Flag>> byService) {
                 "advertise-client-urls", "listen-peer-urls", "initial-advertise-peer-urls", "initial-cluster",
                 "etcd-servers",
                 "bind-address", "secure-port", "management-port", "kubeconfig", "servers", "node-name-prefix",
-                "shard-index", "shard-count", "help",
+                "shard-index", "shard-count", MANAGED_ENCRYPTION, "help",
                 "version");
         private static final Map<String, Setting> SETTINGS = Map.of("nodes", Setting.NODES, "behavior",
                 Setting.BEHAVIOR,
@@ -121,6 +124,17 @@ public record ExtraFlags(Map<String, List<Flag>> byService) {
         Map<String, List<Flag>> all = new TreeMap<>(byService);
         all.put(service, List.copyOf(flags));
         return new ExtraFlags(all);
+    }
+
+    /** Returns a copy without some flags. */
+    public ExtraFlags without(Predicate<Flag> unwanted) {
+        ExtraFlags kept = NONE;
+        for (String service : SERVICES) {
+            for (Flag flag : of(service)) {
+                kept = unwanted.test(flag) ? kept : kept.plus(service, flag);
+            }
+        }
+        return kept;
     }
 
     /** Returns these flags followed by {@code others}, which replace flags of the same name. */

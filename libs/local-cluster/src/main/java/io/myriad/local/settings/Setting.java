@@ -1,6 +1,7 @@
 package io.myriad.local.settings;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -45,10 +46,10 @@ public enum Setting {
             return "";
         }
     },
-    STORES("stores", "1|3", "1", "number of store members, 1 or 3") {
+    STORES("stores", "1|3|5", "1", "number of store members, 1, 3 or 5") {
         @Override
         String complaint(String value) {
-            return value.equals("1") || value.equals("3") ? "" : "must be 1 or 3";
+            return List.of("1", "3", "5").contains(value) ? "" : "must be 1, 3 or 5";
         }
     },
     APISERVERS("apiservers", "N", "1", "number of API servers") {

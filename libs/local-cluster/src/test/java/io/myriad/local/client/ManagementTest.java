@@ -3,6 +3,7 @@ package io.myriad.local.client;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 
 import com.sun.net.httpserver.HttpServer;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ final class ManagementTest {
     @CsvSource(delimiter = '|', textBlock = """
             200 | {"status":"UP"} |
             503 | {"components":{"store":{"status":"DOWN","details":{"failure":"no space left"}},"other":{"status":"UP","details":{"a":1}}}} | failure: no space left
+            503 | {"components":{"store":{"status":"DOWN","details":{"log":"3 entries behind","progress":7}}}} | log: 3 entries behind
             503 | {"components":{"readinessState":{"status":"OUT_OF_SERVICE"}}} | is starting or stopping
             500 | }garbage{ | answers with something else at its management port
             """)
@@ -31,7 +33,7 @@ final class ManagementTest {
         });
         server.start();
         try {
-            Management management = new Management(server.getAddress().getPort());
+            Management management = new Management(server.getAddress().getPort(), Path.of("no token"));
             assertThat(management.problem().orElse(null)).isEqualTo(problem);
             assertThat(management.isReady()).isEqualTo(problem == null);
         } finally {
@@ -53,6 +55,6 @@ final class ManagementTest {
 
     @Test
     void tellsThatAServiceDoesNotAnswer() {
-        assertThat(new Management(1).problem()).contains("does not answer at port 1");
+        assertThat(new Management(1, Path.of("no token")).problem()).contains("does not answer at port 1");
     }
 }

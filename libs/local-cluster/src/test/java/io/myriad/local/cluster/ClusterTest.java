@@ -1,5 +1,6 @@
 package io.myriad.local.cluster;
 
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,8 @@ final class ClusterTest {
 
         assertThat(cluster.processes()).singleElement().satisfies(process -> {
             assertThat(process.name()).isEqualTo("all-in-one");
-            assertThat(process.arguments()).containsExactly("--arguments=" + cluster.directory().arguments());
+            assertThat(process.arguments()).containsExactly("--arguments=" + cluster.directory().arguments(),
+                    "--myriad.management.token-file=" + cluster.directory().managementToken());
             assertThat(process.components()).extracting(Component::name).containsExactly("store", "apiserver",
                     "controller",
                     "scheduler", "hollow-nodes");
@@ -52,7 +54,7 @@ final class ClusterTest {
 
         assertThat(cluster.processes()).extracting(ProcessSpec::name).containsExactly("store-1", "store-2", "store-3",
                 "apiserver-1", "apiserver-2", "controller-1", "controller-2", "scheduler-1", "scheduler-2",
-                "hollow-nodes");
+                "hollow-nodes", "load-balancer");
         assertThat(cluster.stopOrder()).containsExactly(
                 List.of("controller-1", "controller-2", "scheduler-1", "scheduler-2", "hollow-nodes"),
                 List.of("apiserver-1", "apiserver-2"), List.of("store-1", "store-2", "store-3"));
@@ -108,7 +110,6 @@ final class ClusterTest {
                 "--etcd-cafile=" + pki + "/etcd/ca.crt", "--etcd-certfile=" + pki + "/apiserver-etcd-client.crt",
                 "--etcd-keyfile=" + pki + "/apiserver-etcd-client.key", "--bind-address=127.0.0.1",
                 "--secure-port=" + cluster.port(server, Port.SECURE), "--advertise-address=127.0.0.1",
-                "--endpoint-reconciler-type=lease",
                 "--tls-cert-file=" + pki + "/apiserver.crt", "--tls-private-key-file=" + pki + "/apiserver.key",
                 "--client-ca-file=" + pki + "/ca.crt",
                 "--service-account-issuer=https://kubernetes.default.svc.cluster.local",
@@ -125,8 +126,9 @@ final class ClusterTest {
                 "--kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname",
                 "--service-cluster-ip-range=10.96.0.0/16", "--authorization-mode=Node,RBAC", "--allow-privileged=true",
                 "--enable-bootstrap-token-auth=true", "--simulated-metrics=true",
+                "--managed-encryption-config=" + pki + "/encryption.yaml",
                 "--bootstrap-objects=" + cluster.directory().root() + "/bootstrap-objects.jsonl",
-                "--management-port=" + cluster.port(server, Port.MANAGEMENT));
+                "--management-port=" + cluster.port(server, Port.MANAGEMENT), "--endpoint-reconciler-type=lease");
     }
 
     @Test
@@ -155,10 +157,11 @@ final class ClusterTest {
 
         Cluster cluster = clusters().load("real").cluster();
         assertThat(cluster.apiServerUrls()).allMatch(url -> url.startsWith("https://127.0.0.2:"));
-        assertThat(cluster.flags(cluster.component("apiserver-1").orElseThrow())).contains("--bind-address=127.0.0.2",
-                "--advertise-address=127.0.0.2", "--endpoint-reconciler-type=lease");
-        assertThat(cluster.flags(cluster.component("apiserver-2").orElseThrow()))
-                .contains("--endpoint-reconciler-type=none");
+        assertThat(cluster.serverUrl()).startsWith("https://127.0.0.2:").isNotIn(cluster.apiServerUrls());
+        assertThat(cluster.components(ServiceKind.APISERVER))
+                .allSatisfy(server -> assertThat(cluster.flags(server)).contains(
+                        "--bind-address=127.0.0.2", "--advertise-address=127.0.0.2",
+                        "--advertise-port=" + URI.create(cluster.serverUrl()).getPort()));
         assertThat(cluster.flags(cluster.component("controller").orElseThrow())).contains("--bind-address=127.0.0.1",
                 "--servers=" + String.join(",", cluster.apiServerUrls()));
     }
@@ -195,7 +198,7 @@ final class ClusterTest {
 
         HashSet<Integer> all = new HashSet<>(first.ports().numbers().values());
         all.addAll(second.ports().numbers().values());
-        assertThat(all).as("no port belongs to two").hasSize(2 * (3 * 3 + 7 * 2))
+        assertThat(all).as("no port belongs to two").hasSize(2 * (3 * 3 + 7 * 2 + 1))
                 .allMatch(port -> port >= 20_000 && port < 32_768);
         assertThat(clusters().load("first").cluster()).isEqualTo(first);
     }
@@ -313,7 +316,8 @@ final class ClusterTest {
                 "-XX:TieredStopAtLevel=1", "-XX:C1MaxInlineSize=12", "-XX:InitialHeapSize=320m", "-XX:MinHeapSize=64m",
                 "-XX:+UnlockExperimentalVMOptions", "-XX:G1NewSizePercent=30", "-Xmx14745m",
                 "io.myriad.allinone.AllInOneApplication",
-                "--arguments=" + small.directory().arguments());
+                "--arguments=" + small.directory().arguments(),
+                "--myriad.management.token-file=" + small.directory().managementToken());
         assertThat(java.of(large.processes().getFirst(), large))
                 .noneMatch(flag -> flag.contains("TieredStopAtLevel"));
     }
@@ -358,7 +362,7 @@ final class ClusterTest {
     private List<Long> heaps(String name, ClusterSize size, long machineGibibytes) throws Exception {
         JavaCommand java = new JavaCommand(Path.of("java"), Path.of("build"));
         Cluster cluster = create(name, size).cluster();
-        return cluster.processes().stream()
+        return cluster.processes().stream().filter(process -> !process.components().isEmpty())
                 .flatMap(process -> java.of(process, size.nodes(), machineGibibytes << 10, Long.MAX_VALUE).stream())
                 .filter(flag -> flag.startsWith("-Xmx"))
                 .map(flag -> Long.parseLong(flag.substring(4, flag.length() - 1))).toList();

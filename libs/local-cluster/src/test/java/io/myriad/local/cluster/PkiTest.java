@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.myriad.certificates.KeyPairs;
 import io.myriad.certificates.Pem;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,7 +25,6 @@ final class PkiTest {
     private static final Instant NOW = Instant.parse("2026-11-24T10:00:00Z");
     private static final Pki.Request REQUEST = new Pki.Request(List.of("store-1"), List.of("apiserver", "10.1.2.3"),
             "https://127.0.0.1:6443", "myriad-test");
-    private static final KeyPair USER_KEYS = KeyPairs.generateRsa();
 
     @TempDir
     private Path directory;
@@ -49,14 +46,15 @@ final class PkiTest {
                 "sa.pub", "admin.conf",
                 "controller-manager.conf", "scheduler.conf", "hollow-nodes.conf", "component.crt", "monitoring.crt");
         modes.forEach((file, mode) -> assertThat(mode).as(file)
-                .isEqualTo(file.endsWith(".key") || file.endsWith(".conf") ? "rw-------" : "rw-r--r--"));
+                .isEqualTo(file.matches(".*\\.(key|conf|yaml)") ? "rw-------" : "rw-r--r--"));
     }
 
     @Test
     void givesEveryoneTheNameThatTheRolesAreBoundTo() throws Exception {
         ensure(NOW);
 
-        assertThat(subject(Pki.Identity.ADMIN)).isEqualTo("CN=kubernetes-admin,O=system:masters");
+        assertThat(subject(Pki.Identity.ADMIN)).isEqualTo("CN=kubernetes-admin,O=" + pki().adminGroup());
+        assertThat(subject(Pki.Identity.SUPER_ADMIN)).isEqualTo("CN=kubernetes-super-admin,O=system:masters");
         assertThat(subject(Pki.Identity.CONTROLLER)).isEqualTo("CN=system:kube-controller-manager");
         assertThat(subject(Pki.Identity.SCHEDULER)).isEqualTo("CN=system:kube-scheduler");
         assertThat(subject(Pki.Identity.HOLLOW_NODES)).isEqualTo("CN=myriad:hollow-nodes,O=myriad:hollow-nodes");
@@ -83,6 +81,19 @@ final class PkiTest {
         assertThat(certificate(Pki.Identity.ADMIN).getNotAfter()).isAfter(admin.getNotAfter());
         assertThat(Pem.readCertificate(pki().certificate(Pki.Authority.CLUSTER))).isEqualTo(authority);
         assertThat(Files.readString(pki().serviceAccountKey())).isEqualTo(tokens);
+    }
+
+    @Test
+    void aNewAdministratorHasAnotherGroupAndKey() throws Exception {
+        ensure(NOW);
+        X509Certificate before = certificate(Pki.Identity.ADMIN);
+        String group = pki().adminGroup();
+
+        pki().replaceAdminGroup();
+        ensure(NOW);
+
+        assertThat(subject(Pki.Identity.ADMIN)).endsWith(pki().adminGroup()).doesNotContain(group);
+        assertThat(certificate(Pki.Identity.ADMIN).getPublicKey()).isNotEqualTo(before.getPublicKey());
     }
 
     @Test
@@ -185,8 +196,7 @@ final class PkiTest {
     }
 
     private void ensure(Instant now) throws IOException {
-        pki().ensureServices(REQUEST, InstantSource.fixed(now));
-        pki().ensureUser(REQUEST, InstantSource.fixed(now), () -> USER_KEYS);
+        pki().ensure(REQUEST, InstantSource.fixed(now));
     }
 
     private Pki pki() {

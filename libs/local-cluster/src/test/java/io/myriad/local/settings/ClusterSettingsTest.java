@@ -168,7 +168,7 @@ final class ClusterSettingsTest {
 
         assertThatExceptionOfType(UserError.class)
                 .isThrownBy(() -> ClusterSettings.resolve(Map.of(Setting.STORES, "3"), Map.of(), Optional.of(file)))
-                .withMessage(file + ":3: stores: '2' is not valid: must be 1 or 3");
+                .withMessage(file + ":3: stores: '2' is not valid: must be 1, 3 or 5");
     }
 
     @ParameterizedTest

@@ -1,7 +1,7 @@
 package io.myriad.starter.actuator;
 
 import java.security.cert.X509Certificate;
-import java.util.Set;
+import java.util.function.Predicate;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 
@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
  * Rejects TLS clients whose certificate names none of the given groups as an organization, since the cluster's CA also
  * signs the certificates of nodes and users. Requests without TLS have come from the {@link LoopbackServer}.
  */
-record ClientGroupFilter(Set<String> groups) implements WebFilter {
+record ClientGroupFilter(Predicate<String> groups) implements WebFilter {
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
@@ -34,7 +34,7 @@ record ClientGroupFilter(Set<String> groups) implements WebFilter {
             return chain != null && chain.length > 0
                     && new LdapName(chain[0].getSubjectX500Principal().getName()).getRdns().stream()
                             .anyMatch(
-                                    name -> name.getType().equals("O") && groups.contains(name.getValue().toString()));
+                                    name -> name.getType().equals("O") && groups.test(name.getValue().toString()));
         } catch (InvalidNameException e) {
             return false;
         }

@@ -34,6 +34,15 @@ public final class Readiness implements HealthIndicator {
         return problem.map(reason -> Health.outOfService().withDetail("problem", reason)).orElseGet(Health::up);
     }
 
+    /**
+     * Returns the health detail by which a rolling restart sees that a service is catching up.
+     *
+     * @param done any measure of the work that the service has done towards readiness
+     */
+    public static Map<String, Long> progress(long done) {
+        return Map.of("progress", done);
+    }
+
     /** Returns the health detail for problems that leave a service ready; none if there are no such problems. */
     public static Map<String, List<String>> warnings(List<String> warnings) {
         return warnings.isEmpty() ? Map.of() : Map.of("warnings", warnings);

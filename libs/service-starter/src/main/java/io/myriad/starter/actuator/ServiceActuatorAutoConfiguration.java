@@ -1,7 +1,14 @@
 package io.myriad.starter.actuator;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.actuate.info.InfoContributor;
@@ -21,6 +28,8 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
+import io.myriad.certificates.Reloaded;
+import io.myriad.files.TextFile;
 import io.myriad.metrics.BuildInfo;
 
 /** Adds liveness, version information, the masking of secrets and access control to the Actuator of a service. */
@@ -29,6 +38,9 @@ import io.myriad.metrics.BuildInfo;
 @ConditionalOnBean(ServiceLiveness.class)
 public final class ServiceActuatorAutoConfiguration {
     private static final String CLIENT_GROUPS = "myriad.management.client-groups";
+    private static final String ADMIN_GROUP_FILE = "myriad.management.admin-group-file";
+    private static final String TOKEN_FILE = "myriad.management.token-file";
+    private static final Logger log = LoggerFactory.getLogger(ServiceActuatorAutoConfiguration.class);
     /** Has the name of Spring Boot's indicator, which it replaces. */
     @Bean
     ReactiveHealthIndicator livenessStateHealthIndicator(ApplicationAvailability availability,
@@ -53,8 +65,25 @@ public final class ServiceActuatorAutoConfiguration {
 
     @Bean
     @ConditionalOnProperty(CLIENT_GROUPS)
-    ClientGroupFilter clientGroupFilter(Environment environment) {
-        return new ClientGroupFilter(Set.of(environment.getRequiredProperty(CLIENT_GROUPS, String[].class)));
+    ClientGroupFilter clientGroupFilter(Environment environment) throws IOException {
+        Set<String> groups = Set.of(environment.getRequiredProperty(CLIENT_GROUPS, String[].class));
+        Path file = Path.of(environment.getProperty(ADMIN_GROUP_FILE, ""));
+        if (!Files.isRegularFile(file)) {
+            return new ClientGroupFilter(groups::contains);
+        }
+        Supplier<String> administrators = contentOf(file);
+        return new ClientGroupFilter(group -> groups.contains(group) || group.equals(administrators.get()));
+    }
+
+    @Bean
+    @ConditionalOnProperty(TOKEN_FILE)
+    OwnerTokenFilter ownerTokenFilter(Environment environment) throws IOException {
+        return new OwnerTokenFilter(contentOf(Path.of(environment.getRequiredProperty(TOKEN_FILE))),
+                environment.getProperty("management.endpoints.web.base-path", "/actuator"));
+    }
+
+    private static Supplier<String> contentOf(Path file) throws IOException {
+        return Reloaded.onUse(System::nanoTime, List.of(file), () -> TextFile.read(file).strip(), log::info, log::warn);
     }
 
     /** Runs after Spring Boot's customizer, which sets the bundles. */

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -32,6 +33,7 @@ public final class ReplicationMonitor {
     private final LongSupplier nanoTime;
     private final ReplicationLag lag = new ReplicationLag();
     private final Map<Long, Long> followerLags = new ConcurrentHashMap<>();
+    private final Set<Long> responding = ConcurrentHashMap.newKeySet();
     private volatile Consumer<Map<Long, Long>> listener = _ -> {};
     private long ticks;
 
@@ -66,6 +68,7 @@ public final class ReplicationMonitor {
         List<Long> members = others.get();
         retention.track(members);
         followerLags.keySet().retainAll(members);
+        responding.retainAll(members);
         listener.accept(raftLog.leadership().local() ? Map.copyOf(followerLags) : Map.of());
         for (long member : members) {
             raftLog.ask(member, PeerRequests.APPLIED, new byte[0], response -> {
@@ -73,8 +76,10 @@ public final class ReplicationMonitor {
                     long index = ByteBuffer.wrap(response).getLong();
                     retention.applied(member, index);
                     lag.reported(index);
+                    responding.add(member);
                 } else {
                     retention.absent(member);
+                    responding.remove(member);
                 }
                 followerLags.put(member, Math.max(0, applied - retention.appliedIndex(member)));
             });
@@ -84,6 +89,17 @@ public final class ReplicationMonitor {
     /** Whether this member is receiving a snapshot, or applies the log seconds later than others. */
     public boolean isBehind() {
         return raftLog.snapshotProgress() != null || (lag.isBehind() && !raftLog.leadership().local());
+    }
+
+    /** Whether another member has answered the last poll. */
+    public boolean responds(long member) {
+        return responding.contains(member);
+    }
+
+    /** Returns a number that changes while this member receives a snapshot or applies the log. */
+    public long position() {
+        SnapshotProgress snapshot = raftLog.snapshotProgress();
+        return raftLog.appliedIndex() + (snapshot == null ? 0 : snapshot.receivedBytes());
     }
 
     /** Describes what this member lacks, under the key {@code snapshot} or {@code log}. */

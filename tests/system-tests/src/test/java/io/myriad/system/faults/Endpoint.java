@@ -7,6 +7,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -14,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** One port of one process. It repeats no request, so that a history has exactly the server's answers. */
-record Endpoint(HttpClient http, String url) {
+record Endpoint(Supplier<HttpClient> http, String url) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** A response that is no success. */
@@ -38,7 +39,8 @@ record Endpoint(HttpClient http, String url) {
     }
 
     JsonNode send(String method, String path, String body) throws IOException, InterruptedException {
-        HttpResponse<String> response = http.send(request(method, path, body), HttpResponse.BodyHandlers.ofString());
+        HttpResponse<String> response = http.get().send(request(method, path, body),
+                HttpResponse.BodyHandlers.ofString());
         if (response.statusCode() / 100 != 2) {
             throw new Refusal(response.statusCode(), method + " " + url + path + ": " + response.body());
         }
@@ -47,7 +49,7 @@ record Endpoint(HttpClient http, String url) {
 
     /** Returns the body of a response as it arrives. The timeout applies only to its headers. */
     InputStream stream(String path) throws IOException, InterruptedException {
-        HttpResponse<InputStream> response = http.send(request("GET", path, ""),
+        HttpResponse<InputStream> response = http.get().send(request("GET", path, ""),
                 HttpResponse.BodyHandlers.ofInputStream());
         if (response.statusCode() != 200) {
             try (InputStream body = response.body()) {

@@ -87,7 +87,29 @@ sealed interface Fault {
         }
     }
 
-    /** Only this API server has an encryption configuration. The healing gives it to the other one too. */
+    /** A job of the manual, whose commands go on while other faults begin and end. */
+    enum Maintenance implements Fault {
+        ROTATE_AUTHORITIES("rotate ca", "rotate ca --finish --force"),
+        RESIZE("scale cluster --stores=5", "scale cluster --stores=3"),
+        ROTATE_ENCRYPTION_KEY("encrypt --export=keys.yaml");
+
+        private final String[] commands;
+
+        Maintenance(String... commands) {
+            this.commands = commands;
+        }
+
+        List<String> commands() {
+            return List.of(commands);
+        }
+
+        @Override
+        public List<Instance> impaired() {
+            return Instance.ALL;
+        }
+    }
+
+    /** Only this API server has the new encryption key. The healing gives it to the other one too. */
     record Encryption(Instance server) implements Fault {
         @Override
         public List<Instance> impaired() {

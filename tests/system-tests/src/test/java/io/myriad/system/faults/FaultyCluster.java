@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ import java.util.regex.Pattern;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
+import org.junit.jupiter.api.Assertions;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.system.MyriadCommand;
@@ -29,16 +29,21 @@ final class FaultyCluster {
     private final MyriadCommand myriad;
     private final Processes processes;
     private final JsonNode status;
-    private final HttpClient admin;
-    private final HttpClient storeClient;
+    private volatile HttpClient admin;
+    private volatile HttpClient storeClient;
 
-    FaultyCluster(Path home) throws IOException, InterruptedException, GeneralSecurityException {
+    FaultyCluster(Path home) throws IOException, InterruptedException {
         this.home = home;
         processes = new Processes(home, directory());
         myriad = new MyriadCommand(home, Map.of("PATH", processes.installShell() + ":" + System.getenv("PATH")));
         myriad.run("create", "cluster", "--separate", "--stores=3", "--apiservers=2", "--controllers=2", "--nodes=4",
                 "--wait=10m");
         status = myriad.status("myriad");
+        loadCredentials();
+    }
+
+    /** Gives all endpoints the cluster's current CAs and certificates, for their further requests. */
+    void loadCredentials() {
         Path pki = directory().resolve("pki");
         admin = client(Config.fromKubeconfig(pki.resolve("admin.conf").toFile()));
         storeClient = client(new ConfigBuilder(Config.empty()).withCaCertFile(pki.resolve("etcd/ca.crt").toString())
@@ -47,9 +52,9 @@ final class FaultyCluster {
                 .build());
     }
 
-    private static HttpClient client(Config config) throws IOException, GeneralSecurityException {
+    private static HttpClient client(Config config) {
         return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY)
-                .sslContext(SSLUtils.sslContext(config)).build();
+                .sslContext(Assertions.assertDoesNotThrow(() -> SSLUtils.sslContext(config))).build();
     }
 
     Path home() {
@@ -95,16 +100,17 @@ final class FaultyCluster {
     }
 
     Endpoint api(Instance server) {
-        return new Endpoint(admin, "https://127.0.0.1:" + portsOf(server).path("secure").intValue());
+        return new Endpoint(() -> admin, "https://127.0.0.1:" + portsOf(server).path("secure").intValue());
     }
 
     /** Returns the JSON gateway of a member. */
     Endpoint gateway(Instance member) {
-        return new Endpoint(storeClient, "https://127.0.0.1:" + portsOf(member).path("client").intValue() + "/v3");
+        return new Endpoint(() -> storeClient,
+                "https://127.0.0.1:" + portsOf(member).path("client").intValue() + "/v3");
     }
 
     Endpoint failpoints(Instance member) {
-        return new Endpoint(admin, "http://127.0.0.1:" + failpointPort(member));
+        return new Endpoint(() -> admin, "http://127.0.0.1:" + failpointPort(member));
     }
 
     static int failpointPort(Instance member) {
@@ -114,7 +120,7 @@ final class FaultyCluster {
     /** Throws unless the process is ready. */
     void requireReady(Instance instance) throws IOException, InterruptedException {
         try {
-            new Endpoint(admin, "http://127.0.0.1:" + portsOf(instance).path("management").intValue())
+            new Endpoint(() -> admin, "http://127.0.0.1:" + portsOf(instance).path("management").intValue())
                     .get("/actuator/health/readiness");
         } catch (IOException e) {
             throw new IOException(instance + " is not ready: " + e, e);

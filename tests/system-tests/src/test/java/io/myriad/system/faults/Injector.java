@@ -3,10 +3,13 @@ package io.myriad.system.faults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -21,13 +24,8 @@ import static io.myriad.system.faults.Waits.require;
 /** Begins and heals the faults of one episode. */
 final class Injector {
     private static final List<String> SYNC_FAILPOINTS = List.of("/walBeforeSync", "/beforeCommit");
-    private static final String ENCRYPTION = """
-            apiVersion: apiserver.config.k8s.io/v1
-            kind: EncryptionConfiguration
-            resources:
-              - resources: [secrets]
-                providers: [{aescbc: {keys: [{name: first, secret: "%s"}]}}, {identity: {}}]
-            """.formatted(Base64.getEncoder().encodeToString(new byte[32]));
+    private static final String NEW_KEY = "  providers:\n  - aescbc: {keys: [{name: key-%d, secret: '"
+            + Base64.getEncoder().encodeToString(new byte[32]) + "'}]}\n";
 
     private final FaultyCluster cluster;
     private final Processes processes;
@@ -42,6 +40,8 @@ final class Injector {
     /** The operator's commands, which go on while the other faults begin and end. */
     private Optional<FutureTask<Integer>> rollingRestart = Optional.empty();
     private Optional<FutureTask<Boolean>> restore = Optional.empty();
+    private Optional<FutureTask<Boolean>> maintenance = Optional.empty();
+    private final Queue<String> commands = new ArrayDeque<>();
 
     Injector(FaultyCluster cluster, History history, Waits waits, Workload workload, Optional<Backup> backup,
             long seed) {
@@ -77,11 +77,11 @@ final class Injector {
                 waits.beginReset();
                 restore = inBackground(() -> tryRestore("1m"));
             }
-            case Fault.Encryption encryption -> {
-                for (Instance server : Instance.SERVERS) {
-                    setEncryption(server, server == encryption.server());
-                }
+            case Fault.Maintenance job -> {
+                commands.addAll(job.commands());
+                maintenance = inBackground(this::tryCommands);
             }
+            case Fault.Encryption encryption -> addKeyOnlyTo(encryption.server());
             case Fault.OldEncoding _ -> waits.until("an owner has an old encoding", () -> {
                 String name = workload.createOwned(workload.clients().getFirst(), "cronjobs", OldEncoding.CRON_JOB)
                         .at("/metadata/name").asString();
@@ -101,12 +101,11 @@ final class Injector {
             case Fault.Partition partition -> network.heal(partition);
             case Fault.SlowDisk disk -> setSyncDelay(disk.victim(), 0);
             case Fault.FullDisk disk -> disk.victims().forEach(disks::makeRoom);
-            case Fault.Encryption _ -> {
-                for (Instance server : Instance.SERVERS) {
-                    setEncryption(server, true);
-                }
+            case Fault.Encryption encryption -> {
+                Files.delete(processes.encryptionFile(otherThan(encryption.server())));
+                restart(otherThan(encryption.server()));
             }
-            case Fault.FileLoss _,Fault.RollingRestart _,Fault.Restore _,Fault.OldEncoding _ -> {
+            case Fault.FileLoss _,Fault.RollingRestart _,Fault.Restore _,Fault.OldEncoding _,Fault.Maintenance _ -> {
                 // The cluster has to cope with these by itself.
             }
         }
@@ -164,16 +163,41 @@ final class Injector {
         }
     }
 
-    private void setEncryption(Instance server, boolean enabled) throws IOException {
-        Path file = processes.encryptionFile(server);
-        if (Files.exists(file) != enabled) {
-            processes.hold(server);
-            if (enabled) {
-                Files.writeString(file, ENCRYPTION);
-            } else {
-                Files.delete(file);
+    private void addKeyOnlyTo(Instance server) throws IOException {
+        Path keys = cluster.directory().resolve("pki/encryption.yaml");
+        Files.copy(keys, processes.encryptionFile(otherThan(server)));
+        restart(otherThan(server));
+        Path changed = Files.writeString(keys.resolveSibling("encryption.new"),
+                Files.readString(keys).replace("  providers:\n", NEW_KEY.formatted(random.nextInt(Integer.MAX_VALUE))));
+        Files.move(changed, keys, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static Instance otherThan(Instance server) {
+        return Instance.SERVERS.get(1 - Instance.SERVERS.indexOf(server));
+    }
+
+    private void restart(Instance instance) throws IOException {
+        processes.hold(instance);
+        processes.release(instance);
+    }
+
+    /** Runs the remaining commands of a job until one fails, and returns whether all have succeeded. */
+    private boolean tryCommands() throws IOException, InterruptedException {
+        for (; !commands.isEmpty(); commands.remove()) {
+            MyriadCommand.Result result = cluster.myriad().call((commands.element() + " --wait=2m").split(" ", -1));
+            history.note(commands.element() + ": " + result);
+            if (result.exitCode() != 0) {
+                return false;
             }
-            processes.release(server);
+            cluster.loadCredentials();
+        }
+        return true;
+    }
+
+    /** Waits for the end of a job, and repeats its command if another fault has made that fail. */
+    void finishMaintenance() throws InterruptedException, ExecutionException {
+        if (maintenance.isPresent() && !maintenance.get().get()) {
+            waits.until("the job is finished", () -> require(tryCommands(), commands.peek() + " fails"));
         }
     }
 

@@ -23,6 +23,7 @@ final class Processes {
             #!/bin/sh
             [ "${4-}" = run ] || exec /bin/sh "$@"
             controls=${0%/*}/$5 data=$2/../data/$5
+            [ -e "$controls.settings" ] || exec /bin/sh "$@"
             while [ -e "$controls.held" ]; do sleep 0.2; done
             read -r group failpoints < "$controls.settings"
             case $5 in
@@ -31,8 +32,9 @@ final class Processes {
                 mountpoint -q "$data" || { mkdir -p "$data" && mount -t tmpfs -o size=DISK,mode=700 disk "$data"; } || exit 1
                 ;;
             esac
-            sed -i 's| --encryption-provider-config=[^ ]*||' "$2/$5.command"
-            [ ! -e "$controls.encryption" ] || sed -i "\\$s|\\$| --encryption-provider-config=$controls.encryption|" "$2/$5.command"
+            keys=$controls.encryption
+            [ -e "$keys" ] || keys=${2%/*}/pki/encryption.yaml
+            sed -i "s|--managed-encryption-config=[^ ']*|--managed-encryption-config=$keys|" "$2/$5.command"
             exec setpriv --regid "$group" --clear-groups /bin/sh "$@"
             """
             .replace("DISK", Long.toString(Disks.SIZE_BYTES));
@@ -59,7 +61,7 @@ final class Processes {
         return controls;
     }
 
-    /** Returns the file that is an API server's encryption configuration, if it exists when the server starts. */
+    /** Returns the file that replaces the cluster's encryption keys for an API server, if it exists when the server starts. */
     Path encryptionFile(Instance server) {
         return controls.resolve(server + ".encryption");
     }

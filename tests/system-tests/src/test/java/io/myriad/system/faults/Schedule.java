@@ -22,12 +22,21 @@ final class Schedule {
         random = new SplittableRandom(seed);
     }
 
-    /** The first episode leaves a quorum and an API server, since only writes can show that a watch is behind. */
+    /** The first episode leaves a quorum and an API server, since only writes can show that a watch is behind. An even seed has a third one, with a job. */
     static List<Episode> of(long seed) {
         Schedule schedule = new Schedule(seed);
         Episode tolerable = Stream.generate(schedule::episode).filter(episode -> !episode.writableServers().isEmpty())
                 .findFirst().orElseThrow();
-        return List.of(tolerable, schedule.episode());
+        Episode any = schedule.episode();
+        Fault.Maintenance[] jobs = Fault.Maintenance.values();
+        return seed % 2 == 0
+                ? List.of(tolerable, any, schedule.disturbed(jobs[Math.floorMod(seed / 2, jobs.length)]))
+                : List.of(tolerable, any);
+    }
+
+    private Episode disturbed(Fault.Maintenance job) {
+        List<Fault> faults = List.of(job, any(List.of(partition(), kill(), new Fault.Pause(victim()))));
+        return new Episode(faults, faults.reversed(), random.nextInt(15_000), random.nextInt(2_000, 8_000));
     }
 
     private Episode episode() {

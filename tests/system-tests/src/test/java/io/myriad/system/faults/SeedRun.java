@@ -89,6 +89,7 @@ final class SeedRun {
         } else {
             injector.finishRollingRestart();
             injector.finishRestore();
+            injector.finishMaintenance();
         }
         if (backup.isPresent()) {
             waits.endReset(backup.get().revision(), true);

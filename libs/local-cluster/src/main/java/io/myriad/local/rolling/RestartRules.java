@@ -1,4 +1,4 @@
-package io.myriad.local.lifecycle;
+package io.myriad.local.rolling;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -7,13 +7,13 @@ import java.util.Optional;
 import io.myriad.local.cluster.Component;
 
 /** Decides which instance is restarted next, and what a restart interrupts. */
-final class RestartRules {
+public final class RestartRules {
     private RestartRules() {}
 
-    /** Returns the next instance: services in dependency order, and the leader of each last, so that it changes once. */
+    /** Returns the next instance: services in dependency order, the leader of each last, and otherwise the first. */
     static Component next(Collection<Component> remaining, Collection<Component> leaders) {
         return remaining.stream().min(Comparator.comparing(Component::kind)
-                .thenComparing(component -> leaders.contains(component)).thenComparingInt(Component::number))
+                .thenComparing(component -> leaders.contains(component)))
                 .orElseThrow();
     }
 
@@ -22,7 +22,7 @@ final class RestartRules {
      *
      * @param readyOthers the number of the service's other instances that are ready
      */
-    static Optional<String> interruption(Component component, int readyOthers) {
+    public static Optional<String> interruption(Component component, int readyOthers) {
         int quorum = component.count() / 2 + 1;
         return switch (component.kind()) {
             case STORE -> when(readyOthers < quorum, "interrupts all writes: " + (component.count() == 1

@@ -1,4 +1,4 @@
-package io.myriad.local.lifecycle;
+package io.myriad.local.rolling;
 
 import java.util.List;
 

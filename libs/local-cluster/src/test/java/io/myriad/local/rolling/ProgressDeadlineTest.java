@@ -1,4 +1,4 @@
-package io.myriad.local.lifecycle;
+package io.myriad.local.rolling;
 
 import java.time.Duration;
 
@@ -12,19 +12,20 @@ final class ProgressDeadlineTest {
 
     @Test
     void startsAgainWithProgress() {
-        deadline.observe("snapshot: received 1.2 of 2.6 GiB", 0);
-        deadline.observe("snapshot: received 1.3 of 2.6 GiB", SECONDS.toNanos(9));
-        deadline.observe("snapshot: received 1.3 of 2.6 GiB", SECONDS.toNanos(15));
-        deadline.observe("leader: none", SECONDS.toNanos(16));
+        deadline.observe("store-1", 12, 0);
+        deadline.observe("store-1", 13, SECONDS.toNanos(9));
+        deadline.observe("store-1", 13, SECONDS.toNanos(15));
+        deadline.observe("store-1", 0, SECONDS.toNanos(16));
 
         assertThat(deadline.hasPassed(SECONDS.toNanos(19))).isFalse();
         assertThat(deadline.hasPassed(SECONDS.toNanos(20))).isTrue();
     }
 
     @Test
-    void aFailureAtAnotherAddressIsNoProgress() {
-        deadline.observe("the lease cannot be acquired: 127.0.0.1:6443: Connection refused", 0);
-        deadline.observe("the lease cannot be acquired: 127.0.0.1:6444: Connection refused", SECONDS.toNanos(9));
+    void twoServicesThatAreStuckMakeNoProgress() {
+        deadline.observe("store-1", 5, 0);
+        deadline.observe("store-2", 6, 0);
+        deadline.observe("store-1", 5, SECONDS.toNanos(9));
 
         assertThat(deadline.hasPassed(SECONDS.toNanos(11))).isTrue();
     }
@@ -33,7 +34,7 @@ final class ProgressDeadlineTest {
     void endsForAMemberThatNeverCatchesUp() {
         long end = ProgressDeadline.PROGRESS_LIMIT.toSeconds() + 10;
         for (long second = 0; second <= end; second++) {
-            deadline.observe("log: " + second + " entries behind", SECONDS.toNanos(second));
+            deadline.observe("store-1", second + 1, SECONDS.toNanos(second));
         }
 
         assertThat(deadline.hasPassed(SECONDS.toNanos(end))).isTrue();
