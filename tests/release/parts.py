@@ -310,10 +310,12 @@ SUITES = GATE | {
                       Selection("(clients | imports | operators | browser | packages | containers | examples) & !(peers | long | faults | replicated)"),
                       "-Pbrowser,dist", "-DskipTests=false"),
     "peers": junit("Myriad's tests with upstream's programs", (*REAL_NODES, *OLDER_API_SERVERS, "etcdctl", "etcdutl", "helm", "helm@4", "pre-commit", "kwok", "kwokctl"),
-                   Selection("peers", (*SUREFIRE_CLASSES, "!ChartLifeTest")), before=(build_node_programs, build_images)),
+                   Selection("peers", (*SUREFIRE_CLASSES, "!ChartLifeTest", "!YearTest")), before=(build_node_programs, build_images)),
     "long": junit("Myriad's long fault tests", (), Selection("long & !peers")),
     "chart-life": junit("upgrade, rollback and restore of Myriad's chart on a real node", (*REAL_NODES, "helm"),
                         Selection("peers", ("ChartLifeTest",)), before=(build_node_programs,)),
+    "year": junit("a year of operation for a local cluster, Compose and the chart", (*REAL_NODES, "helm", "strict-client"),
+                  Selection("peers", ("YearTest",)), before=(build_node_programs,)),
 }
 BENCHMARKS = {
     "bench-rollout": Part("100 production-sized applications of 50 pods on 1,000 nodes, beside the real programs with KWOK", KWOK,
