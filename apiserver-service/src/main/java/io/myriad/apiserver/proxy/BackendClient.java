@@ -32,7 +32,8 @@ public final class BackendClient implements AutoCloseable {
     void requireAllowed(Backend backend) throws IOException {
         InetAddress address = backend.address().getAddress();
         if (isolated && (address == null || !address.isLoopbackAddress())) {
-            throw new IOException("the API server has --isolated, and does not connect to " + backend.authority());
+            throw new IOException("the API server has --isolated, and does not connect to " + backend.authority()
+                    + "; remove that flag if this copy may contact the original's nodes and webhooks");
         }
     }
 

@@ -93,6 +93,8 @@ public final class RestartCommand implements Action {
                     + " docker/rolling-update or helm upgrade");
         }
         InstallationOptions.change(arguments, session, (installation, pki, limit) -> {
+            // One server may be down, since a restart may repair it.
+            installation.requireUpgraded(1, limit);
             installation.publishKeys(pki, List.of(), limit);
             installation.restart(_ -> true, limit);
         });

@@ -68,7 +68,8 @@ public final class ComposeRollCommand implements Replicas {
         }
         byte[] output = Base64.getMimeDecoder().decode(answer.substring(answer.indexOf(' ') + 1));
         if (!answer.startsWith("0 ")) {
-            throw new IOException("'" + request + "' has failed");
+            throw new IOException("Docker's command for '" + request + "' has exited with code "
+                    + answer.substring(0, Math.max(0, answer.indexOf(' '))) + "; see 'docker compose ps'");
         }
         return output;
     }

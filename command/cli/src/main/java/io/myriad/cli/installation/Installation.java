@@ -3,6 +3,7 @@ package io.myriad.cli.installation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.myriad.files.FileErrors;
 import io.myriad.local.client.Polling;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceKind;
@@ -102,21 +104,30 @@ public interface Installation extends ClusterAccess, AutoCloseable {
     }
 
     /**
-     * Requires that no API server runs an earlier release.
+     * Waits until the API servers have responded, and requires that none of them runs an earlier release.
      *
+     * @param silent the number of servers that need not respond
      * @throws UserError otherwise
      */
-    default void requireUpgraded() throws InterruptedException {
-        for (Instance server : instances(ServiceKind.APISERVER)) {
-            try {
-                if (!info(server).has("formerCredentials")) {
-                    throw new UserError(
-                            server.name() + " runs an earlier release; upgrade " + description() + " first");
+    default void requireUpgraded(int silent, Duration limit) throws InterruptedException {
+        Polling.until("the releases of the API servers are unknown", limit, () -> {
+            refresh();
+            List<String> unknown = new ArrayList<>();
+            for (Instance server : instances(ServiceKind.APISERVER)) {
+                try {
+                    if (!info(server).has("formerCredentials")) {
+                        throw new UserError(
+                                server.name() + " runs an earlier release; upgrade " + description() + " first");
+                    }
+                } catch (IOException e) {
+                    unknown.add(server.name() + ": " + FileErrors.describe(e));
                 }
-            } catch (IOException e) {
-                // The command waits for this server later, and reports it then.
             }
-        }
+            if (unknown.size() > silent) {
+                throw new IOException(String.join("; ", unknown));
+            }
+            return true;
+        });
     }
 
     /** Returns an instance's {@code /actuator/info}. */

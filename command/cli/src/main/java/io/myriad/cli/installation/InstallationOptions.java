@@ -57,7 +57,7 @@ public final class InstallationOptions {
         void apply(Installation installation, Pki pki, Duration limit) throws IOException, InterruptedException;
     }
 
-    /** Makes a change to the running installation that the flags choose, under its lock. It must run this release. */
+    /** Makes a change to the running installation that the flags choose, under its lock. */
     public static void change(ParseResult arguments, Session session, Change change)
             throws IOException, InterruptedException {
         Duration limit = waitLimit(arguments);
@@ -67,9 +67,18 @@ public final class InstallationOptions {
             if (isLocal(arguments)) {
                 session.clusters().loadRunning(Arguments.clusterNameQuietly(arguments, session));
             }
-            installation.requireUpgraded();
+
             change.apply(installation, installation.pki(scratch.directory("pki")), limit);
         }
+    }
+
+    /** Makes a {@link #change} that each API server must support. */
+    public static void changeUpgraded(ParseResult arguments, Session session, Change change)
+            throws IOException, InterruptedException {
+        change(arguments, session, (installation, pki, limit) -> {
+            installation.requireUpgraded(0, limit);
+            change.apply(installation, pki, limit);
+        });
     }
 
     /** Whether the flags choose a cluster of {@code create cluster}. */

@@ -1,6 +1,7 @@
 package io.myriad.cli.installation;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +72,8 @@ public final class LocalInstallation implements Installation {
                     + "', or replace a damaged one with 'myriad create cluster --from-snapshot FILE'");
         }
         return instance.kind() == ServiceKind.STORE
-                ? new InetSocketAddress(Cluster.ADDRESS, cluster.port(component(instance), Port.CLIENT))
+                ? new InetSocketAddress(InetAddress.ofLiteral(Cluster.ADDRESS),
+                        cluster.port(component(instance), Port.CLIENT))
                 : new InetSocketAddress(cluster.listen(), cluster.port(component(instance), Port.SECURE));
     }
 

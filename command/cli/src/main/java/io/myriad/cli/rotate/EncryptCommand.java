@@ -57,7 +57,7 @@ public final class EncryptCommand {
     private static void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
         Path export = Arguments.writableFile(EXPORT, Arguments.file(arguments, EXPORT).orElseThrow());
         Progress progress = session.progress();
-        InstallationOptions.change(arguments, session, (installation, pki, limit) -> {
+        InstallationOptions.changeUpgraded(arguments, session, (installation, pki, limit) -> {
             if (!installation.managesEncryption()) {
                 throw new UserError("the API servers of " + installation.description() + " have their own --"
                         + ExtraFlags.ENCRYPTION + "; rotate the keys in that file, as docs/configuration.md describes");

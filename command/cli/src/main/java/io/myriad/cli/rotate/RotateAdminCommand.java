@@ -23,7 +23,7 @@ public final class RotateAdminCommand {
     }
 
     private static void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        InstallationOptions.change(arguments, session, (installation, pki, limit) -> {
+        InstallationOptions.changeUpgraded(arguments, session, (installation, pki, limit) -> {
             pki.replaceAdminGroup();
             installation.publishKeys(pki, List.of(pki.adminGroupFile()), limit);
             session.progress().step("Binding the new administrator", _ -> {

@@ -76,7 +76,7 @@ public final class RotateCaCommand {
             throw new UserError(FORCE + " needs " + FINISH);
         }
         Optional<Credential> authority = ExistingAuthority.read(arguments);
-        InstallationOptions.change(arguments, session, (installation, pki, limit) -> {
+        InstallationOptions.changeUpgraded(arguments, session, (installation, pki, limit) -> {
             Optional<CaRotation> begun = CaRotation.read(pki);
             if (finish && begun.filter(rotation -> rotation.stage().compareTo(Stage.PAUSE) >= 0).isEmpty()) {
                 throw new UserError("no rotation has reached its pause; run this command without " + FINISH);

@@ -57,6 +57,8 @@ public final class ScaleClusterCommand {
                     + SETTINGS.values().stream().map(Setting::flag).collect(Collectors.joining(", ")));
         }
         InstallationOptions.change(arguments, session, (installation, pki, limit) -> {
+            // Servers that are about to be added or removed may be down. Each of the others is checked before it restarts.
+            installation.requireUpgraded(installation.instances(ServiceKind.APISERVER).size() - 1, limit);
             Scaler scaler = installation.scaler(limit);
             scaler.check(counts);
             for (Map.Entry<ServiceKind, Integer> count : counts.entrySet()) {

@@ -28,7 +28,7 @@ import io.myriad.local.cluster.Clusters;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.cluster.ServiceRange;
-import io.myriad.local.lifecycle.Lifecycle;
+import io.myriad.local.lifecycle.Launcher;
 import io.myriad.local.lifecycle.Session;
 import io.myriad.local.settings.Durations;
 import io.myriad.local.settings.ExtraFlags;
@@ -128,7 +128,7 @@ final class ScheduleCommands {
             } else {
                 write(read(arguments, name, session), cluster.directory());
             }
-            new Lifecycle(session, state).restartBackups();
+            new Launcher(session, state).restartBackups();
             if (off) {
                 try (ApiClient client = AdminClients.of(cluster)) {
                     BackupSchedule.forget(client);

@@ -13,7 +13,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.myriad.cli.archive.ScratchDirectory;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.installation.Installation;
 import io.myriad.cli.installation.Installation.Instance;
@@ -22,7 +21,6 @@ import io.myriad.cli.installation.StoreClient;
 import io.myriad.files.FileErrors;
 import io.myriad.local.client.Management;
 import io.myriad.local.client.Polling;
-import io.myriad.local.cluster.Clusters;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.lifecycle.Session;
@@ -61,15 +59,10 @@ public final class RecoverCommand {
     }
 
     private static void run(ParseResult arguments, Session session) throws IOException, InterruptedException {
-        Duration limit = InstallationOptions.waitLimit(arguments);
-        try (Clusters.Lock _ = InstallationOptions.lock(arguments, session);
-                Installation installation = InstallationOptions.open(arguments, session);
-                ScratchDirectory scratch = ScratchDirectory.create()) {
-            new RecoverCommand(installation, installation.pki(scratch.directory("pki")))
-                    .recover(Optional.ofNullable(arguments.matchedOptionValue(MEMBER, null)),
-                            Arguments.isSet(arguments, DRY_RUN), session.progress(),
-                            limit);
-        }
+        InstallationOptions.change(arguments, session,
+                (installation, pki, limit) -> new RecoverCommand(installation, pki).recover(
+                        Optional.ofNullable(arguments.matchedOptionValue(MEMBER, null)),
+                        Arguments.isSet(arguments, DRY_RUN), session.progress(), limit));
     }
 
     private void recover(Optional<String> chosen, boolean dryRun, Progress progress, Duration limit)

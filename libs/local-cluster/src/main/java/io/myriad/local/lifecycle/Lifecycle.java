@@ -18,19 +18,16 @@ import io.myriad.api.StatusException;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.TransportException;
 import io.myriad.files.FileErrors;
-import io.myriad.files.TextFile;
 import io.myriad.local.client.Management;
 import io.myriad.local.client.NodeCount;
 import io.myriad.local.client.Polling;
 import io.myriad.local.client.PoolReadiness;
 import io.myriad.local.cluster.AdminClients;
 import io.myriad.local.cluster.AllInOneArguments;
-import io.myriad.local.cluster.BootstrapObjects;
 import io.myriad.local.cluster.Cluster;
 import io.myriad.local.cluster.Cluster.ProcessSpec;
 import io.myriad.local.cluster.ClusterState;
 import io.myriad.local.cluster.Component;
-import io.myriad.local.cluster.JavaCommand;
 import io.myriad.local.cluster.Pki;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.local.kubeconfig.KubeconfigFile;
@@ -76,6 +73,10 @@ public final class Lifecycle {
 
     public String clusterName() {
         return cluster.name();
+    }
+
+    private Launcher launcher() {
+        return new Launcher(session, state);
     }
 
     private static FutureTask<@Nullable Void> done() {
@@ -160,23 +161,18 @@ public final class Lifecycle {
 
     private void startProcesses(boolean moved) throws IOException {
         cluster.directory().prepare();
-        defineFirstProcesses();
+        launcher().defineOnly(stages.getFirst());
         AllInOneArguments.reset(cluster.directory());
         if (cluster.size().inOneProcess()) {
             supervisor.start();
         }
         cluster.directory().pki().ensureServices(cluster.certificates(), session.clock());
         issueUser();
-        writeBootstrapObjects(moved);
-        writeArguments();
+        launcher().writeBootstrapObjects(moved);
+        launcher().writeArguments();
         if (!cluster.size().inOneProcess()) {
             supervisor.start();
         }
-    }
-
-    void writeBootstrapObjects(boolean moved) throws IOException {
-        BootstrapObjects.write(cluster.directory().bootstrapObjects(), cluster.directory().pki(), cluster.version(),
-                cluster.serverUrl(), cluster.serviceRange(), moved, cluster.size().simulators() > 0);
     }
 
     private void awaitReady(LocalProbes probes, Duration waitLimit) throws IOException, InterruptedException {
@@ -193,13 +189,13 @@ public final class Lifecycle {
             }
             if (waitLimit.isPositive()) {
                 for (List<Component> stage : stages.subList(1, stages.size())) {
-                    launch(stage);
+                    launcher().launch(stage);
                     awaitReplicas(probes, waitLimit, stage);
                 }
             }
         } finally {
             // The cluster must become complete even if nobody waits for it any longer.
-            launch(cluster.components().toList());
+            launcher().launch(cluster.components().toList());
         }
         if (waitLimit.isPositive()) {
             awaitReplicas(probes, waitLimit,
@@ -247,33 +243,6 @@ public final class Lifecycle {
         }
     }
 
-    /** Defines the processes that start first, and removes the definitions of the others from an earlier run. */
-    private void defineFirstProcesses() throws IOException {
-        JavaCommand java = session.java().get();
-        List<Component> first = stages.getFirst();
-        for (ProcessSpec process : cluster.processes()) {
-            if (first.containsAll(process.components())) {
-                supervisor.define(process.name(), java.of(process, cluster));
-            } else {
-                supervisor.remove(process.name(), Duration.ZERO);
-            }
-        }
-    }
-
-    /** Starts the processes of these instances, and the ones without a service, unless the supervisor runs them. */
-    private void launch(List<Component> components) throws IOException {
-        List<String> defined = supervisor.names();
-        List<ProcessSpec> missing = cluster.processes().stream()
-                .filter(process -> components.containsAll(process.components()) && !defined.contains(process.name()))
-                .toList();
-        for (ProcessSpec process : missing) {
-            supervisor.define(process.name(), session.java().get().of(process, cluster));
-        }
-        if (!missing.isEmpty()) {
-            supervisor.start();
-        }
-    }
-
     private void awaitApi(LocalProbes probes, Duration limit, List<Component> servers)
             throws IOException, InterruptedException {
         progress.step("Starting " + summary(), step -> {
@@ -296,33 +265,14 @@ public final class Lifecycle {
         }
     }
 
-    /** Gives the load balancer the current API servers, and starts it unless it runs. */
-    void launchLoadBalancer() throws IOException {
-        writeArguments();
-        launch(List.of());
-    }
-
     /** Starts an instance that has been added to the cluster, and waits until it is ready. */
     void add(Component component, Duration limit) throws IOException, InterruptedException {
         progress.step("Starting " + component.name(), step -> {
             LocalProbes probes = LocalProbes.fromNow(cluster);
-            launch(List.of(component));
+            launcher().launch(List.of(component));
             awaitProcess(cluster.process(component), limit, probes, step);
             return "";
         });
-    }
-
-    /** Runs the process of the scheduled backups with the current schedule and build, or stops it if there is none. */
-    public void restartBackups() throws IOException {
-        Optional<ProcessSpec> backups = cluster.process(Cluster.BACKUP);
-        if (backups.isEmpty()) {
-            supervisor.remove(Cluster.BACKUP, STOP_GRACE);
-        } else if (supervisor.names().contains(Cluster.BACKUP)) {
-            supervisor.define(Cluster.BACKUP, session.java().get().of(backups.get(), cluster));
-            supervisor.restart(Cluster.BACKUP, "restart requested", STOP_GRACE);
-        } else {
-            launch(List.of());
-        }
     }
 
     private void awaitReplicas(LocalProbes probes, Duration limit, List<Component> replicas)
@@ -454,7 +404,8 @@ public final class Lifecycle {
         if (component.kind() == ServiceKind.HOLLOW_NODES) {
             warnOfNodeSizes();
         }
-        restart(component, process.components().size() == 1 || !gracefully || hasOtherBuild(process), gracefully,
+        restart(component, process.components().size() == 1 || !gracefully || launcher().hasOtherBuild(process),
+                gracefully,
                 waitLimit);
     }
 
@@ -467,7 +418,7 @@ public final class Lifecycle {
             throws IOException, InterruptedException {
         ProcessSpec process = cluster.process(component);
         boolean alone = process.components().size() == 1;
-        boolean newBuild = hasOtherBuild(process);
+        boolean newBuild = launcher().hasOtherBuild(process);
         String title = "Restarting " + component.name()
                 + (alone || !whole ? "" : " and everything else in " + process.name())
                 + (newBuild ? " with the new build" : "");
@@ -475,11 +426,11 @@ public final class Lifecycle {
                 .filter(other -> !other.equals(component) && Management.of(cluster, other).isReady()).count());
         progress.step(title, step -> {
             if (whole) {
-                restartProcess(process, gracefully);
+                launcher().restart(process, gracefully);
             } else {
                 state = state.withRestart(component);
                 state.write();
-                writeArguments();
+                launcher().writeArguments();
                 awaitApplied(API_LIMIT, LocalProbes.fromNow(cluster));
             }
             if (waitLimit.isPositive()) {
@@ -495,24 +446,6 @@ public final class Lifecycle {
                 ? Optional.of(Cluster.ALL_IN_ONE + " interrupts all services")
                 : RestartRules.interruption(component, readyOthers).map(effect -> component.name() + " " + effect);
         interruption.ifPresent(text -> progress.line("Warning: restarting " + text + "."));
-    }
-
-    /** Whether a process was started from another build than this command's. */
-    boolean hasOtherBuild(ProcessSpec process) throws IOException {
-        return !supervisor.isDefinedWith(process.name(), session.java().get().flagsFile());
-    }
-
-    /** Stops a process, and returns when the supervisor has launched it with the current build. */
-    void restartProcess(ProcessSpec process, boolean gracefully) throws IOException {
-        // Redefine the process only for a new build or edited flags, so that manual edits of its command, such as a
-        // debugger's, survive.
-        if (hasOtherBuild(process) || supervisor.isDefinedBefore(process.name(), cluster.directory().state())) {
-            writeArguments();
-            supervisor.define(process.name(), session.java().get().of(process, cluster));
-        }
-        AllInOneArguments.forgetApplied(cluster.directory());
-        supervisor.restart(process.name(), gracefully ? "restart requested" : "kill requested",
-                gracefully ? STOP_GRACE : Duration.ZERO);
     }
 
     /** Waits until all services of a restarted process are ready. */
@@ -547,16 +480,15 @@ public final class Lifecycle {
         List<Component> simulators = cluster.components(ServiceKind.HOLLOW_NODES).toList();
         warnOfNodeSizes();
         progress.step(title, step -> {
-            writeBootstrapObjects(false); // the first simulator adds the kind Stage
-            writeArguments();
+            launcher().writeBootstrapObjects(false); // the first simulator adds the kind Stage
+            launcher().writeArguments();
             if (cluster.size().inOneProcess()) {
                 awaitApplied(API_LIMIT, LocalProbes.fromNow(cluster));
                 return "";
             }
             List<String> defined = supervisor.names();
             for (Component simulator : simulators) {
-                supervisor.define(simulator.name(),
-                        session.java().get().of(cluster.process(simulator), cluster));
+                launcher().define(cluster.process(simulator));
             }
             supervisor.start();
             for (Component simulator : simulators) {
@@ -572,17 +504,6 @@ public final class Lifecycle {
             probes.awaitReady(waitLimit.plus(longestNodeStart()), simulators, ReplicaWait.lines(progress));
             awaitNodes(probes, waitLimit);
         }
-    }
-
-    /** Writes the files from which the services read their part of the cluster's state. */
-    private void writeArguments() throws IOException {
-        if (cluster.size().definesPools()) {
-            TextFile.replace(cluster.directory().pools(), cluster.size().pools().fileText());
-        }
-        if (cluster.ports().loadBalancer().isPresent()) {
-            TextFile.replace(cluster.directory().backends(), String.join("\n", cluster.apiServerUrls()) + "\n");
-        }
-        AllInOneArguments.write(state);
     }
 
     /** Returns the longest time that a pool's nodes take to become ready, which does not count against a limit. */

@@ -20,12 +20,14 @@ public final class LocalRestart implements Replicas {
     private final Session session;
     private final Cluster cluster;
     private final Lifecycle lifecycle;
+    private final Launcher launcher;
     private LocalProbes probes;
 
     private LocalRestart(Session session, ClusterState state) throws IOException {
         this.session = session;
         this.cluster = state.cluster();
         this.lifecycle = new Lifecycle(session, state);
+        this.launcher = new Launcher(session, state);
         this.probes = LocalProbes.fromNow(cluster);
     }
 
@@ -59,9 +61,9 @@ public final class LocalRestart implements Replicas {
             changed.write();
         }
         LocalRestart restart = new LocalRestart(session, changed);
-        restart.lifecycle.launchLoadBalancer();
+        restart.launcher.launchLoadBalancer();
         restart.run(_ -> true, limit, listener);
-        restart.lifecycle.restartBackups();
+        restart.launcher.restartBackups();
     }
 
     private void run(Predicate<Component> chosen, Duration limit, RollingRestart.Listener listener)
@@ -91,12 +93,12 @@ public final class LocalRestart implements Replicas {
     @Override
     public String title(Component replica, boolean leads) throws IOException {
         return Replicas.super.title(replica, leads)
-                + (lifecycle.hasOtherBuild(cluster.process(replica)) ? " with the new build" : "");
+                + (launcher.hasOtherBuild(cluster.process(replica)) ? " with the new build" : "");
     }
 
     @Override
     public void restart(Component replica) throws IOException {
-        lifecycle.restartProcess(cluster.process(replica), true);
+        launcher.restart(cluster.process(replica), true);
         probes = LocalProbes.fromNow(cluster);
     }
 

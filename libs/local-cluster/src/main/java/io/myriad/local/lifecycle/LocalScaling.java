@@ -56,16 +56,17 @@ public final class LocalScaling {
             lifecycle.startKeepingContext(limit);
             return changed;
         }
+        Launcher launcher = new Launcher(session, changed);
         for (ServiceKind kind : List.of(ServiceKind.CONTROLLER, ServiceKind.SCHEDULER)) {
             // A single replica runs without an election, and would stay active beside the leader of the new ones.
             if (kind.count(old) == 1 && kind.count(size) > 1) {
                 Component only = after.components(kind).findFirst().orElseThrow();
-                after.directory().supervisor().define(only.name(), session.java().get().of(after.process(only), after));
+                launcher.define(after.process(only));
                 lifecycle.restartWhole(only, limit);
             }
         }
         changed.write();
-        lifecycle.launchLoadBalancer();
+        launcher.launchLoadBalancer();
         return changed;
     }
 

@@ -35,7 +35,7 @@ public final class Renewal {
         cluster.directory().prepare();
         pki.ensureServices(cluster.certificates(), session.clock());
         // The API servers bind a new administrator's group while its key is generated.
-        new Lifecycle(session, state).writeBootstrapObjects(false);
+        new Launcher(session, state).writeBootstrapObjects(false);
         pki.ensureUser(cluster.certificates(), session.clock());
         String after = Files.readString(administrator);
         if (after.equals(before)) {

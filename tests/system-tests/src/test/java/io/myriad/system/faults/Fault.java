@@ -3,6 +3,8 @@ package io.myriad.system.faults;
 import java.util.List;
 import java.util.Map;
 
+import com.google.common.collect.ImmutableList;
+
 /** A fault that begins, lasts while others begin, and is healed. */
 sealed interface Fault {
     /** Returns the processes that need not work while the fault lasts. */
@@ -93,14 +95,14 @@ sealed interface Fault {
         RESIZE("scale cluster --stores=5", "scale cluster --stores=3"),
         ROTATE_ENCRYPTION_KEY("encrypt --export=keys.yaml");
 
-        private final String[] commands;
+        private final ImmutableList<String> commands;
 
         Maintenance(String... commands) {
-            this.commands = commands;
+            this.commands = ImmutableList.copyOf(commands);
         }
 
         List<String> commands() {
-            return List.of(commands);
+            return commands;
         }
 
         @Override
