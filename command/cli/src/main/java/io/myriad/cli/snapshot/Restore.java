@@ -1,16 +1,7 @@
 package io.myriad.cli.snapshot;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-
+import com.google.common.collect.Comparators;
 import com.google.protobuf.ByteString;
-
 import io.myriad.cli.archive.ScratchDirectory;
 import io.myriad.cli.installation.Installation;
 import io.myriad.cli.installation.Installation.Instance;
@@ -33,6 +24,14 @@ import io.myriad.store.api.Revisions;
 import io.myriad.store.api.StatusResponse;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Restores a snapshot into a running installation. Every store member first builds the new data beside its current
@@ -43,6 +42,9 @@ import io.myriad.terminal.UserError;
  */
 public record Restore(Installation installation, SnapshotFile snapshot, SourceOptions options, Session session,
         long clusterId, Duration limit) {
+    /** A member may be restarting, as after an interrupted restore. */
+    private static final Duration RESPONSE_LIMIT = Duration.ofMinutes(1);
+
     /** Restores the data and, on request, the keys. Returns a sentence about the keys, or nothing if they are the same. */
     public String run() throws IOException, InterruptedException {
         Upgrade.require("the snapshot", snapshot.kubernetesVersion(), installation.kubernetesVersion());
@@ -148,6 +150,7 @@ public record Restore(Installation installation, SnapshotFile snapshot, SourceOp
             long revision = snapshot.manifest().revision();
             for (Instance member : members) {
                 try {
+                    awaitResponse(member, pki);
                     clients.add(StoreClient.connect(installation, member, pki));
                     revision = Math.max(revision, clients.getLast().status().getHeader().getRevision());
                 } catch (IOException e) {
@@ -182,6 +185,15 @@ public record Restore(Installation installation, SnapshotFile snapshot, SourceOp
             }
             return "";
         });
+    }
+
+    private void awaitResponse(Instance member, Pki pki) throws InterruptedException {
+        Polling.until("nothing was restored, because " + member.name() + " does not respond",
+                Comparators.min(limit, RESPONSE_LIMIT), () -> {
+                    try (StoreClient client = StoreClient.connect(installation, member, pki)) {
+                        return client.status().hasHeader();
+                    }
+                });
     }
 
     private void delete(Instance member, Pki pki, String object) throws InterruptedException {

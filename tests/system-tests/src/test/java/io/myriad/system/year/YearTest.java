@@ -206,7 +206,7 @@ final class YearTest {
 
     private void requireWorkingWorkloads(int replicas) throws Exception {
         shell.run("kubectl scale deployment web --replicas " + replicas + " && kubectl rollout status deployment web");
-        eventually("kubectl logs deployment/web");
+        eventually("kubectl logs deployment/web --tail 1");
     }
 
     private void restoreScheduledBackup(Site site) throws Exception {
