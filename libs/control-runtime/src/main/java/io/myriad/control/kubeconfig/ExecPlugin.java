@@ -48,7 +48,7 @@ final class ExecPlugin implements RenewedCredentials.Issuer {
         String named = program.contains("/") ? exec.resolve(program).toString() : program;
         PluginPolicy.check(named, host);
         // Resolved here, because the JDK's own search would run a program from the working directory.
-        Path found = ProgramPath.find(named, host).orElseThrow(this::notRunnable);
+        Path found = ProgramPath.find(named, host.variable("PATH")).orElseThrow(this::notRunnable);
         if (!found.isAbsolute() && !program.contains("/")) {
             throw failure("was found relative to the working directory, and is not run. Name it by its path, or remove"
                     + " relative and empty entries from PATH");

@@ -48,6 +48,6 @@ final class PluginPolicy {
     }
 
     private static String locate(String program, Host host) {
-        return ProgramPath.find(program, host).map(Path::toString).orElse(program);
+        return ProgramPath.find(program, host.variable("PATH")).map(Path::toString).orElse(program);
     }
 }

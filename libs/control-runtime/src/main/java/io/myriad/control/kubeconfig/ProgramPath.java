@@ -6,17 +6,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds programs on the {@code PATH}. */
-final class ProgramPath {
+public final class ProgramPath {
     private ProgramPath() {}
 
     /**
      * Returns the first executable file of this name, or the name itself if it has a slash. The result is relative if its
      * entry of the {@code PATH} is relative or empty.
+     *
+     * @param path the value of the {@code PATH}
      */
-    static Optional<Path> find(String program, Host host) {
+    public static Optional<Path> find(String program, String path) {
         return program.contains("/")
                 ? Optional.of(Path.of(program))
-                : Stream.of(host.variable("PATH").split(":", -1)).map(directory -> Path.of(directory, program))
+                : Stream.of(path.split(":", -1)).map(directory -> Path.of(directory, program))
                         .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file)).findFirst();
     }
 }

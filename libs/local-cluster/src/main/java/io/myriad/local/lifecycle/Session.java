@@ -1,7 +1,5 @@
 package io.myriad.local.lifecycle;
 
-import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -10,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
+import io.myriad.control.kubeconfig.ProgramPath;
 import io.myriad.local.cluster.Clusters;
 import io.myriad.local.cluster.JavaCommand;
 import io.myriad.local.kubeconfig.KubeconfigFile;
@@ -60,8 +58,7 @@ public record Session(Terminal terminal, Map<String, String> environment, Suppli
 
     /** Finds a program on the {@code PATH}. */
     public Optional<Path> findOnPath(String program) {
-        return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(directory -> Path.of(directory, program)).filter(Files::isExecutable).findFirst();
+        return ProgramPath.find(program, environment.getOrDefault("PATH", ""));
     }
 
     /** Returns the path of the user's kubeconfig file. */

@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.myriad.control.kubeconfig.ProgramPath;
 import io.myriad.files.TextFile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -313,8 +314,6 @@ public final class Supervisor {
     }
 
     private static boolean isOnPath(String program) {
-        String path = System.getenv().getOrDefault("PATH", "");
-        return Stream.of(path.split(File.pathSeparator))
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
+        return ProgramPath.find(program, System.getenv().getOrDefault("PATH", "")).isPresent();
     }
 }
