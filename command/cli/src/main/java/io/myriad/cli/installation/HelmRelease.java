@@ -25,6 +25,8 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.client.LocalPortForward;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.local.client.Polling;
@@ -208,8 +210,20 @@ public final class HelmRelease extends ContainerInstallation {
             } catch (IOException e) {
                 throw new UserError(e.getMessage() + "; see the pod of Job " + jobName + ", and repeat the command", e);
             }
+            refreshMounts(jobName);
             return pki(pki.directory());
         });
+    }
+
+    /** A kubelet updates a mounted Secret about once a minute, or at once when the pod changes. */
+    private void refreshMounts(String jobName) throws IOException {
+        refresh();
+        String patch = """
+                {"metadata": {"annotations": {"myriad.io/keys-from": "%s"}}}""".formatted(jobName);
+        for (Instance server : instances(ServiceKind.APISERVER)) {
+            host.call("annotate pod " + server.name(), client -> client.pods().withName(server.name())
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+        }
     }
 
     /** Kubernetes replaces the pods of a service one at a time, as in an upgrade. */

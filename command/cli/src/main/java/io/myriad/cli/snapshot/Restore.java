@@ -1,7 +1,17 @@
 package io.myriad.cli.snapshot;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
 import com.google.common.collect.Comparators;
 import com.google.protobuf.ByteString;
+
 import io.myriad.cli.archive.ScratchDirectory;
 import io.myriad.cli.installation.Installation;
 import io.myriad.cli.installation.Installation.Instance;
@@ -24,14 +34,6 @@ import io.myriad.store.api.Revisions;
 import io.myriad.store.api.StatusResponse;
 import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 
 /**
  * Restores a snapshot into a running installation. Every store member first builds the new data beside its current
