@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"log"
 	"os"
+	"regexp"
 	"strconv"
 	"sync"
 	"time"
@@ -29,7 +30,7 @@ import (
 
 const (
 	name           = "strict-client"
-	pace           = 20 * time.Millisecond
+	pace           = 50 * time.Millisecond
 	requestTimeout = 30 * time.Second
 	reportWrites   = 50
 )
@@ -52,6 +53,9 @@ var (
 	lastWrite    = time.Now()
 )
 
+// addresses matches the parts in which errors of one kind differ.
+var addresses = regexp.MustCompile(`\w+ "https://[^"]*": | [\d.]+:\d+(->[\d.]+:\d+)?`)
+
 func locked(change func()) {
 	lock.Lock()
 	defer lock.Unlock()
@@ -65,7 +69,7 @@ func number(secret *corev1.Secret) int {
 
 func fail(request string, err error) {
 	log.Println(request, err)
-	locked(func() { current.Failures[fmt.Sprintf("%s: %.120s", request, err)]++ })
+	locked(func() { current.Failures[fmt.Sprintf("%s: %.120s", request, addresses.ReplaceAllString(err.Error(), ""))]++ })
 }
 
 func write(own *typed.CoreV1Client) {

@@ -1,12 +1,13 @@
 package io.myriad.apiserver.proxy;
 
-import static org.assertj.core.api.Assertions.assertThatIOException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 final class BackendClientTest {
     private static Backend at(InetSocketAddress address) {
