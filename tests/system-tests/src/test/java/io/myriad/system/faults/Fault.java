@@ -3,8 +3,6 @@ package io.myriad.system.faults;
 import java.util.List;
 import java.util.Map;
 
-import com.google.common.collect.ImmutableList;
-
 /** A fault that begins, lasts while others begin, and is healed. */
 sealed interface Fault {
     /** Returns the processes that need not work while the fault lasts. */
@@ -91,18 +89,14 @@ sealed interface Fault {
 
     /** A job of the manual, whose commands go on while other faults begin and end. */
     enum Maintenance implements Fault {
-        ROTATE_AUTHORITIES("rotate ca", "rotate ca --finish --force"),
-        RESIZE("scale cluster --stores=5", "scale cluster --stores=3"),
-        ROTATE_ENCRYPTION_KEY("encrypt --export=keys.yaml");
-
-        private final ImmutableList<String> commands;
-
-        Maintenance(String... commands) {
-            this.commands = ImmutableList.copyOf(commands);
-        }
+        ROTATE_AUTHORITIES, RESIZE, ROTATE_ENCRYPTION_KEY;
 
         List<String> commands() {
-            return commands;
+            return switch (this) {
+                case ROTATE_AUTHORITIES -> List.of("rotate ca", "rotate ca --finish --force");
+                case RESIZE -> List.of("scale cluster --stores=5", "scale cluster --stores=3");
+                case ROTATE_ENCRYPTION_KEY -> List.of("encrypt --export=keys.yaml");
+            };
         }
 
         @Override
