@@ -11,6 +11,7 @@ import io.myriad.testing.FreePorts;
  * {@code current}. Scripts use {@code $KUBECONFIG}, and {@code $ON} for the flags of the myriad command.
  *
  * @param variables further variables of all scripts
+ * @param members the number of store members before the growth
  * @param install installs the previous release
  * @param upgrade upgrades to the current commit, with backups every minute
  * @param supply writes the supplied kubeconfig to {@code $KUBECONFIG}
@@ -22,13 +23,14 @@ import io.myriad.testing.FreePorts;
  * @param reinstall replaces the installation by a new one of the current commit
  * @param remove removes all that the other scripts have left
  */
-record Site(Map<String, String> variables, String install, Job upgrade, String supply, Job grow, String lose,
+record Site(Map<String, String> variables, int members, String install, Job upgrade, String supply, Job grow,
+        String lose,
         String quorum, String fetchBackup, Job shrink, String reinstall, String remove) {
     /** A script, and a text in its output at which it is interrupted; empty for a script that is one request. */
     record Job(String script, String halfway) {}
 
     static Site local() {
-        return new Site(Map.of("ON", ""), """
+        return new Site(Map.of("ON", ""), 1, """
                 previous/myriad build
                 previous/myriad create cluster --stores 1 --apiservers 2 --controllers 2 --schedulers 2 --nodes 3""",
                 new Job("myriad restart --rolling && myriad snapshot schedule backups --every 1m",
@@ -50,7 +52,7 @@ record Site(Map<String, String> variables, String install, Job upgrade, String s
         Stream.of("APISERVER_PORT", "APISERVER_2_PORT", "DASHBOARD_PORT", "PROMETHEUS_PORT", "GRAFANA_PORT")
                 .forEach(port -> variables.put(port, Integer.toString(FreePorts.one())));
         String up = "docker compose up --wait ready";
-        return new Site(variables, "cd previous && docker compose build --quiet && " + up,
+        return new Site(variables, 3, "cd previous && docker compose build --quiet && " + up,
                 new Job("cd previous && git checkout --quiet --detach $COMMIT && docker/rolling-update",
                         "Updating controller"),
                 "cp previous/myriad.kubeconfig $KUBECONFIG",
@@ -79,7 +81,7 @@ record Site(Map<String, String> variables, String install, Job upgrade, String s
         String rollout = "\nfor workload in $(kubectl $HOST get statefulsets,deployments --output name); do"
                 + " kubectl $HOST rollout status $workload; done";
         String upgrade = "helm $HOST upgrade myriad current/helm/myriad --reset-then-reuse-values --set ";
-        return new Site(Map.of("ON", "--release myriad " + host, "HOST", host),
+        return new Site(Map.of("ON", "--release myriad " + host, "HOST", host), 1,
                 "current/tests/upstream/framework/host.sh start > host.log 2>&1\nkubectl $HOST create namespace year\n"
                         + images.formatted("previous") + "helm $HOST install myriad previous/helm/myriad" + values
                         + rollout,

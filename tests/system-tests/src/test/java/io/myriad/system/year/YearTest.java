@@ -124,7 +124,8 @@ final class YearTest {
             awaitMembers();
         });
         step("restore the last scheduled backup", Allowed.LOSS, () -> restoreScheduledBackup(site));
-        step("shrink", Allowed.NOTHING, () -> run(site.shrink()));
+        // The remaining members restart with their new list of peers.
+        step("shrink", site.members() > 1 ? Allowed.NOTHING : Allowed.FAILURES, () -> run(site.shrink()));
     }
 
     private void run(Site.Job job) throws Exception {
