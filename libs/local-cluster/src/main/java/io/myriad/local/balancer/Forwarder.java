@@ -20,28 +20,33 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 
 /** Forwards TCP connections to the API servers. TLS passes through, since clients authenticate with certificates. */
 final class Forwarder implements AutoCloseable {
-    /** Twice the number of nodes that a cluster is made for. Further connections are closed at once. */
-    private static final int MAX_CONNECTIONS = 20_000;
+
     private static final int MAX_THREADS = 4;
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
+    /** One buffer that a slow reader has not taken stops the reading from the other side. */
+    private static final WriteBufferWaterMark ONE_BUFFER = new WriteBufferWaterMark(1, 1);
 
     private final Backends backends;
-    private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
+    private final Semaphore connections;
     private final EventLoopGroup threads = new MultiThreadIoEventLoopGroup(
             Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()), NioIoHandler.newFactory());
     private final ServerBootstrap server;
 
-    Forwarder(Backends backends) {
+    /** Creates a forwarder that closes connections beyond the limit at once. */
+    Forwarder(Backends backends, int maxConnections) {
+        this.connections = new Semaphore(maxConnections);
         this.backends = backends;
         this.server = new ServerBootstrap().group(threads).channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_REUSEADDR, true).childOption(ChannelOption.AUTO_READ, false)
-                .childOption(ChannelOption.SO_KEEPALIVE, true).childHandler(new Acceptor());
+                .childOption(ChannelOption.SO_KEEPALIVE, true)
+                .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, ONE_BUFFER).childHandler(new Acceptor());
     }
 
     /** Returns the listening channel; empty if the address is in use. */
@@ -71,7 +76,8 @@ final class Forwarder implements AutoCloseable {
             return;
         }
         ChannelFuture connecting = new Bootstrap().group(client.eventLoop()).channel(NioSocketChannel.class)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS).handler(new Relay(client))
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
+                .option(ChannelOption.WRITE_BUFFER_WATER_MARK, ONE_BUFFER).handler(new Relay(client))
                 .connect(chosen.getHost(), chosen.getPort());
         Channel backend = connecting.channel();
         var _ = backend.closeFuture().addListener(_ -> backends.release(chosen));

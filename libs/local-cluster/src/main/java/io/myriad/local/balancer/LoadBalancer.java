@@ -1,6 +1,7 @@
 package io.myriad.local.balancer;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.netty.channel.Channel;
 
 import io.myriad.certificates.CredentialChain;
@@ -32,6 +34,10 @@ import io.myriad.local.cluster.Pki;
  * It follows these files, and keeps running through upgrades, since its restart would break all connections.
  */
 public final class LoadBalancer {
+    /** Twice the number of nodes that a cluster is made for. */
+    private static final int MAX_CONNECTIONS = 20_000;
+    /** For the probes, the JVM's files, and connections that are being refused. */
+    private static final int RESERVED_FILES = 256;
     /** A quarter of the time for which a stopping API server fails {@code /readyz} and still accepts connections. */
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(500);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
@@ -63,7 +69,10 @@ public final class LoadBalancer {
         LoadBalancer balancer = new LoadBalancer(Path.of(arguments[2]), new Pki(Path.of(arguments[3])));
         Thread.ofPlatform().daemon().name("probes").start(balancer::probeForever);
         InetSocketAddress address = new InetSocketAddress(arguments[0], Integer.parseInt(arguments[1]));
-        try (Forwarder forwarder = new Forwarder(balancer.backends)) {
+        // Each connection has two sockets.
+        int maxConnections = Math.clamp((ManagementFactory.getPlatformMXBean(UnixOperatingSystemMXBean.class)
+                .getMaxFileDescriptorCount() - RESERVED_FILES) / 2, 1, MAX_CONNECTIONS);
+        try (Forwarder forwarder = new Forwarder(balancer.backends, maxConnections)) {
             Optional<Channel> listener = forwarder.listen(address);
             if (listener.isEmpty()) {
                 log("Waiting until " + address + " is free");
@@ -72,7 +81,7 @@ public final class LoadBalancer {
             for (; listener.isEmpty(); listener = forwarder.listen(address)) {
                 Thread.sleep(BIND_INTERVAL);
             }
-            log("Listening on " + address);
+            log("Listening on " + address + ", for up to " + maxConnections + " connections");
             listener.get().closeFuture().await();
         }
     }

@@ -53,6 +53,8 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     /** The lower bound of a process's heap limit, even on the smallest machine. */
     private static final long MIN_HEAP_MEBIBYTES = 320;
     private static final String LOAD_HEAP = "-Xmx1g";
+    /** A buffer of 64 KiB for each direction of 20,000 connections. Only those with a slow reader hold one. */
+    private static final String LOAD_BALANCER_BUFFERS = "-XX:MaxDirectMemorySize=2560m";
     /** The largest heap with compressed references, for which the startup cache is recorded. */
     private static final long COMPRESSED_HEAP_MEBIBYTES = 31 << 10;
     /**
@@ -129,8 +131,11 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     private List<String> ofAuxiliary(Cluster.ProcessSpec process) {
         List<String> command = new ArrayList<>(List.of(java.toString(), "-cp", build.resolve("cli.jar").toString(),
                 flagsFile(), "-Dmyriad.build=" + build, "-XX:+UseSerialGC", "-Xms16m", "-Xmx256m"));
-        // Backups need the intrinsics for TLS and SHA-256, which only C2 has.
-        command.addAll(process.name().equals(Cluster.BACKUP) ? List.of() : FIRST_COMPILER);
+        // Backups keep C2, which has the intrinsics for TLS and SHA-256.
+        if (process.name().equals(Cluster.LOAD_BALANCER)) {
+            command.addAll(FIRST_COMPILER);
+            command.add(LOAD_BALANCER_BUFFERS);
+        }
         command.add(process.mainClass());
         command.addAll(process.arguments());
         return command;

@@ -23,9 +23,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Timeout(60)
 final class ForwarderTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+    private static final int MAX_CONNECTIONS = 3;
 
     private final Backends backends = new Backends();
-    private final Forwarder forwarder = new Forwarder(backends);
+    private final Forwarder forwarder = new Forwarder(backends, MAX_CONNECTIONS);
     private final List<Closeable> sockets = new ArrayList<>();
     private final ServerSocket first = server();
     private final ServerSocket second = server();
@@ -76,6 +77,19 @@ final class ForwarderTest {
         first.close();
 
         assertConnected(connect(), accept(second));
+    }
+
+    @Test
+    void aConnectionBeyondTheLimitIsClosedAndTheOthersStay() throws IOException {
+        backends.report(uri(first), true);
+        Socket early = connect();
+        Socket accepted = accept(first);
+        for (int open = 1; open < MAX_CONNECTIONS; open++) {
+            assertConnected(connect(), accept(first));
+        }
+
+        assertThat(connect().getInputStream().read()).isEqualTo(-1);
+        assertConnected(early, accepted);
     }
 
     @Test
