@@ -97,7 +97,7 @@ public final class Bench {
                 case DAY -> saved(new DayLoad(target, settings, progress).run());
                 case COMPARE -> compare(target);
                 case STORM -> settings.has(Settings.STORMS)
-                        ? saved(new Storms(settings, progress).run(target, consent))
+                        ? saved(new Storms(settings, progress).run(target))
                         : generate(load, target);
                 default -> generate(load, target);
             };

@@ -1,7 +1,6 @@
 package io.myriad.bench.storm;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import io.myriad.bench.LoadOption;
 import io.myriad.bench.Settings;
 import io.myriad.bench.Target;
 import io.myriad.bench.Workspace;
+import io.myriad.bench.local.LocalCluster;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.Lists;
 import io.myriad.control.client.Resources;
@@ -67,7 +67,7 @@ final class StormRun {
         try (Workspace workspace = target.workspace();
                 Accounts accounts = new Accounts(target.client(), workspace, resources(false), resources(true))) {
             Swarm.Order all = new Swarm.Order(settings.files(Settings.KUBECONFIG).stream().map(Path::toString).toList(),
-                    target.client().servers().stream().map(URI::toString).toList(),
+                    servers(),
                     accounts.create(Math.min(agent.accounts(), copies)), nodes, workspace.name(), agent.source(),
                     copies, duration.toMillis() / 2 / agent.waves(),
                     target.client().list(ApiPath.of(Resources.NAMESPACES), Selection.METADATA, 1, "").resourceVersion(),
@@ -96,6 +96,12 @@ final class StormRun {
                 return add("afterwards", after.end());
             });
         }
+    }
+
+    /** Like pods, the clients of a local cluster bypass its load balancer, which needs two file descriptors for each. */
+    private List<String> servers() {
+        return LocalCluster.find(settings, target.server()).map(local -> local.cluster().apiServerUrls())
+                .orElse(List.of(target.server().toString()));
     }
 
     private List<GroupVersionResource> resources(boolean written) {

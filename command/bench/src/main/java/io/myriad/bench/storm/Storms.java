@@ -1,7 +1,6 @@
 package io.myriad.bench.storm;
 
 import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,7 +13,6 @@ import java.util.stream.Stream;
 
 import io.myriad.api.StatusException;
 import io.myriad.bench.ClusterProcesses;
-import io.myriad.bench.Consent;
 import io.myriad.bench.Figure;
 import io.myriad.bench.Load;
 import io.myriad.bench.LoadOption;
@@ -23,7 +21,6 @@ import io.myriad.bench.Report;
 import io.myriad.bench.Settings;
 import io.myriad.bench.Target;
 import io.myriad.bench.Workspace;
-import io.myriad.bench.local.LocalCluster;
 import io.myriad.bench.rollout.Cleanup;
 import io.myriad.bench.rollout.EventGrowth;
 import io.myriad.bench.rollout.Shape;
@@ -83,33 +80,28 @@ public final class Storms {
                 Stream.concat(result.figures().stream(), runAll(rest, cluster).figures().stream()).toList());
     }
 
-    public LoadResult run(Target given, Consent consent) throws IOException, InterruptedException {
-        List<URI> servers = LocalCluster.find(settings, given.server())
-                .map(local -> local.cluster().apiServerUrls().stream().map(URI::create).toList())
-                .orElse(List.of(given.server()));
-        try (Target target = given.at(servers, consent)) {
-            Shape shape = Shape.parse(settings.text(Settings.SHAPE, Shape.MINIMAL.key()));
-            int pods = settings.count(LoadOption.PODS);
-            List<Workspace> workspaces = new ArrayList<>();
-            try {
-                workspaces.add(target.workspace());
-                workspaces.add(target.workspace());
-                try (Workloads workloads = Workloads.of(target.client(), workspaces.getFirst(), shape, pods);
-                        Witnesses witnesses = new Witnesses(target, workspaces.getLast(), settings, progress)) {
-                    progress.step("Preparing the nodes and the clients", _ -> {
-                        workloads.prepareNodes();
-                        witnesses.start(limit);
-                        return true;
-                    });
-                    measure(target, workloads, workspaces.getFirst(), witnesses);
-                }
-            } finally {
-                if (!settings.isSet(Settings.KEEP)) {
-                    Cleanup.of(target.client(), workspaces, shape != Shape.MINIMAL && pods > 0).ifPresent(figures::add);
-                }
+    public LoadResult run(Target target) throws IOException, InterruptedException {
+        Shape shape = Shape.parse(settings.text(Settings.SHAPE, Shape.MINIMAL.key()));
+        int pods = settings.count(LoadOption.PODS);
+        List<Workspace> workspaces = new ArrayList<>();
+        try {
+            workspaces.add(target.workspace());
+            workspaces.add(target.workspace());
+            try (Workloads workloads = Workloads.of(target.client(), workspaces.getFirst(), shape, pods);
+                    Witnesses witnesses = new Witnesses(target, workspaces.getLast(), settings, progress)) {
+                progress.step("Preparing the nodes and the clients", _ -> {
+                    workloads.prepareNodes();
+                    witnesses.start(limit);
+                    return true;
+                });
+                measure(target, workloads, workspaces.getFirst(), witnesses);
+            }
+        } finally {
+            if (!settings.isSet(Settings.KEEP)) {
+                Cleanup.of(target.client(), workspaces, shape != Shape.MINIMAL && pods > 0).ifPresent(figures::add);
             }
         }
-        return new LoadResult(Load.STORM, given.server().toString(), figures);
+        return new LoadResult(Load.STORM, target.server().toString(), figures);
     }
 
     private void measure(Target target, Workloads workloads, Workspace filled, Witnesses witnesses)
