@@ -72,7 +72,7 @@ class ChartInstallTest {
                 .contains("myriad scale cluster"));
         assertThat(helm.call("rollback", "m").err()).contains("would stop voting members");
         String external = helm.run("template", "m", CHART, "--show-only", "templates/apiserver.yaml", "--set",
-                "store.external.endpoints={https://etcd.example.com:2379}");
+                "store.external.endpoints={http://etcd.example.com:2379}");
         assertThatThrownBy(() -> kubectl.runWith(external, "apply", "--dry-run=server", "--filename=-"))
                 .hasMessageContaining("would lose the store's data");
         helm.run("upgrade", "m", CHART, "--reuse-values", "--set", "store.replicas=5");

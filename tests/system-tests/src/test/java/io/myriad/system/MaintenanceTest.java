@@ -1,5 +1,6 @@
 package io.myriad.system;
 
+import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +30,7 @@ final class MaintenanceTest {
     void aNewAdministratorReplacesTheOldOneButNotTheEmergencyCredential() throws Exception {
         try (TestCluster cluster = TestCluster.create(home, NAME, "--nodes=1");
                 KubernetesClient leaked = client(cluster.run("get", "kubeconfig"));
-                KubernetesClient emergency = client(
-                        Files.readString(cluster.directory().resolve("pki/super-admin.conf")))) {
+                KubernetesClient emergency = emergencyClient(cluster)) {
             assertThat(leaked.nodes().list().getItems()).hasSize(1);
 
             cluster.run("rotate", "admin");
@@ -82,6 +82,13 @@ final class MaintenanceTest {
             assertThat(client.configMaps().inNamespace("default").withName("kept").get().getMetadata().getUid())
                     .isEqualTo(uid);
         }
+    }
+
+    private static KubernetesClient emergencyClient(TestCluster cluster) throws IOException {
+        Config config = Config.fromKubeconfig(Files.readString(cluster.directory().resolve("pki/super-admin.conf")));
+        // fabric8 takes each key in PKCS #8 for an RSA key.
+        config.setClientKeyAlgo("EC");
+        return new KubernetesClientBuilder().withConfig(config).build();
     }
 
     private static KubernetesClient client(String kubeconfig) {
