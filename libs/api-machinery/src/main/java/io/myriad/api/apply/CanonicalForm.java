@@ -8,6 +8,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.codec.EncodedMap;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Shape;
@@ -105,7 +106,7 @@ final class CanonicalForm {
     }
 
     private static JsonNode ofValues(Shape.MapOf map, ObjectNode object) {
-        if (map.value() instanceof Shape.Scalar) {
+        if (map.value() instanceof Shape.Scalar || JsonNodes.encoded(object) instanceof EncodedMap) {
             return object;
         }
         ObjectNode copy = null;
@@ -126,7 +127,7 @@ final class CanonicalForm {
                     ? value.stringValue().isEmpty()
                     : value.isNumber() ? value.doubleValue() == 0 : value.isBoolean() && !value.booleanValue();
             case Shape.ListOf list -> value.isEmpty();
-            case Shape.MapOf map -> value.isEmpty();
+            case Shape.MapOf map -> !(JsonNodes.encoded(value) instanceof EncodedMap) && value.isEmpty();
             case Shape.Structure structure ->
                 structure.type().form() == ObjectType.Form.WRAPPED_LIST && value.isEmpty();
             case Shape.Any any -> false;

@@ -66,7 +66,7 @@ final class Managers {
             return others == fields ? this : new Owned(others, apiVersion, time);
         }
 
-        Owned at(String newTime) {
+        Owned at(@Nullable String newTime) {
             return new Owned(fields, apiVersion, newTime, written);
         }
 

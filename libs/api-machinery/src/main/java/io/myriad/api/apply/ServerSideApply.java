@@ -116,16 +116,26 @@ public final class ServerSideApply {
 
             Ownership.Versioned merged = new Ownership.Versioned(Trees.merge(live, configuration, type), type,
                     writer.apiVersion());
-            Ownership.Versioned after = last == null ? merged : ownership.prune(merged, last);
+            Ownership.Versioned after = last == null || isAppliedAgain(last, fields)
+                    ? merged
+                    : ownership.prune(merged, last);
             ownership.take(before, after, self, force);
 
             boolean changed = !JsonValues.equal(live, after.object());
             String time = changed ? Timestamps.format(writer.time()) : lastTime;
             managers.owners().computeIfPresent(self, (same, owned) -> {
                 FieldSet kept = owned.fields().difference(ManagedFields.NEVER_OWNED);
+                if (last != null && last.apiVersion().equals(owned.apiVersion()) && last.fields().equals(kept)) {
+                    return last.at(time); // It is encoded already.
+                }
                 return kept.isEmpty() ? null : new Managers.Owned(kept, owned.apiVersion(), time);
             });
             return withManagers(changed ? after.object() : live, managers);
+        }
+
+        /** Whether a configuration has all fields of the manager's previous one, so that none has to be removed. */
+        private boolean isAppliedAgain(Managers.Owned last, FieldSet fields) {
+            return last.apiVersion().equals(writer.apiVersion()) && last.fields().difference(fields).isEmpty();
         }
 
         private static ObjectNode withManagers(ObjectNode object, Managers managers) {

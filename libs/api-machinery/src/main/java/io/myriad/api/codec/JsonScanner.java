@@ -12,6 +12,9 @@ import tools.jackson.databind.json.JsonMapper;
  * array, but does not validate the text. Not thread-safe.
  */
 public final class JsonScanner {
+    /** The only bit in which square brackets differ from braces. */
+    private static final int BRACE_BIT = 0x20;
+
     private final byte[] data;
     private final int limit;
     private int at;
@@ -128,31 +131,26 @@ public final class JsonScanner {
     }
 
     private void skipValue() {
+        switch (peek()) {
+            case '{', '[' -> skipContainer();
+            case '"' -> skipString();
+            case '}', ']', ',', ':' -> throw new MalformedException("invalid JSON at offset " + at);
+            default -> skipLiteral();
+        }
+    }
+
+    private void skipContainer() {
         int depth = 0;
         do {
-            skipSpace();
-            switch (peek()) {
-                case '{', '[' -> {
-                    depth++;
-                    at++;
-                }
-                case '}', ']' -> {
-                    depth--;
-                    at++;
-                }
-                case '"' -> skipString();
-                case ',', ':' -> {
-                    if (depth == 0) {
-                        throw new MalformedException("invalid JSON at offset " + at);
-                    }
-                    at++;
-                }
-                default -> skipLiteral();
+            int next = peek();
+            if (next == '"') {
+                skipString();
+            } else {
+                int brace = next | BRACE_BIT;
+                depth += brace == '{' ? 1 : brace == '}' ? -1 : 0;
+                at++;
             }
         } while (depth > 0);
-        if (depth < 0) {
-            throw new MalformedException("invalid JSON at offset " + at);
-        }
     }
 
     private void skipLiteral() {
@@ -167,7 +165,7 @@ public final class JsonScanner {
 
     private void skipString() {
         expect('"');
-        while (at < limit) {
+        for (at = JsonText.skipPlain(data, at, limit); at < limit; at = JsonText.skipPlain(data, at, limit)) {
             byte b = data[at++];
             if (b == '"') {
                 return;

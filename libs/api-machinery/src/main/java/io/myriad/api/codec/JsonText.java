@@ -15,8 +15,7 @@ public final class JsonText {
     private static final byte[] HEX = {'0', '1', '2', '3', '4', '5', '6', '7', '8', '9', 'a', 'b', 'c', 'd', 'e', 'f'};
     /** Lookup table by byte: 0 if it is copied as it is, 1 if it needs escaping or UTF-8 validation. */
     private static final byte[] SPECIAL = new byte[256];
-    private static final byte[] BASE64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"
-            .getBytes(StandardCharsets.US_ASCII);
+
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long ONES = 0x0101010101010101L;
     private static final long HIGH_BITS = 0x8080808080808080L;
@@ -223,6 +222,21 @@ public final class JsonText {
         return i;
     }
 
+    /** Returns the offset of the first byte that needs escaping or validation, or {@code end}. */
+    static int skipPlain(byte[] source, int from, int end) {
+        int at = from;
+        for (; at + Long.BYTES <= end; at += Long.BYTES) {
+            long special = special((long) LONGS.get(source, at));
+            if (special != 0) {
+                return at + Long.numberOfTrailingZeros(special) / Byte.SIZE;
+            }
+        }
+        while (at < end && SPECIAL[source[at] & 0xff] == 0) {
+            at++;
+        }
+        return at;
+    }
+
     /**
      * Returns a non-zero mask if one of the eight bytes needs escaping or validation; the lowest set bit is the high
      * bit of the first such byte. Each term sets the high bit of a matching byte (and possibly of later ones): control
@@ -258,28 +272,10 @@ public final class JsonText {
 
     /** Writes bytes as a quoted base64 string (RFC 4648, section 4). */
     public static void writeBase64(byte[] source, int offset, int length, ByteArraySink out) {
-        out.reserve((length + 2) / 3 * 4 + 2);
-        byte[] bytes = out.array();
-        int at = out.size();
-        bytes[at++] = '"';
-        int i = offset;
-        for (int whole = offset + length / 3 * 3; i < whole; i += 3) {
-            int bits = (source[i] & 0xff) << 16 | (source[i + 1] & 0xff) << 8 | source[i + 2] & 0xff;
-            bytes[at++] = BASE64[bits >>> 18];
-            bytes[at++] = BASE64[bits >>> 12 & 63];
-            bytes[at++] = BASE64[bits >>> 6 & 63];
-            bytes[at++] = BASE64[bits & 63];
-        }
-        int rest = offset + length - i;
-        if (rest > 0) {
-            int bits = (source[i] & 0xff) << 16 | (rest == 2 ? (source[i + 1] & 0xff) << 8 : 0);
-            bytes[at++] = BASE64[bits >>> 18];
-            bytes[at++] = BASE64[bits >>> 12 & 63];
-            bytes[at++] = rest == 2 ? BASE64[bits >>> 6 & 63] : (byte) '=';
-            bytes[at++] = '=';
-        }
-        bytes[at++] = '"';
-        out.size(at);
+
+        out.write('"');
+        Base64Text.encode(source, offset, length, out);
+        out.write('"');
     }
 
     /**

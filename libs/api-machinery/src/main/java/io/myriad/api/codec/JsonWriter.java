@@ -8,6 +8,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.myriad.api.tree.JsonNodes;
+
 /**
  * Writes a tree as compact JSON in the way Go's encoder does: keys in the tree's order, {@code < > &} and the two line
  * separators escaped, numbers in their shortest form.
@@ -63,6 +65,11 @@ public final class JsonWriter {
 
     private static void writeObject(ObjectNode node, ByteArraySink out, int depth) {
         checkDepth(depth);
+        if (JsonNodes.encoded(node) instanceof EncodedJson text
+                && FieldsText.matches(text.data(), text.offset(), text.length())) {
+            out.write(text.data(), text.offset(), text.length());
+            return;
+        }
         out.write('{');
         int start = out.size();
         node.forEachEntry((name, value) -> {

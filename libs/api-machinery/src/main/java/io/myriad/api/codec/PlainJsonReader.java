@@ -86,10 +86,26 @@ final class PlainJsonReader {
         if (shape instanceof Shape.MapOf map) {
             return take('{') ? object(null, map.value(), depth + 1) : null;
         }
+        if (TypedCopy.isRawJson(shape) && fields() instanceof ObjectNode fields) {
+            return fields;
+        }
         JsonNode value = untyped(depth);
         return value == null || shape instanceof Shape.Any || (value.isContainer() && TypedCopy.isRawJson(shape))
                 ? value
                 : TypedCopy.of(value, shape);
+    }
+
+    /** Reads a text such as that of managed fields, and leaves it encoded. */
+    private @Nullable ObjectNode fields() {
+        EncodedJson text = peek() == '{' ? FieldsText.copy(data, at, data.length) : null;
+        at += text == null ? 0 : text.length();
+        return text == null ? null : JsonNodes.lazy(text);
+    }
+
+    private @Nullable JsonNode entryValue(String name, Shape shape, int depth) {
+        return shape instanceof Shape.Any && name.equals("fieldsV1") && fields() instanceof ObjectNode fields
+                ? fields
+                : value(shape, depth);
     }
 
     private @Nullable JsonNode untyped(int depth) {
@@ -126,7 +142,9 @@ final class PlainJsonReader {
                 nulls.add(name);
                 continue;
             }
-            JsonNode value = type == null ? value(values, depth) : field == null ? null : value(field.shape(), depth);
+            JsonNode value = type == null
+                    ? entryValue(name, values, depth)
+                    : field == null ? null : value(field.shape(), depth);
             if (value == null || object.replace(field == null ? name : field.name(), value) != null) {
                 return null;
             }

@@ -1,7 +1,6 @@
 package io.myriad.api.codec;
 
 import java.util.Arrays;
-import java.util.Base64;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -42,6 +41,8 @@ public final class ProtobufReader {
                     .build())
             .nodeFactory(NODES).build();
     private static final byte[] NOTHING = {};
+    /** Shorter maps are decoded with their message. */
+    private static final int MIN_LAZY_MAP_BYTES = 256;
 
     private final byte[] data;
     private final @Nullable ObjectType leftOut;
@@ -91,6 +92,18 @@ public final class ProtobufReader {
         reader.lazy = true;
         reader.readFields(object, type.layout(), offset, length, depth);
         return object;
+    }
+
+    /** Decodes the entries of a map, whose own objects are lazy. */
+    static ObjectNode readEntries(byte[] message, int offset, int length, Slot slot, int depth) {
+        ObjectNode map = NODES.objectNode();
+        ProtobufReader reader = new ProtobufReader(message, length, null);
+        reader.lazy = true;
+        for (WireReader wire = new WireReader(message, offset, length); wire.next();) {
+            wire.require(WireReader.LENGTH_DELIMITED);
+            reader.readEntry(slot, map, wire.offset(), wire.length(), depth);
+        }
+        return map;
     }
 
     /** Decodes a message to its JSON value, which is not an object for special forms such as quantities. */
@@ -143,6 +156,13 @@ public final class ProtobufReader {
                             : scalar(slot, data, wire.offset(), wire.length(), wire.varint()));
                 }
                 case MAP -> {
+                    int end = lazy && values[index] == null ? endOfEntries(wire, offset + length) : 0;
+                    if (end - wire.fieldOffset() >= MIN_LAZY_MAP_BYTES) {
+                        values[index] = JsonNodes
+                                .lazy(new EncodedMap(data, wire.fieldOffset(), end - wire.fieldOffset(), slot, depth));
+                        wire = new WireReader(data, end, offset + length - end);
+                        continue;
+                    }
                     ObjectNode map = values[index] instanceof ObjectNode known ? known : NODES.objectNode();
                     values[index] = map;
                     readEntry(slot, map, wire.offset(), wire.length(), depth);
@@ -156,6 +176,16 @@ public final class ProtobufReader {
                         values[i] instanceof Pending parts ? parts : null, depth);
             }
         }
+    }
+
+    /** Returns the end of the consecutive fields that have the number of the current one. */
+    private int endOfEntries(WireReader first, int limit) {
+        int end = first.end();
+        for (WireReader rest = new WireReader(data, end, limit - end); rest.next()
+                && rest.fieldNumber() == first.fieldNumber();) {
+            end = rest.end();
+        }
+        return end;
     }
 
     private void finish(ObjectNode into, Slot slot, @Nullable JsonNode value, @Nullable Pending parts, int depth) {
@@ -192,7 +222,7 @@ public final class ProtobufReader {
             case STRING -> value.stringValue().isEmpty();
             case NUMBER -> value.doubleValue() == 0;
             case BOOLEAN -> !value.booleanValue();
-            case ARRAY, OBJECT -> value.isEmpty();
+            case ARRAY, OBJECT -> !(JsonNodes.encoded(value) instanceof EncodedMap) && value.isEmpty();
             case NULL, MISSING, BINARY, POJO -> false;
         };
     }
@@ -264,8 +294,7 @@ public final class ProtobufReader {
     static JsonNode scalar(Slot slot, byte[] data, int offset, int length, long number) {
         return switch (slot.value()) {
             case STRING -> NODES.stringNode(JsonText.decode(data, offset, length));
-            case BYTES -> NODES.stringNode(Base64.getEncoder()
-                    .encodeToString(Arrays.copyOfRange(data, offset, offset + length)));
+            case BYTES -> NODES.stringNode(Base64Text.encode(data, offset, length));
             case INT32 -> NODES.numberNode((int) number);
             case UINT32 -> JsonReader.number(number & 0xffff_ffffL);
             case INT64, UINT64 -> JsonReader.number(number);
@@ -365,14 +394,21 @@ public final class ProtobufReader {
             return NODES.nullNode();
         }
         int from = (int) (place >>> 32);
-        return lazy && data[from] == '{'
-                ? JsonNodes.lazy(new EncodedJson(data, from, (int) place))
+        if (lazy && data[from] == '{') {
+            return JsonNodes.lazy(new EncodedJson(data, from, (int) place));
+        }
+        EncodedJson fields = FieldsText.copy(data, from, from + (int) place);
+        return fields != null && fields.length() == (int) place
+                ? JsonNodes.lazy(fields)
                 : readJson(data, from, (int) place);
     }
 
     /** Decodes JSON that is embedded in a message. */
     static JsonNode readJson(byte[] data, int offset, int length) {
         byte[] text = JsonText.repaired(Arrays.copyOfRange(data, offset, offset + length));
+        if (PlainJsonReader.read(text, null) instanceof ObjectNode plain) {
+            return plain;
+        }
         JsonNode tree;
         try {
             tree = RAW.readTree(text);

@@ -5,7 +5,6 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
@@ -94,6 +93,10 @@ public final class ProtobufWriter {
     }
 
     private void writeMap(Slot slot, Field field, @Nullable JsonNode value, int depth) {
+        if (JsonNodes.encoded(value) instanceof EncodedMap entries && entries.format().equals(slot)) {
+            out.raw(entries.data(), entries.offset(), entries.length());
+            return;
+        }
         if (value == null || value.isEmpty()) {
             return;
         }
@@ -137,7 +140,8 @@ public final class ProtobufWriter {
             case BYTES -> {
                 int end = out.size();
                 if (value != null) {
-                    out.raw(bytes(field, value));
+                    ByteArraySink bytes = bytes(field, value);
+                    out.raw(bytes.array(), 0, bytes.size());
                 }
                 out.lengthAndTag(end, number);
             }
@@ -302,9 +306,9 @@ public final class ProtobufWriter {
         return value.stringValue();
     }
 
-    private static byte[] bytes(Field field, JsonNode value) {
+    private static ByteArraySink bytes(Field field, JsonNode value) {
         try {
-            return Base64.getDecoder().decode(text(field, value));
+            return Base64Text.decode(text(field, value));
         } catch (IllegalArgumentException e) {
             throw new MalformedException(field.name() + ": illegal base64 data");
         }

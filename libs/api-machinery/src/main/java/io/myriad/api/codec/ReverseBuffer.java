@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReverseBuffer {
     private static final int POOL_SIZE = 8;
-    private static final int MAX_POOLED_BYTES = 64 << 10;
+    private static final int MAX_POOLED_BYTES = 128 << 10;
     /** Idle buffers. Thread-local ones would not be reused, since each request has its own virtual thread. */
     private static final AtomicReferenceArray<@Nullable ReverseBuffer> POOL = new AtomicReferenceArray<>(POOL_SIZE);
 
@@ -112,7 +112,8 @@ public final class ReverseBuffer {
     private void reserve(int length) {
         if (start < length) {
             int used = size();
-            long wanted = Math.max(2L * bytes.length, (long) used + length);
+            // One long value is followed by a few short ones, which must not double the buffer.
+            long wanted = Math.max(2L * bytes.length, (long) used + length + length / 8);
             byte[] larger = new byte[(int) Math.min(Integer.MAX_VALUE - 16, wanted)];
             if (larger.length - used < length) {
                 throw new MalformedException("more than " + larger.length + " bytes of output");

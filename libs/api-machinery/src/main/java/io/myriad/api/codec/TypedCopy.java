@@ -33,14 +33,18 @@ final class TypedCopy implements BiConsumer<String, JsonNode> {
             case Shape.Scalar scalar -> isCanonical(value, scalar.kind()) ? value : null;
             case Shape.Structure structure -> structure(value, structure);
             case Shape.ListOf list -> value instanceof ArrayNode array ? elements(array, list.element()) : null;
-            case Shape.MapOf map -> properties(value, map);
+            case Shape.MapOf map -> JsonNodes.encoded(value) instanceof EncodedMap entries
+                    && entries.format().jsonField().shape().equals(map) ? value.deepCopy() : properties(value, map);
             case Shape.Any any -> untyped(value, any);
         };
     }
 
     private static @Nullable JsonNode untyped(JsonNode value, Shape.Any any) {
         return switch (value.getNodeType()) {
-            case OBJECT -> properties(value, any);
+            case OBJECT -> JsonNodes.encoded(value) instanceof EncodedJson text
+                    && FieldsText.matches(text.data(), text.offset(), text.length())
+                            ? value.deepCopy()
+                            : properties(value, any);
             case ARRAY -> elements((ArrayNode) value, any);
             case STRING -> isCanonical(value, Shape.ScalarKind.STRING) ? value : null;
             case NUMBER -> isCanonical(value, Shape.ScalarKind.INT64) ? value : null;
@@ -60,8 +64,20 @@ final class TypedCopy implements BiConsumer<String, JsonNode> {
             case BOOLEAN -> value.isBoolean();
             case INT32 -> value.isInt();
             case INT64 -> value.isInt() || (value.isLong() && !value.canConvertToInt());
-            case BYTES, DOUBLE -> false;
+            case BYTES -> value.isString() && isCanonicalBase64(value.stringValue());
+            case DOUBLE -> false;
         };
+    }
+
+    /** Two valid texts of the same bytes can differ only in their last four characters. */
+    private static boolean isCanonicalBase64(String text) {
+        try {
+            ByteArraySink bytes = Base64Text.decode(text);
+            return text.length() % 4 == 0
+                    && text.endsWith(Base64Text.encode(bytes.array(), bytes.size() / 3 * 3, bytes.size() % 3));
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     private static @Nullable JsonNode structure(JsonNode value, Shape.Structure structure) {

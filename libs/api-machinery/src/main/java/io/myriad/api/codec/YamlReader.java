@@ -104,6 +104,10 @@ public final class YamlReader {
      * @throws StatusException 400 if the text is invalid YAML or not a mapping, or a value has the wrong type
      */
     public static JsonReader.Parsed read(byte[] yaml, @Nullable ObjectType type) {
+        // Clients send the configurations of server-side apply as JSON.
+        if (PlainJsonReader.read(yaml, type) instanceof ObjectNode json) {
+            return new JsonReader.Parsed(json, List.of());
+        }
         return guarded(yaml, reader -> {
             JsonNode first = reader.nextDocument();
             ObjectNode document = first == null || first.isNull() ? NODES.objectNode() : object(first);

@@ -57,7 +57,7 @@ public final class CustomSchema {
      * @throws io.myriad.api.StatusException 400 if the metadata is malformed
      */
     public List<String> conform(ObjectNode object) {
-        List<String> problems = conformApplied(object);
+        List<String> problems = defaultAndPrune(object);
         Defaulting.removeNulls(object, structural);
         return problems;
     }
@@ -67,6 +67,12 @@ public final class CustomSchema {
      * not dropped, so that {@link #check(ObjectNode)} rejects it.
      */
     public List<String> conformApplied(ObjectNode object) {
+        List<String> problems = defaultAndPrune(object);
+        Defaulting.removeUntypedNulls(object, structural);
+        return problems;
+    }
+
+    private List<String> defaultAndPrune(ObjectNode object) {
         Defaulting.apply(object, structural);
         Set<String> problems = new LinkedHashSet<>();
         List<String> found = new ArrayList<>();
@@ -77,7 +83,6 @@ public final class CustomSchema {
             Pruning.prune(object, structural, unknown);
             new TreeSet<>(unknown).forEach(path -> problems.add("unknown field \"" + path + "\""));
         }
-        Defaulting.removeUntypedNulls(object, structural);
         return List.copyOf(problems);
     }
 

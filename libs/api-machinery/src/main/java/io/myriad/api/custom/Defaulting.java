@@ -1,6 +1,5 @@
 package io.myriad.api.custom;
 
-import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -20,18 +19,18 @@ public final class Defaulting {
         if (value instanceof ObjectNode object) {
             for (Map.Entry<String, Structural> property : schema.properties().entrySet()) {
                 JsonNode standard = property.getValue().defaultValue();
-                JsonNode present = object.get(property.getKey());
+                JsonNode present = standard == null ? null : object.get(property.getKey());
                 if (standard != null && (present == null || property.getValue().isUnwantedNull(present))) {
                     object.set(property.getKey(), standard.deepCopy());
                 }
             }
-            for (String name : List.copyOf(object.propertyNames())) {
+            object.forEachEntry((name, field) -> {
                 Structural property = schema.properties().get(name);
                 Structural below = property != null ? property : schema.additional();
                 if (below != null) {
-                    apply(property != null ? object.path(name) : replaced(object, name, below), below);
+                    apply(property != null ? field : replaced(object, name, below), below);
                 }
-            }
+            });
         } else if (value instanceof ArrayNode array && schema.items() != null) {
             for (int i = 0; i < array.size(); i++) {
                 JsonNode standard = schema.items().defaultValue();

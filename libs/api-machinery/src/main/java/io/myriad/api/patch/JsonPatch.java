@@ -13,6 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.CodecLimits;
 import io.myriad.api.codec.JsonWriter;
+import io.myriad.api.tree.Nesting;
 import io.myriad.api.value.JsonValues;
 
 /**
@@ -91,7 +92,9 @@ public final class JsonPatch {
         for (JsonNode operation : patch) {
             application.run(operation);
         }
-        requireDepth(application.document, CodecLimits.MAX_DEPTH);
+        if (Nesting.isDeeperThan(application.document, CodecLimits.MAX_DEPTH)) {
+            throw tooDeep();
+        }
         return application.document;
     }
 
@@ -104,13 +107,17 @@ public final class JsonPatch {
             return 0;
         }
         if (levels == 0) {
-            throw PatchFailures.inapplicable("exceeded max depth of " + CodecLimits.MAX_DEPTH);
+            throw tooDeep();
         }
         int containers = 1;
         for (JsonNode element : value) {
             containers += requireDepth(element, levels - 1);
         }
         return containers;
+    }
+
+    private static StatusException tooDeep() {
+        return PatchFailures.inapplicable("exceeded max depth of " + CodecLimits.MAX_DEPTH);
     }
 
     /** Returns the strict decoding errors of a patch: unknown members of its operations. */

@@ -14,6 +14,7 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -80,10 +81,10 @@ final class PropertyMap extends AbstractMap<String, JsonNode> {
         }
     }
 
-    /** Makes changes below this object discard its encoded form. Changes of a hash table are assumed, not tracked. */
+    /** Makes changes below this object discard its encoded form.  */
     private void trackValues() {
         if (table != null) {
-            modified();
+            table.replaceAll((_, value) -> tracked(value));
         }
         for (int i = 1; i < used; i += 2) {
             if (slots[i] instanceof ContainerNode<?> container) {
@@ -203,7 +204,11 @@ final class PropertyMap extends AbstractMap<String, JsonNode> {
     public @Nullable JsonNode remove(@Nullable Object key) {
         ensureDecoded();
         if (table != null) {
-            return table.remove(key);
+            JsonNode removed = table.remove(key);
+            if (removed != null) {
+                modified();
+            }
+            return removed;
         }
         int index = indexOf(key);
         return index < 0 ? null : removeAt(index);
@@ -263,7 +268,9 @@ final class PropertyMap extends AbstractMap<String, JsonNode> {
             @Override
             public Iterator<Map.Entry<String, JsonNode>> iterator() {
                 ensureDecoded();
-                return table != null ? table.entrySet().iterator() : new Cursor<>(PropertyMap::propertyAt);
+                return table != null
+                        ? new TableCursor<>(table, entry -> new Property(entry.getKey(), entry.getValue()))
+                        : new Cursor<>(PropertyMap::propertyAt);
             }
 
             @Override
@@ -280,7 +287,7 @@ final class PropertyMap extends AbstractMap<String, JsonNode> {
             public Iterator<JsonNode> iterator() {
                 ensureDecoded();
                 return table != null
-                        ? table.values().iterator()
+                        ? new TableCursor<>(table, Map.Entry::getValue)
                         : new Cursor<>((map, index) -> (JsonNode) map.slots[index + 1]);
             }
 
@@ -325,6 +332,33 @@ final class PropertyMap extends AbstractMap<String, JsonNode> {
         public void remove() {
             next -= 2;
             removeAt(next);
+        }
+    }
+
+    private final class TableCursor<T> implements Iterator<T> {
+
+        private final Iterator<Map.Entry<String, JsonNode>> entries;
+        private final Function<Map.Entry<String, JsonNode>, T> reader;
+
+        TableCursor(Map<String, JsonNode> table, Function<Map.Entry<String, JsonNode>, T> reader) {
+            this.entries = table.entrySet().iterator();
+            this.reader = reader;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return entries.hasNext();
+        }
+
+        @Override
+        public T next() {
+            return reader.apply(entries.next());
+        }
+
+        @Override
+        public void remove() {
+            entries.remove();
+            modified();
         }
     }
 

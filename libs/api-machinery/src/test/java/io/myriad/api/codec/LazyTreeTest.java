@@ -9,6 +9,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -19,6 +21,7 @@ import io.myriad.api.apply.FieldSet;
 import io.myriad.api.apply.ManagedFields;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.schema.Shape;
 import io.myriad.api.testing.RandomObjects;
 import io.myriad.api.tree.Encoded;
 import io.myriad.api.tree.JsonNodes;
@@ -94,6 +97,43 @@ class LazyTreeTest {
                 case 5 -> IntStream.range(0, 40).forEach(i -> object.putNull("extra" + i));
                 default -> object.removeAll();
             }
+        }
+    }
+
+    @Test
+    void largeMapsStayEncodedUntilTheyAreModified() {
+        ObjectType type = Schema.builtin().type("io.k8s.api.core.v1.Node");
+        ObjectNode node = JsonNodes.FACTORY.objectNode();
+        IntStream.range(0, 50).forEach(i -> {
+            node.withObject("/metadata/labels").put("label-" + i, "value");
+            node.withObject("/status/capacity").put("example.com/device-" + i, "1");
+        });
+        byte[] bytes = stored(node, type);
+        ObjectNode read = ProtobufReader.readLazily(bytes, 0, bytes.length, type);
+        assertThat(read.at("/metadata/labels").valueStream()).hasSize(50);
+        assertThat(JsonNodes.encoded(read.at("/metadata/labels"))).isNotNull();
+
+        for (long seed = SEED; seed < SEED + 300; seed++) {
+            ObjectNode lazy = ProtobufReader.readLazily(bytes, 0, bytes.length, type);
+            ObjectNode reference = (ObjectNode) JsonMapper.shared().readTree(read(bytes, type).toString());
+            modify(lazy, new Random(seed));
+            modify(reference, new Random(seed));
+            assertThat(ProtobufWriter.write(lazy, type)).as("seed %d", seed)
+                    .isEqualTo(ProtobufWriter.write(reference, type));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "QQ==", "QR==", "QQ", "QUI=", "QUJ=", "QUJD", "QUJDQQ=", "QU\nJD", "QQ==QUJD", "Q!JD"})
+    void bytesAreDecodedLikeTheirText(String base64) {
+        ObjectType type = Schema.builtin().type("io.k8s.api.core.v1.Secret");
+        ObjectNode secret = JsonNodes.FACTORY.objectNode();
+        secret.putObject("data").put("key", base64);
+
+        if (TypedCopy.of(secret, new Shape.Structure(type)) instanceof ObjectNode copy) {
+            assertThat(copy).isEqualTo(JsonReader.readTokens(JsonWriter.write(secret), type).object());
+        } else {
+            assertThat(base64).isNotIn("", "QQ==", "QUI=", "QUJD");
         }
     }
 

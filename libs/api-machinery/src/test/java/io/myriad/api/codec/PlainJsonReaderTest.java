@@ -22,7 +22,7 @@ class PlainJsonReaderTest {
     private static final String TEXT = """
             #{'kind':~'Pod'~,'metadata':{#'name':'w#eb','creationTimestamp':~null~,#'generation':~3~,
             'labels':{'a#':~'b'~,#'c':'a long value # with spaces'},'finalizers':[~'f'~#],'managedFields':[{
-            'time':~'2026-01-01T01:00:00+01:00'~,'fieldsV1':~{'f:a':{'k:{\\'n#\\':1}':{}}}~}]},'spec':{
+            'time':~'2026-01-01T01:00:00+01:00'~,'fieldsV1':~{'f:a':{'k:{\\'n#\\':1}':{#},'k:{\\'n\\':2}':~{}~#},#'f:b#':{}}~}]},'spec':{
             'hostNetwork':~true~,'priority':~-5~,'containers':[~{}~,{'resources':{'limits':{'cpu':~'0.1'~}},
             'livenessProbe':{'tcpSocket':{'port':~8080~}}}#]#}}#""";
     private static final List<String> VALUES = List.of(
@@ -32,7 +32,8 @@ class PlainJsonReaderTest {
     private static final List<String> INSERTIONS = List.of(
             " ", "\t\r\n", ",", "\\n", "\\/", "\\x", "\\u003c", "\\u00e4",
             "\\u00", "\\u0000", "\\ud83d", "\\ud83d\\ude00", "ä\\t€", "\uD83D\uDE00", "\0", "\u007f", "'name':null,",
-            "'name':'b',", "'creationTimestamp':null,", "'creationTimestamp':'2026-01-01T00:00:00Z',", "'a':'b',", "}");
+            "'name':'b',", "'creationTimestamp':null,", "'creationTimestamp':'2026-01-01T00:00:00Z',", "'a':'b',", "}",
+            "'f:a':{},", "<");
 
     private final Random random = new Random(1);
 
@@ -52,7 +53,7 @@ class PlainJsonReaderTest {
                         .isEqualTo(outcome(() -> JsonReader.readTokens(JsonWriter.write(tree), type)));
             }
         }
-        assertThat(plain).isBetween(rounds / 5, rounds * 4 / 5);
+        assertThat(plain).isBetween(rounds / 10, rounds * 4 / 5);
     }
 
     private static @Nullable ObjectNode untyped(byte[] json) {

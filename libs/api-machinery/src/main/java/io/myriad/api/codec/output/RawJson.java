@@ -2,6 +2,7 @@ package io.myriad.api.codec.output;
 
 import io.myriad.api.codec.ByteArraySink;
 import io.myriad.api.codec.CodecLimits;
+import io.myriad.api.codec.FieldsText;
 import io.myriad.api.codec.JsonText;
 import io.myriad.api.codec.MalformedException;
 
@@ -10,7 +11,7 @@ import io.myriad.api.codec.MalformedException;
  * spelling. It is a single loop over the tokens, with the stack of open containers kept in bits, so it allocates
  * nothing.
  */
-final class RawJson {
+public final class RawJson {
     /** Parser states, named for the token that is expected next. */
     private static final int VALUE = 0;
     private static final int FIRST_ELEMENT = 1;
@@ -37,19 +38,26 @@ final class RawJson {
      *
      * @throws MalformedException if the bytes are not a JSON value
      */
-    static void compact(byte[] in, int offset, int length, ByteArraySink out) {
+    public static void compact(byte[] in, int offset, int length, ByteArraySink out) {
         if (RawJsonCache.contains(in, offset, length)) {
             out.write(in, offset, length);
             return;
         }
         int start = out.size();
-        RawJson copy = new RawJson(in, offset, length, out);
-        copy.value(0);
-        copy.skipSpace();
-        if (copy.at != copy.end) {
-            throw copy.unexpected();
+        if (FieldsText.matches(in, offset, length)) {
+            out.write(in, offset, length);
+        } else {
+            new RawJson(in, offset, length, out).whole();
         }
         RawJsonCache.add(in, offset, length, out.array(), start, out.size());
+    }
+
+    private void whole() {
+        value(0);
+        skipSpace();
+        if (at != end) {
+            throw unexpected();
+        }
     }
 
     private void value(int outerDepth) {

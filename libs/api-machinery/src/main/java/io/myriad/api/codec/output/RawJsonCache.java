@@ -6,11 +6,11 @@ import io.myriad.api.cache.DirectMappedCache;
 
 /**
  * A cache of raw JSON values that were recently validated and need no changes. Adjacent list items often come from one
- * controller and have the same managed fields, and comparing them is twenty times faster than validating them.
+ * controller and have the same managed fields, and comparing them is ten times faster than validating them.
  */
 final class RawJsonCache {
     private static final int SLOTS = 64;
-    private static final int MAX_LENGTH = 4 << 10;
+    private static final int MAX_LENGTH = 16 << 10;
     private static final DirectMappedCache<Boolean> CHECKED = new DirectMappedCache<>(SLOTS);
 
     private RawJsonCache() {}
