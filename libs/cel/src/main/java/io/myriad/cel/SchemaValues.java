@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 
+import com.google.common.collect.ForwardingMap;
 import dev.cel.common.values.CelByteString;
 import dev.cel.common.values.NullValue;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +27,13 @@ public final class SchemaValues {
     private SchemaValues() {}
 
     /**
-     * Converts a JSON value to a CEL value.
+     * Converts a JSON value to a CEL value. It must not be modified while the result is in use.
      *
      * @param schema the value's schema, or null if it is untyped
      */
     public static Object of(JsonNode value, @Nullable Structural schema) {
         return switch (value.getNodeType()) {
-            case OBJECT -> object(value, schema);
+            case OBJECT -> new LazyObject(value, schema);
             case ARRAY -> {
                 List<Object> list = new ArrayList<>(value.size());
                 value.forEach(element -> list.add(of(element, schema == null ? null : schema.items())));
@@ -63,7 +64,30 @@ public final class SchemaValues {
                 && Math.abs(value.doubleValue()) < 1L << 53;
     }
 
-    private static Object object(JsonNode value, @Nullable Structural schema) {
+    /** An object whose fields are converted at the first access, since most rules read a few of thousands. */
+    private static final class LazyObject extends ForwardingMap<String, Object> {
+
+        private final JsonNode value;
+        private final @Nullable Structural schema;
+        private volatile @Nullable Map<String, Object> fields;
+
+        LazyObject(JsonNode value, @Nullable Structural schema) {
+            this.value = value;
+            this.schema = schema;
+        }
+
+        @Override
+        protected Map<String, Object> delegate() {
+            Map<String, Object> converted = fields;
+            if (converted == null) {
+                converted = object(value, schema);
+                fields = converted;
+            }
+            return converted;
+        }
+    }
+
+    private static Map<String, Object> object(JsonNode value, @Nullable Structural schema) {
         Map<String, Object> map = new LinkedHashMap<>();
         value.forEachEntry((name, field) -> {
             Structural property = schema == null ? null : schema.properties().get(name);
