@@ -1,5 +1,7 @@
 package io.myriad.apiserver.http.encoding;
 
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.zip.CRC32;
@@ -10,12 +12,17 @@ import io.myriad.api.codec.ByteSink;
 import io.myriad.apiserver.http.call.HttpCall;
 
 /**
- * Gzip compression of large responses at the fastest level. Long responses are compressed in parallel: their blocks are
+ * Gzip compression of large responses with {@link Deflate}. Streamed ones are compressed in parallel: their blocks are
  * independent and byte-aligned, so that they can be concatenated.
  */
 final class Gzip {
     /** Smaller bodies are not compressed. */
     static final int THRESHOLD_BYTES = 128 << 10;
+
+    private static final int BLOCK_BYTES = 128 << 10;
+    private static final byte[] HEADER = {0x1f, (byte) 0x8b, Deflater.DEFLATED, 0, 0, 0, 0, 0, 0, 0};
+    /** An empty final deflate block. */
+    private static final byte[] LAST_BLOCK = {3, 0};
 
     private Gzip() {}
 
@@ -31,24 +38,27 @@ final class Gzip {
     }
 
     static byte[] compress(byte[] body) {
-        ByteArraySink out = new ByteArraySink(body.length / 4);
-        Sink sink = new Sink(out);
-        sink.write(body, 0, body.length);
-        sink.finish();
+        // Data that is stored grows by five bytes in 64 KiB.
+        ByteArraySink out = new ByteArraySink(body.length + body.length / 1_000 + 64);
+        out.write(HEADER, 0, HEADER.length);
+        Deflate deflate = new Deflate();
+        for (int at = 0; at < body.length; at += BLOCK_BYTES) {
+            deflate.compress(body, at, Math.min(at + BLOCK_BYTES, body.length), out);
+        }
+        CRC32 checksum = new CRC32();
+        checksum.update(body);
+        writeEnd(checksum, body.length, out);
         return out.toByteArray();
+    }
+
+    private static void writeEnd(CRC32 checksum, long length, ByteSink out) {
+        byte[] end = ByteBuffer.allocate(LAST_BLOCK.length + 2 * Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN)
+                .put(LAST_BLOCK).putInt((int) checksum.getValue()).putInt((int) length).array();
+        out.write(end, 0, end.length);
     }
 
     /** Compresses what is written to it into another sink. */
     static final class Sink implements ByteSink {
-        private static final int BLOCK_BYTES = 128 << 10;
-        /**
-         * The number of blocks stored uncompressed after one that barely compressed, such as base64 archives or keys.
-         * Compressing such data takes ten times as long as the rest of the response.
-         */
-        private static final int STORED_BLOCKS = 32;
-        private static final byte[] HEADER = {0x1f, (byte) 0x8b, Deflater.DEFLATED, 0, 0, 0, 0, 0, 0, 0};
-        /** An empty final deflate block. */
-        private static final byte[] END = {3, 0};
 
         private final ByteSink out;
         private final CRC32 checksum = new CRC32();
@@ -56,7 +66,6 @@ final class Gzip {
         private final Queue<Block> spare = new ArrayDeque<>();
         private Block block = new Block();
         private long length;
-        private int blocksToStore;
 
         Sink(ByteSink out) {
             this.out = out;
@@ -89,86 +98,41 @@ final class Gzip {
             while (!ahead.isEmpty()) {
                 writeBlock();
             }
-            out.write(END, 0, END.length);
-            writeInt((int) checksum.getValue());
-            writeInt((int) length);
+            writeEnd(checksum, length, out);
         }
 
         private void compressBlock(boolean last) {
             Block next = block;
-            next.stored = blocksToStore > 0;
-            if (next.stored) {
-                blocksToStore--;
-            }
+
             ahead.add(next::compress, last);
             while (ahead.isFull()) {
                 writeBlock();
             }
-            block = spare.isEmpty() ? new Block() : spare.remove();
+            if (!last) {
+                block = spare.isEmpty() ? new Block() : spare.remove();
+            }
         }
 
         private void writeBlock() {
             Block done = ahead.next();
             out.write(done.packed.array(), 0, done.packed.size());
-            if (!done.stored && done.packed.size() > done.plain.size() / 2) {
-                blocksToStore = STORED_BLOCKS;
-            }
+
             done.plain.size(0);
             done.packed.size(0);
             spare.add(done);
         }
 
-        private void writeInt(int value) {
-            for (int shift = 0; shift < Integer.SIZE; shift += Byte.SIZE) {
-                out.write(value >> shift);
-            }
-        }
     }
 
     /** The unit of parallel compression. */
     private static final class Block {
-        private static final int STORED_BYTES_MAX = 0xffff;
-
-        final ByteArraySink plain = new ByteArraySink();
+        final ByteArraySink plain = new ByteArraySink(BLOCK_BYTES);
         final ByteArraySink packed = new ByteArraySink();
-        boolean stored;
+        private final Deflate deflate = new Deflate();
 
         Block compress() {
-            if (stored) {
-                store();
-            } else {
-                deflate();
-            }
+            deflate.compress(plain.array(), 0, plain.size(), packed);
             return this;
-        }
-
-        private void store() {
-            for (int at = 0; at < plain.size(); at += STORED_BYTES_MAX) {
-                int count = Math.min(STORED_BYTES_MAX, plain.size() - at);
-                packed.write(0);
-                packed.write(count);
-                packed.write(count >> Byte.SIZE);
-                packed.write(~count);
-                packed.write(~count >> Byte.SIZE);
-                packed.write(plain.array(), at, count);
-            }
-        }
-
-        private void deflate() {
-            Deflater deflater = new Deflater(Deflater.BEST_SPEED, true);
-            try {
-                deflater.setInput(plain.array(), 0, plain.size());
-                int room;
-                int written;
-                do {
-                    packed.reserve(Math.max(1024, plain.size() / 8));
-                    room = packed.array().length - packed.size();
-                    written = deflater.deflate(packed.array(), packed.size(), room, Deflater.SYNC_FLUSH);
-                    packed.size(packed.size() + written);
-                } while (written == room);
-            } finally {
-                deflater.end();
-            }
         }
     }
 }

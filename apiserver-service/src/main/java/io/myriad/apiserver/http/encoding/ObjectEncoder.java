@@ -8,9 +8,8 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.codec.ByteSink;
 import io.myriad.api.codec.Envelope;
-import io.myriad.api.codec.FieldPath;
+import io.myriad.api.codec.JsonScanner;
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.codec.ObjectBytes;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.codec.output.ProtobufToJson;
@@ -29,8 +28,9 @@ public final class ObjectEncoder {
     public static final String META_GROUP = "meta.k8s.io";
     public static final String PARTIAL = "PartialObjectMetadata";
 
+    private static final byte[] METADATA = "metadata".getBytes(StandardCharsets.US_ASCII);
+
     private final ObjectType partialType;
-    private final FieldPath metadata;
 
     ObjectEncoder(Schema schema) {
         ObjectType type = schema.kind(new GroupVersionKind(META_GROUP, "v1", PARTIAL));
@@ -38,7 +38,7 @@ public final class ObjectEncoder {
             throw new IllegalStateException("missing from the schema tables: " + PARTIAL);
         }
         this.partialType = type;
-        this.metadata = FieldPath.of(type, "metadata");
+
     }
 
     public ObjectType partialType() {
@@ -82,7 +82,7 @@ public final class ObjectEncoder {
                     out);
         } else if (resource.form().servesStoredBytes()) {
             byte[] bytes = object.bytes();
-            long place = ObjectBytes.of(bytes).find(metadata);
+            long place = JsonScanner.find(bytes, 0, bytes.length, METADATA);
             text("{\"kind\":\"" + PARTIAL + "\",\"apiVersion\":\"" + META_GROUP + "/" + version + "\"", out);
             if (place >= 0) {
                 text(",\"metadata\":", out);

@@ -159,7 +159,7 @@ public final class ResultWriter {
                     body = Envelope.wrap(resource.kind().apiVersion(), resource.kind().kind(),
                             encoder.message(resource, stored.object(), format));
                 } else {
-                    ByteArraySink out = new ByteArraySink(stored.object().size() * 3 + 256);
+                    ByteArraySink out = new ByteArraySink(stored.object().size() * 3 / 2 + 512);
                     encoder.json(resource, stored.object(), true, out);
                     out.write('\n');
                     body = out.toByteArray();

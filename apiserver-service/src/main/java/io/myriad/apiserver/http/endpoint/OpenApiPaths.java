@@ -130,7 +130,7 @@ public final class OpenApiPaths implements NonResourcePaths.PathHandler {
         if (call.header("If-None-Match").equals(etag)) {
             call.respond(304, new byte[0]);
         } else {
-            BufferedBody.send(call, 200, document.content());
+            BufferedBody.sendConstant(call, document.content());
         }
     }
 
