@@ -1,8 +1,6 @@
 package io.myriad.apiserver.audit;
 
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,13 +12,13 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.tree.JsonNodes;
+import io.myriad.api.value.Timestamps;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 
 /** The audit events of one request, at most one for each stage. Thread-safe. */
 public final class AuditRecord {
-    private static final DateTimeFormatter MICROS = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'")
-            .withZone(ZoneOffset.UTC);
+
     private static final int MAX_USER_AGENT = 1024;
 
     private final AuditTrail trail;
@@ -55,6 +53,11 @@ public final class AuditRecord {
     /** Whether the response body is recorded. */
     public boolean wantsResponse() {
         return decision.level() == AuditLevel.REQUEST_RESPONSE && request.isResource();
+    }
+
+    /** Whether bodies are recorded as they are, with their managed fields. */
+    public boolean keepsBodies() {
+        return !decision.omitsManagedFields();
     }
 
     /**
@@ -184,12 +187,16 @@ public final class AuditRecord {
         if (responseObject != null) {
             event.set("responseObject", responseObject);
         }
-        event.put("requestReceivedTimestamp", MICROS.format(received));
-        event.put("stageTimestamp", MICROS.format(stage == AuditStage.REQUEST_RECEIVED ? received : trail.now()));
+        event.put("requestReceivedTimestamp", micros(received));
+        event.put("stageTimestamp", micros(stage == AuditStage.REQUEST_RECEIVED ? received : trail.now()));
         if (!annotations.isEmpty()) {
             annotations.forEach(event.putObject("annotations")::put);
         }
         return event;
+    }
+
+    private static String micros(Instant time) {
+        return Timestamps.formatMicro(time.getEpochSecond(), time.getNano() / 1000 * 1000);
     }
 
     private static void put(ObjectNode target, @Nullable User from) {

@@ -19,6 +19,9 @@ import java.util.UUID;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
@@ -32,6 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.api.cache.Caches;
 import io.myriad.apiserver.storage.ObjectLookup;
 
 /**
@@ -64,6 +68,8 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
      */
     public record Lifetimes(Duration max, boolean extended) {}
 
+    private record Verified(JWTClaimsSet claims, int length) {}
+
     private static final GroupVersionResource ACCOUNTS = new GroupVersionResource("", "v1", "serviceaccounts");
     private static final String PRIVATE_CLAIMS = "kubernetes.io";
     private static final String USER_PREFIX = "system:serviceaccount:";
@@ -71,6 +77,8 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
     private static final String LEGACY_ISSUER = "kubernetes/serviceaccount";
     private static final String INVALID_SINCE = "kubernetes.io/legacy-token-invalid-since";
     private static final int TOKEN_LENGTH_LIMIT = 16 * 1024;
+    /** About a token for each node. The parsed claims take twice as many bytes. */
+    private static final int MAX_VERIFIED_CHARACTERS = 12 << 20;
     private static final long CLOCK_SKEW_SECONDS = 60;
     /** One hour plus seven seconds: the expiration that identifies automatically mounted tokens. */
     private static final long MOUNTED_BY_DEFAULT_SECONDS = 3607;
@@ -83,6 +91,9 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
     private final ObjectLookup lookup;
     private final InstantSource clock;
     private final LegacyTokenUses lastUses;
+    /** The claims of recent tokens with a valid signature, by their hash. Each has the weight of its token's length. */
+    private final Cache<HashCode, Verified> verified = Caches.withMaximumWeight(MAX_VERIFIED_CHARACTERS,
+            (_, token) -> token.length);
     private final LongAdder legacyUses = new LongAdder();
     private final LongAdder staleUses = new LongAdder();
     private final LongAdder validUses = new LongAdder();
@@ -246,13 +257,12 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
             return null;
         }
         try {
-            SignedJWT jwt = parse(token);
-            JWTClaimsSet claims = jwt.getJWTClaimsSet();
-            if (claims.getIssuer() == null) {
+            JWTClaimsSet claims = verifiedClaims(token);
+            if (claims == null) {
                 return null;
             }
             if (LEGACY_ISSUER.equals(claims.getIssuer())) {
-                User user = accepted.stream().anyMatch(audiences::contains) && keys.haveSigned(jwt)
+                User user = accepted.stream().anyMatch(audiences::contains)
                         ? userOfLegacyToken(token, claims)
                         : null;
                 if (user != null) {
@@ -260,11 +270,27 @@ public final class ServiceAccountTokens implements Authenticator, TokenIssuer, M
                 }
                 return user;
             }
-            return issuers.contains(claims.getIssuer()) && keys.haveSigned(jwt) && inTime(claims)
+            return inTime(claims)
                     && accepted.stream().anyMatch(claims.getAudience()::contains) ? user(claims) : null;
         } catch (ParseException e) {
             return null;
         }
+    }
+
+    /** Returns the claims of a token with a known issuer and a valid signature; otherwise null. */
+    private @Nullable JWTClaimsSet verifiedClaims(String token) throws ParseException {
+        HashCode hash = Hashing.sha256().hashString(token, StandardCharsets.UTF_8);
+        if (verified.getIfPresent(hash) instanceof Verified known) {
+            return known.claims;
+        }
+        SignedJWT jwt = parse(token);
+        JWTClaimsSet claims = jwt.getJWTClaimsSet();
+        String issuer = claims.getIssuer();
+        if (issuer == null || !(issuer.equals(LEGACY_ISSUER) || issuers.contains(issuer)) || !keys.haveSigned(jwt)) {
+            return null;
+        }
+        verified.put(hash, new Verified(claims, token.length()));
+        return claims;
     }
 
     /** Whether a token is of a verification key that does not sign. */

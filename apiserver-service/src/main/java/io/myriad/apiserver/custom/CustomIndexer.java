@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
+import com.google.common.base.Suppliers;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,6 +17,7 @@ import io.myriad.api.cache.LruCache;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.custom.CustomSchema;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.Indexer;
 import io.myriad.apiserver.storage.JsonIndexer;
@@ -26,7 +29,7 @@ import io.myriad.apiserver.storage.JsonIndexer;
 final class CustomIndexer implements Indexer {
     private static final int RECENT_BYTES = 2 << 20;
     /** Each write arrives twice within moments: as the response of the store, and through the watch. */
-    private static final LruCache<Version, byte[]> RECENT = new LruCache<>(RECENT_BYTES);
+    private static final LruCache<Version, Supplier<byte[]>> RECENT = new LruCache<>(RECENT_BYTES);
 
     /** @param indexer identifies the indexer without retaining its schema */
     private record Version(Object indexer, long resourceVersion, BytesKey stored) {}
@@ -84,14 +87,16 @@ final class CustomIndexer implements Indexer {
     @Override
     public byte[] withResourceVersion(byte[] data, int offset, int length, long resourceVersion) {
         BytesKey stored = new BytesKey(data, offset, length);
-        byte[] served = RECENT.get(new Version(id, resourceVersion, stored));
-        if (served == null) {
-            served = normalize(offset == 0 && length == data.length
-                    ? data
-                    : Arrays.copyOfRange(data, offset, offset + length), resourceVersion);
-            RECENT.put(new Version(id, resourceVersion, stored.copy()), served, (long) length + served.length);
+        Supplier<byte[]> served;
+        synchronized (RECENT) {
+            served = RECENT.get(new Version(id, resourceVersion, stored));
+            if (served == null) {
+                byte[] copy = Arrays.copyOfRange(data, offset, offset + length);
+                served = Suppliers.memoize(() -> normalize(copy, resourceVersion));
+                RECENT.put(new Version(id, resourceVersion, new BytesKey(copy, 0, length)), served, 2L * length);
+            }
         }
-        return served;
+        return served.get();
     }
 
     private byte[] normalize(byte[] stored, long resourceVersion) {
@@ -107,6 +112,9 @@ final class CustomIndexer implements Indexer {
 
     /** Sorts fields by name, as Go serializes maps, so that equal objects have equal JSON. */
     private static void sort(JsonNode node) {
+        if (JsonNodes.encoded(node) != null) {
+            return; // The reader leaves only sorted objects encoded.
+        }
         if (node instanceof ObjectNode object && object.size() > 1 && !isSorted(object)) {
             List<Map.Entry<String, JsonNode>> fields = new ArrayList<>(object.size());
             object.forEachEntry((name, value) -> fields.add(Map.entry(name, value)));

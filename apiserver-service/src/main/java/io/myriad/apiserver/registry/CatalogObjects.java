@@ -15,7 +15,6 @@ import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.apply.UntrackedApply;
 import io.myriad.api.codec.JsonReader;
-import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.apiserver.admission.AdmittedObjects;
@@ -101,8 +100,7 @@ public final class CatalogObjects implements AdmittedObjects {
     }
 
     private JsonReader.Parsed read(ObjectNode tree, Version version) {
-        byte[] json = JsonWriter.write(tree);
-        return isOwn(version) ? served(version).read(json) : JsonReader.read(json, type(version));
+        return isOwn(version) ? served(version).reread(tree) : JsonReader.reread(tree, type(version));
     }
 
     /** Whether the kind is that of the resource itself rather than of a subresource. */

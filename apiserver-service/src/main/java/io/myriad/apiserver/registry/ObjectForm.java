@@ -1,10 +1,12 @@
 package io.myriad.apiserver.registry;
 
 import java.util.List;
+import java.util.function.Supplier;
 
 import com.google.common.collect.Iterables;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
@@ -165,6 +167,20 @@ public final class ObjectForm {
             metadata.set(MANAGED_FIELDS, managed);
         }
         return canonical;
+    }
+
+    /**
+    * Returns a source of copies of a tree. If possible they are lazy, so that the parts that equal a stored object's
+    * are compared and encoded as bytes.
+    */
+    Supplier<ObjectNode> copies(ObjectNode served) {
+        // An empty list clears the managed fields, and protobuf has no empty lists.
+        if (encoding == Encoding.JSON || !lazyDecoding
+                || served.path("metadata").get(MANAGED_FIELDS) instanceof ArrayNode managed && managed.isEmpty()) {
+            return served::deepCopy;
+        }
+        byte[] encoded = encode(served);
+        return () -> decodeLazily(encoded);
     }
 
     /** Converts a tree from another form's served version to this one's. The argument may be modified. */

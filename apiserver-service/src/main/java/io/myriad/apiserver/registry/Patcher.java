@@ -152,22 +152,19 @@ public final class Patcher {
      * Decodes the result of a patch as the resource's kind.
      *
      * @param strategic the patch if it is a strategic merge patch, whose errors quote the patch instead of the result
-     * @param merged whether the result is no deeper than its inputs; a JSON patch can copy a value into itself
+     * @param merged whether the patch is a merge patch, whose result shares the unchanged nodes of the stored object
      */
     private ObjectNode typed(JsonNode patched, @Nullable ObjectNode strategic, boolean merged, ServedResource resource,
             @Nullable ObjectNode existing, List<String> patchProblems, WriteRequest request) {
         JsonReader.Parsed parsed;
         JsonNode storedSpec = untouchedSpec(patched, resource, existing, request);
         try {
-            // Read the tree directly if map order is irrelevant: serializing and parsing it costs a fifth of a pod
-            // status patch.
-            boolean ordered = resource.form().encoding() == StoredKind.Encoding.JSON;
-            if (merged && patched instanceof ObjectNode tree && resource.custom()) {
-                parsed = resource.conform(JsonReader.reread(tree, null));
+            if (!(patched instanceof ObjectNode tree)) {
+                parsed = resource.read(JsonWriter.write(patched));
+            } else if (merged && resource.form().encoding() == StoredKind.Encoding.PROTOBUF) {
+                parsed = readTree(tree, resource, existing, storedSpec);
             } else {
-                parsed = merged && !ordered && patched instanceof ObjectNode tree
-                        ? readTree(tree, resource, existing, storedSpec)
-                        : resource.read(JsonWriter.write(patched));
+                parsed = resource.reread(tree);
             }
         } catch (StatusException e) {
             throw strategic != null && patched instanceof ObjectNode tree

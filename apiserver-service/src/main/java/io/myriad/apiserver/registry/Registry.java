@@ -2,6 +2,7 @@ package io.myriad.apiserver.registry;
 
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
@@ -136,13 +137,14 @@ public final class Registry {
         resource.applyDefaults(sent);
         Writes.removeDuplicateOwners(sent, request);
         String uid = metadata.uid();
+        Supplier<ObjectNode> copies = resource.form().copies(sent);
         return existing -> {
             if (existing != null && !uid.isEmpty() && !uid.equals(Metadata.of(existing).uid())) {
                 throw new StatusException(Status.conflict(resource.groupResource(), request.name(),
                         "Precondition failed: UID in precondition: " + uid + ", UID in object meta: "
                                 + Metadata.of(existing).uid()));
             }
-            ObjectNode object = sent.deepCopy();
+            ObjectNode object = copies.get();
             if (existing == null) {
                 // On create-on-update, the resource version in the request is ignored.
                 Metadata.of(object).resourceVersion("");

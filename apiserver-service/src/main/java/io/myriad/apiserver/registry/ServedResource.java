@@ -15,7 +15,6 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonReader;
-import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Resource;
 import io.myriad.apiserver.kind.strategy.Strategy;
@@ -46,13 +45,18 @@ public record ServedResource(Resource resource, Strategy strategy, ObjectStorage
         return conform(JsonReader.read(json, null));
     }
 
+    /** Returns the result of {@link #read} for the text of a tree, which is not modified. */
+    public JsonReader.Parsed reread(ObjectNode tree) {
+        return conform(JsonReader.reread(tree, custom() ? null : type()));
+    }
+
     /** Decodes the result of server-side apply as an object of this kind. */
     ObjectNode readApplied(ObjectNode merged) {
         CustomKind kind = customKind;
         if (kind == null) {
-            return read(JsonWriter.write(merged)).object();
+            return reread(merged).object();
         }
-        ObjectNode object = JsonReader.read(JsonWriter.write(merged), null).object();
+        ObjectNode object = JsonReader.reread(merged, null).object();
         kind.conformApplied(object);
         return object;
     }

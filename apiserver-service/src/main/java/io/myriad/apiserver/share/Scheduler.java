@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.process.BriefLock;
 
 /**
- * Runs the handlers of requests. Virtual threads are neither preempted nor timed, so they run only the short requests of
- * light flows, of which a sample is timed. All others wait for a turn on a platform thread. Thread-safe.
+ * Runs the handlers of requests. Virtual threads are neither preempted nor timed, so they run only short and cheap
+ * requests, of which a sample is timed. All others run on platform threads. The requests of heavy flows, and long ones, wait
+ * for a turn. Thread-safe.
  */
 public final class Scheduler implements AutoCloseable {
     /** The rank of a request that does not continue a list. */
@@ -97,7 +98,12 @@ public final class Scheduler implements AutoCloseable {
         Share share = context.share();
         boolean costly = length == Length.SHORT && share.meanRequestNanos() > LONG_NANOS
                 && queue.isHeavy(share, System.nanoTime());
-        Turn turn = new Turn(context, costly ? Length.LIKE_ITS_FLOW : length, 1, handler, System::nanoTime, this::end);
+        // Handing a cheap request to a platform thread and back would add a fifth to its cost.
+        boolean cheap = length == Length.SHORT && !share.isLimited() && share.meanRequestNanos() > 0
+                && share.meanRequestNanos() <= LONG_NANOS && Thread.currentThread().isVirtual();
+        int weight = !cheap ? 1 : ThreadLocalRandom.current().nextInt(SAMPLE_EVERY) == 0 ? SAMPLE_EVERY : Turn.UNTIMED;
+        Turn turn = new Turn(context, costly ? Length.LIKE_ITS_FLOW : length, weight, handler, System::nanoTime,
+                this::end);
         try (var _ = lock.hold()) {
             if (!queue.add(turn, rank, System.nanoTime())) {
                 return;
@@ -105,7 +111,7 @@ public final class Scheduler implements AutoCloseable {
         }
         dispatch();
         if (turn.await(maxWait.toNanos()) || !cancel(turn)) {
-            turn.join();
+            turn.complete();
         }
     }
 
@@ -124,7 +130,7 @@ public final class Scheduler implements AutoCloseable {
 
     private void dispatch() {
         for (Turn turn = next(); turn != null; turn = next()) {
-            threads.execute(turn);
+            turn.start(threads);
         }
     }
 

@@ -1,14 +1,17 @@
 package io.myriad.apiserver.share;
 
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
 
-/** The execution of one request on a platform thread, whose CPU time can be read. Thread-safe. */
+/** The execution of one request on a platform thread, whose CPU time can be read, or untimed on the request's own. Thread-safe. */
 final class Turn implements TurnQueue.Entry, Runnable {
+    /** The weight of a turn that runs on its request's virtual thread. Another one is charged for it. */
+    static final int UNTIMED = 0;
     /** A turn is stalled this long after its start, unless it reports progress. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** The time that a block of a response adds. A client that reads less than about 5 MB/s thus stalls its turn. */
@@ -21,6 +24,8 @@ final class Turn implements TurnQueue.Entry, Runnable {
     private final LongSupplier nanoTime;
     private final Consumer<Turn> onEnd;
     private final CountDownLatch returned = new CountDownLatch(1);
+    /** Opens when the waiting thread can go on: at the start of an untimed turn, and at the end of another. */
+    private final CountDownLatch awaited;
     private volatile boolean begun;
     private volatile boolean kept;
     private volatile long stallNanos;
@@ -38,6 +43,7 @@ final class Turn implements TurnQueue.Entry, Runnable {
         this.context = context;
         this.length = length;
         this.weight = weight;
+        this.awaited = weight == UNTIMED ? new CountDownLatch(1) : returned;
         this.task = task;
         this.nanoTime = nanoTime;
         this.onEnd = onEnd;
@@ -92,6 +98,25 @@ final class Turn implements TurnQueue.Entry, Runnable {
         onEnd.accept(this);
     }
 
+    /** Starts a turn that the queue has chosen. */
+    void start(Executor threads) {
+        if (weight == UNTIMED) {
+            awaited.countDown();
+        } else {
+            threads.execute(this);
+        }
+    }
+
+    /** Runs a turn that has started, or waits for it, and throws its failure. On the request's thread. */
+    void complete() {
+        if (weight == UNTIMED) {
+            run();
+            rethrow();
+        } else {
+            join();
+        }
+    }
+
     @Override
     public void run() {
         stallNanos = nanoTime.getAsLong() + GRACE_NANOS;
@@ -106,9 +131,11 @@ final class Turn implements TurnQueue.Entry, Runnable {
         } finally {
             long cpuNanos = CpuClock.nanos() - start;
             attach(null);
-            context.chargeSample(cpuNanos, weight);
-            if (length == Scheduler.Length.SHORT || length == Scheduler.Length.LIKE_ITS_FLOW) {
-                share().measured(cpuNanos);
+            if (weight != UNTIMED) {
+                context.chargeSample(cpuNanos, weight);
+                if (length == Scheduler.Length.SHORT || length == Scheduler.Length.LIKE_ITS_FLOW) {
+                    share().measured(cpuNanos);
+                }
             }
             returned.countDown();
             if (!kept) {
@@ -120,9 +147,9 @@ final class Turn implements TurnQueue.Entry, Runnable {
     private synchronized void attach(@Nullable Thread current) {
         thread = current;
         begun = true;
-        if (current == null) {
+        if (current == null && weight != UNTIMED) {
             Thread.interrupted(); // the thread's next turn must not see the interrupt
-        } else if (interrupted) {
+        } else if (current != null && interrupted) {
             current.interrupt();
         }
     }
@@ -135,10 +162,10 @@ final class Turn implements TurnQueue.Entry, Runnable {
         }
     }
 
-    /** Waits for the task to return. Returns false after the timeout or an interrupt, which stays set. */
+    /** Waits for {@link #awaited}. Returns false after the timeout or an interrupt, which stays set. */
     boolean await(long timeoutNanos) {
         try {
-            return returned.await(timeoutNanos, TimeUnit.NANOSECONDS);
+            return awaited.await(timeoutNanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -155,6 +182,10 @@ final class Turn implements TurnQueue.Entry, Runnable {
         if (passedOn) {
             Thread.currentThread().interrupt();
         }
+        rethrow();
+    }
+
+    private void rethrow() {
         switch (failure) {
             case RuntimeException e -> throw e;
             case Error e -> throw e;

@@ -18,9 +18,14 @@ import io.myriad.api.codec.WireReader;
  * The head is the start of the object, up to the managed fields, so that labels are read in place.
  */
 final class DeltaObject extends CachedObject {
+    /** The value of a selectable field, which is compared by identity. */
+    record FieldValue(Object field, String value) {}
+
     private final byte[] base;
     private final int headLength;
     private final int size;
+    /** Saves repeated scans from following the ranges. A lost update only repeats that work. */
+    private @Nullable FieldValue remembered;
 
     /**
      * @param whole the same object as one array
@@ -31,6 +36,15 @@ final class DeltaObject extends CachedObject {
         this.base = base;
         this.headLength = headLength;
         this.size = whole.size();
+    }
+
+    @Nullable
+    FieldValue remembered() {
+        return remembered;
+    }
+
+    void remember(FieldValue value) {
+        remembered = value;
     }
 
     byte[] base() {

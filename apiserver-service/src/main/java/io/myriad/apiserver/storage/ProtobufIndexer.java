@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 
 import org.jspecify.annotations.Nullable;
 
+import io.myriad.api.codec.Protobuf;
 import io.myriad.api.codec.ResourceVersionSplice;
 import io.myriad.api.codec.WireReader;
 import io.myriad.api.schema.Field;
@@ -23,6 +25,7 @@ public final class ProtobufIndexer implements Indexer {
     public static final String OR = "|";
     private static final int MAP_KEY = 1;
     private static final int MAP_VALUE = 2;
+    private static final int KEY_TAG = Protobuf.lengthDelimitedTag(MAP_KEY);
 
     /**
      * A selectable scalar field.
@@ -30,8 +33,10 @@ public final class ProtobufIndexer implements Indexer {
      * @param path the protobuf field numbers that lead to it
      * @param type determines the value of an absent field in a field selector
      * @param fallback the field to use if this one is an empty string
+     * @param latest the value that was last read from a delta
      */
-    private record Selectable(int[] path, Field.WireType type, @Nullable Selectable fallback) {}
+    private record Selectable(int[] path, Field.WireType type, @Nullable Selectable fallback,
+            AtomicReference<DeltaObject.@Nullable FieldValue> latest) {}
 
     private final Map<String, @Nullable Selectable> selectable = new LinkedHashMap<>();
     private final List<String> selectableNames;
@@ -73,7 +78,8 @@ public final class ProtobufIndexer implements Indexer {
         if (wire == null || wire.type() == Field.WireType.MESSAGE || !(last.shape() instanceof Shape.Scalar)) {
             return null;
         }
-        return new Selectable(numbers.stream().mapToInt(Integer::intValue).toArray(), wire.type(), fallback);
+        return new Selectable(numbers.stream().mapToInt(Integer::intValue).toArray(), wire.type(), fallback,
+                new AtomicReference<>());
     }
 
     private static Field addNumbers(List<Integer> numbers, ObjectType type, String name) {
@@ -118,12 +124,33 @@ public final class ProtobufIndexer implements Indexer {
     }
 
     private static String value(CachedObject object, Selectable field) {
-        int[] path = field.path();
-        byte[] found = object instanceof DeltaObject delta ? delta.field(path) : null;
-        if (found != null) {
-            WireReader reader = new WireReader(found);
-            return reader.next() ? text(found, reader, field.type()) : absent(field.type());
+        if (!(object instanceof DeltaObject delta)) {
+            return valueInBytes(object, field);
         }
+        if (delta.remembered() instanceof DeltaObject.FieldValue known && known.field() == field) {
+            return known.value();
+        }
+        String value = valueInDelta(delta, field);
+        // Only a value that objects share is remembered, so that this takes no memory.
+        if (field.latest().getOpaque() instanceof DeltaObject.FieldValue latest && latest.value().equals(value)) {
+            delta.remember(latest);
+        } else {
+            field.latest().setOpaque(new DeltaObject.FieldValue(field, value));
+        }
+        return value;
+    }
+
+    private static String valueInDelta(DeltaObject delta, Selectable field) {
+        byte[] found = delta.field(field.path());
+        if (found == null) {
+            return valueInBytes(delta, field);
+        }
+        WireReader reader = new WireReader(found);
+        return reader.next() ? text(found, reader, field.type()) : absent(field.type());
+    }
+
+    private static String valueInBytes(CachedObject object, Selectable field) {
+        int[] path = field.path();
         byte[] data = object.bytes();
         int offset = 0;
         int length = data.length;
@@ -182,7 +209,7 @@ public final class ProtobufIndexer implements Indexer {
     public @Nullable String label(CachedObject object, String key) {
         WireReader meta = ProtobufMetadata.fields(object);
         while (meta != null && meta.next()) {
-            if (meta.fieldNumber() == labels) {
+            if (meta.fieldNumber() == labels && mayHaveKey(meta, key)) {
                 WireReader entry = meta.message();
                 while (entry.next()) {
                     if (entry.fieldNumber() == MAP_KEY && equals(entry.array(), entry.offset(), entry.length(), key)) {
@@ -192,6 +219,13 @@ public final class ProtobufIndexer implements Indexer {
             }
         }
         return null;
+    }
+
+    /** Rules out most entries of a map by their first two bytes, which are the tag and the length of the key. */
+    private static boolean mayHaveKey(WireReader entry, String key) {
+        byte[] data = entry.array();
+        int at = entry.offset();
+        return entry.length() < 2 || data[at] != KEY_TAG || data[at + 1] < 0 || data[at + 1] == key.length();
     }
 
     private static String entryText(WireReader at, int part) {

@@ -71,7 +71,7 @@ public final class MutatingWebhooks extends WebhookPlugin implements Reinvocable
             JsonNode patch) {
         JsonNode patched;
         try {
-            patched = JsonPatch.apply(sent.deepCopy(), patch);
+            patched = JsonPatch.apply(sent, patch);
         } catch (StatusException e) {
             throw new StatusException(Status.internal("admission webhook \"" + webhook.name() + "\": "
                     + e.status().message()));

@@ -1,7 +1,6 @@
 package io.myriad.apiserver.admission.webhook;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -17,6 +16,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusReason;
+import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.admission.AdmissionPlugin;
 import io.myriad.apiserver.admission.AdmittedObjects;
@@ -111,7 +111,7 @@ public final class Review {
         ObjectNode review = JsonNodes.FACTORY.objectNode().put("kind", "AdmissionReview").put("apiVersion",
                 "admission.k8s.io/" + version);
         review.set("request", request);
-        return review.toString().getBytes(StandardCharsets.UTF_8);
+        return JsonWriter.write(review);
     }
 
     /**

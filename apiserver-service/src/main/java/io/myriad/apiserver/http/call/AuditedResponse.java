@@ -43,12 +43,20 @@ public final class AuditedResponse {
     /** Records a buffered response. */
     void whole(int code, byte[] body) {
         boolean mayBeStatus = code >= 400 || call.method().equals("DELETE");
-        JsonNode tree = record.wantsResponse() || mayBeStatus ? tree(body) : null;
+        JsonNode tree = mayBeStatus ? tree(body) : record.wantsResponse() ? recorded(body) : null;
         boolean status = tree != null && tree.path("kind").asString("").equals("Status");
         if (record.wantsResponse()) {
             record.responseObject(tree);
         }
         record.complete(code, status ? tree : null);
+    }
+
+    /** Returns a response for the audit event. It is not decoded if its JSON can be copied. */
+    private @Nullable JsonNode recorded(byte[] body) {
+        JsonNode verbatim = record.keepsBodies() && header("Content-Encoding").isEmpty()
+                ? auditor.verbatim(body, header("Content-Type"))
+                : null;
+        return verbatim == null ? tree(body) : verbatim;
     }
 
     private @Nullable JsonNode tree(byte[] body) {
@@ -105,7 +113,7 @@ public final class AuditedResponse {
         private void ended() {
             if (ended.compareAndSet(false, true)) {
                 if (gathered != null) {
-                    record.responseObject(tree(gathered.toByteArray()));
+                    record.responseObject(recorded(gathered.toByteArray()));
                 }
                 record.complete(code, null);
             }

@@ -2,6 +2,7 @@ package io.myriad.apiserver.http.call;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 
@@ -9,15 +10,19 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
+import io.myriad.api.codec.ByteArraySink;
 import io.myriad.api.codec.Envelope;
 import io.myriad.api.codec.MalformedException;
 import io.myriad.api.codec.ProtobufReader;
 import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.output.ProtobufToJson;
+import io.myriad.api.codec.output.RawJson;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.tree.JsonNodes;
@@ -83,6 +88,29 @@ public final class RequestAuditor {
         } catch (IOException | RuntimeException e) {
             return null;
         }
+    }
+
+    /** Returns a node that is written as the JSON of a response; null if the response has to be decoded. */
+    @Nullable
+    JsonNode verbatim(byte[] body, String contentType) {
+        ByteArraySink json = new ByteArraySink(2 * body.length);
+        try {
+            if (contentType.contains("protobuf")) {
+                Envelope envelope = Envelope.parse(body);
+                ObjectType type = schema.kind(GroupVersionKind.of(envelope.apiVersion(), envelope.kind()));
+                if (type == null) {
+                    return null;
+                }
+                ProtobufToJson.transcode(body, envelope.offset(), envelope.length(), type, envelope.apiVersion(),
+                        envelope.kind(), json);
+            } else {
+                RawJson.compact(body, 0, body.length, json);
+            }
+        } catch (MalformedException e) {
+            return null;
+        }
+        return JsonNodes.FACTORY
+                .rawValueNode(new RawValue(new String(json.array(), 0, json.size(), StandardCharsets.UTF_8)));
     }
 
     private ObjectNode message(byte[] body) throws MalformedException {
