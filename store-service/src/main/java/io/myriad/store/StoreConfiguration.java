@@ -2,6 +2,7 @@ package io.myriad.store;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -77,7 +78,7 @@ public final class StoreConfiguration {
     }
 
     /**
-     * Ready means that a leader is known and that this member can write, votes and has caught up, so that a rolling
+     * Ready means that a leader is known and that this member can write, votes, has caught up and has verified its data, so that a rolling
      * update may stop the next member.
      */
     private static Health health(StoreService service) {
@@ -103,6 +104,11 @@ public final class StoreConfiguration {
             return Health.outOfService().withDetail("vote", "not a voter yet").build();
         }
         String failure = member.failure();
+        OptionalLong verified = member.verifiedBytes();
+        if (failure == null && verified.isPresent()) {
+            return Health.outOfService().withDetail("data", "verifying, " + (verified.getAsLong() >> 20) + " MiB read")
+                    .withDetails(Readiness.progress(service.loadedBytes() + verified.getAsLong())).build();
+        }
         return (failure == null ? Health.up() : Health.down().withDetail("failure", failure))
                 .withDetails(
                         Readiness.warnings(Stream.of(member.quotaShortage().stream(), member.inconsistency().stream(),

@@ -205,7 +205,7 @@ final class RejoinTest {
         stop(0, 1, 2);
         for (int member = 0; member < 2; member++) {
             Path identity = data(member).resolve("member.properties");
-            Files.writeString(identity, Files.readString(identity).replace("format=4", "format=3"));
+            Files.writeString(identity, Files.readString(identity).replace("format=5", "format=3"));
         }
         FileSystemUtils.deleteRecursively(data(2));
         start(0, 1);
@@ -216,10 +216,10 @@ final class RejoinTest {
 
         start(2);
         assertThat(ready(2).member().bootstrap().format().current()).as("a replacement's format").isEqualTo(3);
-        assertThat(upgrade.finalize(UpgradeRequest.getDefaultInstance()).getFormat()).isEqualTo(4);
+        assertThat(upgrade.finalize(UpgradeRequest.getDefaultInstance()).getFormat()).isEqualTo(5);
 
         for (int member = 0; member < 3; member++) {
-            assertThat(data(member).resolve("member.properties")).content().contains("format=4");
+            assertThat(data(member).resolve("member.properties")).content().contains("format=5");
         }
     }
 }

@@ -67,12 +67,12 @@ final class ReleasedDirectoryTest {
             var upgrade = UpgradeGrpc.newBlockingStub(store.channel());
             assertThat(pagesAfterWriting(store, "old-format ")).contains("old-format ".repeat(100));
             assertThat(upgrade.status(UpgradeRequest.getDefaultInstance()))
-                    .isEqualTo(UpgradeStatus.newBuilder().setFormat(3).setLatestFormat(4).build());
+                    .isEqualTo(UpgradeStatus.newBuilder().setFormat(3).setLatestFormat(5).build());
             assertThat(Files.readAllLines(identity)).contains("format=3").containsAll(ids);
 
-            assertThat(upgrade.finalize(UpgradeRequest.getDefaultInstance()).getFormat()).isEqualTo(4);
+            assertThat(upgrade.finalize(UpgradeRequest.getDefaultInstance()).getFormat()).isEqualTo(5);
 
-            assertThat(Files.readAllLines(identity)).contains("format=4").containsAll(ids);
+            assertThat(Files.readAllLines(identity)).contains("format=5").containsAll(ids);
             assertThat(pagesAfterWriting(store, "new-format ")).doesNotContain("new-format ".repeat(100));
         }
         try (TestStore store = TestStore.start(directory)) {
@@ -94,6 +94,17 @@ final class ReleasedDirectoryTest {
         try (TestStore store = TestStore.start(directory)) {
             assertThat(store.maintenance().hashKV(HashKVRequest.newBuilder().setRevision(REVISION).build()).getHash())
                     .isEqualTo(CHECKSUM);
+            assertThat(store.kv().range(get("large")).getKvs(0).getValue()).isEqualTo(bytes("0123456789".repeat(9000)));
+        }
+    }
+
+    /** The directory is the one above, after further writes and a compaction. */
+    @Test
+    void aDirectoryWithAnIndexOpensWhole() throws IOException {
+        unpack("/released/data-directory-5.zip", directory);
+        try (TestStore store = TestStore.start(directory)) {
+            assertThat(store.maintenance().hashKV(HashKVRequest.newBuilder().setRevision(233).build()).getHash())
+                    .isEqualTo(-1290468181);
             assertThat(store.kv().range(get("large")).getKvs(0).getValue()).isEqualTo(bytes("0123456789".repeat(9000)));
         }
     }

@@ -206,9 +206,9 @@ final class StoreRestartTest {
         }
         Path identity = data.resolve("member.properties");
         String text = Files.readString(identity);
-        Files.writeString(identity, text.replace("format=4", "format=5"));
+        Files.writeString(identity, text.replace("format=5", "format=6"));
         assertThatThrownBy(() -> TestStore.start(data)).isInstanceOf(StoreStartException.class)
-                .hasMessage("data directory " + data + " has format 5, this version reads formats 3 to 4");
+                .hasMessage("data directory " + data + " has format 6, this version reads formats 3 to 5");
         Files.writeString(identity, text);
         try (TestStore store = TestStore.start(data)) {
             assertThat(store.kv().put(put("a", "1")).getHeader().getRevision()).isEqualTo(2);

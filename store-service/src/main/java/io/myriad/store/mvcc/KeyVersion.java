@@ -101,7 +101,8 @@ public final class KeyVersion {
         return (byte[]) BYTES.getAcquire(this);
     }
 
-    private static boolean isResident(byte[] bytes) {
+    /** Whether encoded bytes are a whole key-value, and not its evicted form. */
+    public static boolean isResident(byte[] bytes) {
         return bytes[0] == KEY_TAG;
     }
 
@@ -287,6 +288,11 @@ public final class KeyVersion {
             }
         }
         return null;
+    }
+
+    /** Returns the {@linkplain #reference evicted form} of a version that compaction has not removed, without loading it. */
+    public byte[] smallestForm() {
+        return reference(bytes());
     }
 
     /** Returns the length of the full key-value, given its evicted form. */

@@ -52,10 +52,15 @@ public final class SnapshotSource implements AutoCloseable {
 
     /** Passes all versions, with their values, to the sink in revision order. May be called from any thread. */
     public void forEach(Sink sink) throws IOException {
+        forEachLoaded(all(), sink);
+    }
+
+    /** Returns all versions in revision order, without loading their values. May be called from any thread. */
+    public List<KeyVersion> all() {
         List<KeyVersion> versions = new ArrayList<>();
         view.forEachVersion(versions::add);
         versions.sort(KeyVersion::compareRevisions);
-        forEachLoaded(versions, sink);
+        return versions;
     }
 
     /** Passes versions of an open snapshot to the sink, with their values, which are read in batches. */

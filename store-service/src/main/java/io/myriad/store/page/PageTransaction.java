@@ -96,7 +96,7 @@ public final class PageTransaction implements AutoCloseable {
     }
 
     private void spill() throws IOException {
-        if (editor.editedBytes() > spillBytes) {
+        if (editor.editedBytes() > spillBytes || editor.isOvergrown()) {
             writer.write();
         }
     }

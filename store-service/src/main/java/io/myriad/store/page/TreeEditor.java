@@ -16,12 +16,16 @@ final class TreeEditor {
     /** Maximum size of an entry in a leaf, so that at least two fit; longer values are stored in a run. */
     static final int MAX_INLINE_ENTRY_BYTES = TreeWriter.CAPACITY / 2;
 
+    /** An insertion may move this many entries of a leaf, which grows until it is written and thereby split. */
+    private static final int MAX_MOVED_ENTRIES = 4096;
+
     private final Pages pages;
     private final PageSpace space;
     private Content root;
     /** Number of nodes loaded or created, and bytes added to leaves, since the tree was last written. */
     private int nodes;
     private long putBytes;
+    private boolean overgrown;
 
     TreeEditor(Pages pages, PageSpace space, Extent root) {
         this.pages = pages;
@@ -37,6 +41,12 @@ final class TreeEditor {
         root = written;
         nodes = 0;
         putBytes = 0;
+        overgrown = false;
+    }
+
+    /** Whether a leaf has become so long that insertions into it are slow. */
+    boolean isOvergrown() {
+        return overgrown;
     }
 
     /** Returns the approximate number of dirty nodes. */
@@ -156,7 +166,9 @@ final class TreeEditor {
         if (found >= 0) {
             leaf.set(found, content);
         } else {
-            leaf.insert(-found - 1, key, content);
+            int index = -found - 1;
+            overgrown |= leaf.count() - index > MAX_MOVED_ENTRIES;
+            leaf.insert(index, key, content);
         }
         putBytes += NodePage.ENTRY_OVERHEAD + key.length + content.encodedBytes();
     }

@@ -12,8 +12,10 @@ public interface DataFormat {
     int OLDEST = 3;
     /** The page file may contain compressed values. */
     int COMPRESSION = 4;
+    /** The page file may have an index of its versions, and snapshots for other members may be compressed. */
+    int INDEX = 5;
     /** The format of new clusters, and of the others once their upgrade is finalized. */
-    int LATEST = COMPRESSION;
+    int LATEST = INDEX;
 
     int current();
 

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 
 import com.github.luben.zstd.ZstdCompressCtx;
@@ -125,7 +126,7 @@ final class Dictionaries implements AutoCloseable {
             misses = 0;
             Miss sample = closest(samples, miss.key);
             if (sample != null && shrinks(sample, miss.keyValue)) {
-                add(miss.keyValue);
+                var _ = add(miss.keyValue);
             }
         }
         if (samples.size() == FIRST_MISSES) {
@@ -141,15 +142,26 @@ final class Dictionaries implements AutoCloseable {
         }
     }
 
-    private void add(byte[] keyValue) throws IOException {
+    /** Returns the number of another member's dictionary, which is added if it is new; empty if no number is free. */
+    OptionalInt adopt(byte[] keyValue) throws IOException {
+        for (Dictionary own : usable) {
+            if (Arrays.equals(own.keyValue, keyValue)) {
+                return OptionalInt.of(own.number);
+            }
+        }
+        return add(keyValue);
+    }
+
+    private OptionalInt add(byte[] keyValue) throws IOException {
         for (int number = FIRST_NUMBER; number <= LAST_NUMBER; number++) {
             if (!retiring.contains(number) && transaction.get(StateEntries.dictionaryKey(number)) == null) {
                 transaction.put(StateEntries.dictionaryKey(number), keyValue);
                 usable.add(Dictionary.of(number, keyValue));
                 samples.clear();
-                return;
+                return OptionalInt.of(number);
             }
         }
+        return OptionalInt.empty();
     }
 
     @Override

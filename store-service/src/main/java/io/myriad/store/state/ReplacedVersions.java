@@ -40,12 +40,17 @@ final class ReplacedVersions implements AutoCloseable {
      * @return whether the old state has the same version, which then need not be written
      */
     boolean advanceTo(byte[] key, byte[] content) throws IOException {
+        return reaches(key) && Arrays.equals(content, reader
+                .keyValue(StateEntries.modRevision(ByteBuffer.wrap(key)),
+                        ByteBuffer.wrap(ahead.removeFirst().getValue())));
+    }
+
+    /** Deletes the old versions before a key, and returns whether the old state has that key. */
+    boolean reaches(byte[] key) throws IOException {
         while (hasNext() && Arrays.compareUnsigned(ahead.getFirst().getKey(), key) < 0) {
             transaction.delete(ahead.removeFirst().getKey());
         }
-        return hasNext() && Arrays.equals(ahead.getFirst().getKey(), key) && Arrays.equals(content, reader
-                .keyValue(StateEntries.modRevision(ByteBuffer.wrap(key)),
-                        ByteBuffer.wrap(ahead.removeFirst().getValue())));
+        return hasNext() && Arrays.equals(ahead.getFirst().getKey(), key);
     }
 
     /** Deletes the old versions after the last key. */

@@ -8,13 +8,14 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.store.disk.ByteSource;
 import io.myriad.store.failpoint.Failpoint;
+import io.myriad.store.mvcc.KeyVersion;
 import io.myriad.store.mvcc.SnapshotSource;
 import io.myriad.store.mvcc.ValueBudget;
 import io.myriad.store.page.PageFile;
@@ -47,7 +48,11 @@ public final class StateCheckpoint implements AutoCloseable {
     /** Upper estimate of the bytes written for each byte of a new version, since pages are not full. */
     private static final long SPACE_FACTOR = 2;
 
+    /** A smaller file is read whole in a fraction of a second, and gets no index. */
+    private static final long MIN_INDEXED_BYTES = 32L << 20;
+
     private final StateFile file;
+    private final ValueVerification verification;
     private final StoreMachine machine;
     private final CheckpointValues values;
     /**
@@ -64,7 +69,9 @@ public final class StateCheckpoint implements AutoCloseable {
     private volatile int generation;
     private volatile LongConsumer commitNanos = nanos -> {};
     private volatile LongConsumer loadedBytes = bytes -> {};
-    private volatile BooleanSupplier compress = () -> true;
+    private volatile IntSupplier format = () -> DataFormat.LATEST;
+    private volatile long minIndexedBytes = MIN_INDEXED_BYTES;
+    private volatile boolean indexed;
     private volatile RemovedVersions removed = new RemovedVersions();
 
     /** Opens the file, or creates an empty one. Does not change the machine's state. */
@@ -84,6 +91,7 @@ public final class StateCheckpoint implements AutoCloseable {
         this.machine = machine;
         this.values = values == null ? new CheckpointValues.InFile() : new CheckpointValues.InValueStore(values);
         file = new StateFile(path, opener, this::forget);
+        verification = new ValueVerification(file);
         if (appliedIndex() == 0) {
             this.values.clear();
         }
@@ -95,9 +103,39 @@ public final class StateCheckpoint implements AutoCloseable {
         });
     }
 
-    /** Sets whether the format of the data directory allows compressed values. By default it does. */
-    public void compressIf(BooleanSupplier allowed) {
-        compress = allowed;
+    /** Sets the {@link DataFormat} of the data directory, which is the latest by default. */
+    public void useFormat(IntSupplier current) {
+        format = current;
+    }
+
+    /** Sets the size from which a file gets an index. */
+    void indexFrom(long bytes) {
+        minIndexedBytes = bytes;
+    }
+
+    /** Whether a file of this size should have an index. The entries for a value store are as small as those of an index. */
+    private boolean wantsIndex(long bytes) {
+        return format.getAsInt() >= DataFormat.INDEX && !values.allowsReferences() && bytes >= minIndexedBytes;
+    }
+
+    /** Whether exports are compressed, which all members can read once the format allows it. */
+    private boolean exportsAsStored() {
+        return format.getAsInt() >= DataFormat.INDEX && !values.allowsReferences();
+    }
+
+    /** Returns the approximate length of an export. Thread-safe. */
+    public long exportBytes() {
+        return exportsAsStored() ? file.size().usedBytes() : machine.footprint().keyValueBytes();
+    }
+
+    /** Returns the verification of the values that {@link #restore()} has skipped. */
+    public ValueVerification verification() {
+        return verification;
+    }
+
+    /** Estimates the bytes written to remove versions, each of which has a second entry in an index. */
+    private long bytesToRemove(RemovedVersions versions) {
+        return versions.size() * BYTES_PER_REMOVAL * (indexed ? 2 : 1);
     }
 
     /** Whether a closed page file refers to values in a value store. */
@@ -141,7 +179,7 @@ public final class StateCheckpoint implements AutoCloseable {
 
     /** Estimates all the disk space that the next checkpoint needs. Thread-safe. */
     public long bytesToSave() {
-        return bytesToAdd() + removed.size() * BYTES_PER_REMOVAL;
+        return bytesToAdd() + bytesToRemove(removed);
     }
 
     /** Captures the machine's state at the given applied index and term. */
@@ -189,7 +227,7 @@ public final class StateCheckpoint implements AutoCloseable {
             if (since < 0) {
                 return 0;
             }
-            long[] bytes = {taken.size() * BYTES_PER_REMOVAL};
+            long[] bytes = {bytesToRemove(taken)};
             source.forEachAfter(since, version -> bytes[0] += SPACE_FACTOR * version.size());
             return bytes[0];
         }
@@ -204,6 +242,7 @@ public final class StateCheckpoint implements AutoCloseable {
                         throw new IOException(file.path() + " was replaced after this checkpoint was captured");
                     }
                     put(transaction, writer);
+                    indexed = updateIndex(transaction);
                     values.flush();
                     Failpoint.BEFORE_COMMIT.hit();
                     commit(transaction);
@@ -230,7 +269,8 @@ public final class StateCheckpoint implements AutoCloseable {
                 values.put(writer, version.modRevision(), version.subRevision(), version.keyValue(),
                         version.isTombstone());
             };
-            transaction.deleteRange(StateEntries.firstLease(), StateEntries.firstVersion());
+            transaction.deleteRange(StateEntries.firstLease(), StateEntries.firstIndex());
+            transaction.deleteRange(StateEntries.firstSection(), StateEntries.firstVersion());
             Failpoint.COMPACT_BEFORE_SET_FINISHED_COMPACT.hit();
             transaction.put(StateEntries.revisionsKey(),
                     StateEntries.revisions(source.revision(), source.compactedRevision()));
@@ -253,6 +293,38 @@ public final class StateCheckpoint implements AutoCloseable {
                 transaction.delete(StateEntries.versionKey(modRevision, subRevision));
             });
             source.forEachAfter(since, put);
+        }
+
+        /** Repeats the changes of the versions in the index, or builds or drops it. Returns whether the file then has one. */
+        private boolean updateIndex(PageTransaction transaction) throws IOException {
+            VersionIndex index = new VersionIndex(transaction);
+            boolean exists = index.exists();
+            if (exists && since >= 0 && wantsIndex(Long.MAX_VALUE)) {
+                taken.forEach(index::remove);
+                source.forEachAfter(since, index::add);
+                return true;
+            }
+            if (exists) {
+                index.drop();
+            }
+            if (!wantsIndex(file.usedBytes()) || !hasRoomForIndex()) {
+                return false;
+            }
+            index.create();
+            for (KeyVersion version : source.all()) {
+                unthrottleIfBehind(transaction);
+                index.add(version);
+            }
+            return true;
+        }
+
+        private boolean hasRoomForIndex() {
+            try {
+                file.room().require(bytesToWrite() + SPACE_FACTOR * source.footprint().indexBytes());
+                return true;
+            } catch (IOException e) {
+                return false; // A later checkpoint builds it.
+            }
         }
 
         /**
@@ -281,7 +353,7 @@ public final class StateCheckpoint implements AutoCloseable {
     }
 
     private VersionWriter writer(PageTransaction transaction) {
-        return new VersionWriter(transaction, compress.getAsBoolean(), file.retiringDictionaries());
+        return new VersionWriter(transaction, format.getAsInt() >= DataFormat.COMPRESSION, file.retiringDictionaries());
     }
 
     /** Reads evicted values. */
@@ -324,19 +396,35 @@ public final class StateCheckpoint implements AutoCloseable {
         return file.size().with(machine.footprint().keyValueBytes());
     }
 
-    /** Loads the file's state into the state machine and returns its applied index. */
+    /**
+    * Loads the file's state into the state machine and returns its applied index. If the file has an index, the values are
+    * left to the {@link #verification}.
+    */
     public long restore() throws IOException {
         StateEntries.Collector collector = new StateEntries.Collector(machine, file.usedBytes(),
                 values.allowsReferences());
-        try (PageReader reader = file.read(); ReadAhead _ = file.readAhead()) {
-            reader.visit(new byte[0], null, (key, value) -> {
-                loadedBytes.accept(value.remaining());
-                collector.add(key, value);
-                return true;
-            });
+        try (PageReader reader = file.read()) {
+            indexed = VersionIndex.existsIn(reader);
+            if (indexed && !verification.isSuspect()) {
+                load(reader, StateEntries.firstVersion(), collector::addIndexed);
+                verification.skipped();
+            } else {
+                try (ReadAhead _ = file.readAhead()) {
+                    load(reader, null, collector::add);
+                }
+                verification.passed();
+            }
             restoreFrom(collector);
             return reader.appliedIndex();
         }
+    }
+
+    private void load(PageReader reader, byte @Nullable [] end, StateExport.Sink entries) throws IOException {
+        reader.visit(new byte[0], end, (key, value) -> {
+            loadedBytes.accept(value.remaining());
+            entries.accept(key, value);
+            return true;
+        });
     }
 
     /** Replaces the machine's state with the collected one, which must be that of the file. */
@@ -346,6 +434,9 @@ public final class StateCheckpoint implements AutoCloseable {
         keptRevision = writtenRevision;
         recording = true;
         file.measure(machine.footprint().keyValueBytes());
+        try (SnapshotSource loaded = new SnapshotSource(machine.store())) {
+            loaded.evict(); // It also determines how many of the values that are read may be cached.
+        }
     }
 
     /** A source of a full state. */
@@ -364,7 +455,7 @@ public final class StateCheckpoint implements AutoCloseable {
     public long restore(String name, InputStream exported, long bytes) throws IOException {
         Failpoint.APPLY_BEFORE_OPEN_SNAPSHOT.hit();
         StateEntries.Collector collector = new StateEntries.Collector(machine, bytes, false);
-        replace(entries -> StateExport.read(name, exported, (key, value) -> {
+        replace(wantsIndex(bytes), entries -> StateExport.read(name, exported, (key, value) -> {
             collector.add(key.duplicate(), value.duplicate());
             entries.accept(key, value);
         }));
@@ -376,7 +467,7 @@ public final class StateCheckpoint implements AutoCloseable {
     public long restore(Path exported) throws IOException {
         Failpoint.APPLY_BEFORE_OPEN_SNAPSHOT.hit();
         try (InputStream content = new BufferedInputStream(Files.newInputStream(exported))) {
-            replace(entries -> StateExport.read(exported.toString(), content, entries));
+            replace(false, entries -> StateExport.read(exported.toString(), content, entries));
         }
         return restore();
     }
@@ -390,7 +481,7 @@ public final class StateCheckpoint implements AutoCloseable {
      *         unchanged
      */
     public void restoreEtcd(ByteSource database, long revision, long appliedIndex) throws IOException {
-        replace(entries -> {
+        replace(false, entries -> {
             EtcdImport.read(database, revision, entries);
             return appliedIndex;
         });
@@ -398,11 +489,12 @@ public final class StateCheckpoint implements AutoCloseable {
     }
 
     /** Replaces the state in the file, but not that of the machine. */
-    private void replace(Source source) throws IOException {
+    private void replace(boolean withIndex, Source source) throws IOException {
         synchronized (file) {
             forget();
             try (PageReader before = file.read()) {
-                file.write(transaction -> overwrite(transaction, source));
+                file.write(transaction -> overwrite(transaction, withIndex, source));
+                indexed = withIndex;
                 try (PageReader after = file.read()) {
                     values.replaced(before, after);
                 }
@@ -410,20 +502,19 @@ public final class StateCheckpoint implements AutoCloseable {
         }
     }
 
-    private void overwrite(PageTransaction transaction, Source source) throws IOException {
-        try (PageReader before = file.read(); VersionWriter writer = writer(transaction)) {
+    private void overwrite(PageTransaction transaction, boolean withIndex, Source source) throws IOException {
+        VersionIndex index = withIndex ? new VersionIndex(transaction) : null;
+        try (PageReader before = file.read();
+                VersionWriter writer = writer(transaction);
+                ReceivedEntries received = new ReceivedEntries(transaction, writer, values, index)) {
             transaction.unthrottle(); // No throttling: no client is served until the restore has finished.
             transaction.growWithin(file.room());
             transaction.deleteRange(StateEntries.revisionsKey(), StateEntries.firstVersion());
             writer.replace(before);
-            long appliedIndex = source.read((key, value) -> {
-                if (StateEntries.isVersion(key)) {
-                    values.put(writer, StateEntries.modRevision(key), StateEntries.subRevision(key),
-                            StateEntries.bytes(StateEntries.content(value)), StateEntries.isTombstone(value));
-                } else {
-                    transaction.put(StateEntries.bytes(key), value);
-                }
-            });
+            if (index != null) {
+                index.create();
+            }
+            long appliedIndex = source.read(received);
             writer.finish();
             values.flush();
             Failpoint.APPLY_AFTER_OPEN_SNAPSHOT.hit();
@@ -434,7 +525,7 @@ public final class StateCheckpoint implements AutoCloseable {
     /** Writes a consistent copy of the file's state for another member. */
     public void export(OutputStream target) throws IOException {
         try (PageReader reader = file.read(); ReadAhead _ = file.readAhead()) {
-            StateExport.write(reader, values, target);
+            StateExport.write(reader, values, exportsAsStored(), target);
         }
     }
 
@@ -454,6 +545,7 @@ public final class StateCheckpoint implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        verification.close();
         file.close();
     }
 }

@@ -18,6 +18,8 @@ import io.myriad.store.mvcc.MvccStore;
  * <tr><td>0, number (1)</td><td>one of the {@link Dictionaries}</td></tr>
  * <tr><td>1</td><td>revision (8), compacted revision (8)</td></tr>
  * <tr><td>2, lease ID (8)</td><td>TTL in seconds (8); remaining TTL (8) if the lease has a checkpoint</td></tr>
+ * <tr><td>3</td><td>nothing; the file has a {@link VersionIndex}</td></tr>
+ * <tr><td>3, revision (8), sub-revision (4)</td><td>as for a version, with the reference form of any long value</td></tr>
  * <tr><td>4, section number (1)</td><td>a section of {@link StateSections}</td></tr>
  * <tr><td>5, revision (8), sub-revision (4)</td><td>flags (1; 1 = tombstone, 2 = the value is in the value store,
  * 4 = compressed; the upper five bits are the number of the dictionary, 0 for none), then the {@code mvccpb.KeyValue},
@@ -29,6 +31,7 @@ final class StateEntries {
     private static final byte DICTIONARY = 0;
     private static final byte REVISIONS = 1;
     private static final byte LEASE = 2;
+    private static final byte INDEX = 3;
     private static final byte SECTION = 4;
     private static final byte VERSION = 5;
     private static final byte TOMBSTONE_FLAG = 1;
@@ -45,6 +48,10 @@ final class StateEntries {
     /** Whether an entry's key is that of a dictionary. */
     static boolean isDictionary(ByteBuffer key) {
         return key.get(key.position()) == DICTIONARY;
+    }
+
+    static int dictionaryNumber(ByteBuffer key) {
+        return key.get(key.position() + 1);
     }
 
     static byte[] revisionsKey() {
@@ -74,9 +81,25 @@ final class StateEntries {
         return new byte[]{SECTION, number};
     }
 
-    /** Returns the lower bound of lease keys. Section keys sort after them. */
+    /** Returns the lower bound of lease keys.  */
     static byte[] firstLease() {
         return new byte[]{LEASE};
+    }
+
+    /** Returns the key that marks an index. It follows the leases, and precedes the index. */
+    static byte[] firstIndex() {
+        return new byte[]{INDEX};
+    }
+
+    /** Returns the lower bound of section keys, which follow the index. */
+    static byte[] firstSection() {
+        return new byte[]{SECTION};
+    }
+
+    static byte[] indexKey(long modRevision, int subRevision) {
+        byte[] key = versionKey(modRevision, subRevision);
+        key[0] = INDEX;
+        return key;
     }
 
     /** Returns the lower bound of version keys, which sort after all others. */
@@ -102,8 +125,17 @@ final class StateEntries {
     static ByteBuffer compressedVersion(byte[] keyValue, ZstdCompressCtx compressor, int dictionary,
             ByteBuffer buffer) {
         ByteBuffer value = cleared(buffer, 1 + CompressedKeyValue.maxBytes(keyValue.length))
-                .put((byte) (COMPRESSED_FLAG | dictionary << DICTIONARY_SHIFT));
+                .put(compressedFlags(dictionary));
         return CompressedKeyValue.write(keyValue, compressor, value) ? value.flip() : version(keyValue, false, value);
+    }
+
+    /** Encodes the entry value of a version from its {@link CompressedKeyValue}, which is consumed. */
+    static ByteBuffer compressedVersion(ByteBuffer compressed, int dictionary, ByteBuffer buffer) {
+        return cleared(buffer, 1 + compressed.remaining()).put(compressedFlags(dictionary)).put(compressed).flip();
+    }
+
+    private static byte compressedFlags(int dictionary) {
+        return (byte) (COMPRESSED_FLAG | dictionary << DICTIONARY_SHIFT);
     }
 
     /** Encodes the entry value of a version whose value is in the value store. */
@@ -195,6 +227,7 @@ final class StateEntries {
                 case DICTIONARY -> {} // read together with the values that need it
                 case REVISIONS -> loader = machine.loader(value.getLong(), value.getLong(), storedBytes);
                 case LEASE -> lease(key.getLong(), value).addTo(leases);
+                case INDEX -> {} // the versions follow
                 case SECTION -> sections = sections.with(key.get(), bytes(value));
                 case VERSION -> {
                     byte flags = value.get();
@@ -210,6 +243,17 @@ final class StateEntries {
                     }
                 }
                 default -> throw new IOException("unknown entry type: written by a newer version");
+            }
+        }
+
+        /** Adds an entry of a state whose versions are taken from its index. */
+        void addIndexed(ByteBuffer key, ByteBuffer value) throws IOException {
+            if (key.get(key.position()) != INDEX) {
+                add(key, value);
+            } else if (key.remaining() > 1 && isReference(value)) {
+                started().addReference(bytes(content(value)), modRevision(key), subRevision(key));
+            } else if (key.remaining() > 1) {
+                started().add(content(value), modRevision(key), subRevision(key), isTombstone(value));
             }
         }
 

@@ -23,13 +23,14 @@ import io.myriad.store.page.PageTransaction;
 
 /**
  * The state of a page file as one stream, as sent to another member: magic, format, applied index, entries in key order,
- * each preceded by the lengths of key and value, then a length of -1 and a checksum of everything before. Values are
- * not compressed, so that the format of the page file is no part of the protocol.
+ * each preceded by the lengths of key and value, then a length of -1 and a checksum of everything before. It has no
+ * index. In format 1 the values are not compressed; format 2 has the dictionaries and versions as they are stored.
  */
 final class StateExport {
 
     private static final int MAGIC = 0x4D595245;
-    private static final int FORMAT = 1;
+    private static final int PLAIN = 1;
+    private static final int AS_STORED = 2;
 
     private StateExport() {}
 
@@ -41,8 +42,11 @@ final class StateExport {
 
     /**
      * Writes a state with all its values, including those in a value store.
-     */
-    static void write(PageReader state, CheckpointValues values, OutputStream target) throws IOException {
+    *
+    * @param asStored whether the receiver accepts compressed values; the state must then have no value store
+    */
+    static void write(PageReader state, CheckpointValues values, boolean asStored, OutputStream target)
+            throws IOException {
         CheckedOutputStream checked = new CheckedOutputStream(target, new CRC32C());
         DataOutputStream out = new DataOutputStream(checked);
         WritableByteChannel bytes = Channels.newChannel(out);
@@ -53,21 +57,30 @@ final class StateExport {
             bytes.write(value);
         };
         out.writeInt(MAGIC);
-        out.writeInt(FORMAT);
+        out.writeInt(asStored ? AS_STORED : PLAIN);
         out.writeLong(state.appliedIndex());
-        try (VersionReader reader = new VersionReader(state)) {
-            PlainEntries plain = new PlainEntries(state, reader, values, entries);
-            state.visit(new byte[0], null, (key, value) -> {
-                if (!StateEntries.isDictionary(key)) {
-                    plain.accept(key, value);
-                }
-                return true;
-            });
-            plain.resolve();
+        if (asStored) {
+            visit(state, new byte[0], entries);
+        } else {
+            try (VersionReader reader = new VersionReader(state)) {
+                PlainEntries plain = new PlainEntries(state, reader, values, entries);
+                visit(state, StateEntries.revisionsKey(), plain);
+                plain.resolve();
+            }
         }
         out.writeInt(-1);
         out.writeLong(checked.getChecksum().getValue());
         out.flush();
+    }
+
+    /** Passes on the entries from a key, except for the index. */
+    private static void visit(PageReader state, byte[] from, Sink sink) throws IOException {
+        PageReader.Visitor visitor = (key, value) -> {
+            sink.accept(key, value);
+            return true;
+        };
+        state.visit(from, StateEntries.firstIndex(), visitor);
+        state.visit(StateEntries.firstSection(), null, visitor);
     }
 
     /** Forwards entries in order. It decompresses values, and replaces references by values that it reads in batches. */
@@ -140,19 +153,21 @@ final class StateExport {
     /** The applied index of a state. */
     static long appliedIndex(Path source) throws IOException {
         try (DataInputStream in = new DataInputStream(Files.newInputStream(source))) {
-            return readHeader(source.toString(), in);
+            readFormat(source.toString(), in);
+            return in.readLong();
         }
     }
 
-    private static long readHeader(String source, DataInputStream in) throws IOException {
+    private static int readFormat(String source, DataInputStream in) throws IOException {
         if (in.readInt() != MAGIC) {
             throw new IOException(source + " is not a snapshot of this store");
         }
         int format = in.readInt();
-        if (format != FORMAT) {
-            throw new IOException(source + " has format " + format + ", this version reads " + FORMAT);
+        if (format != PLAIN && format != AS_STORED) {
+            throw new IOException(
+                    source + " has format " + format + ", this version reads " + PLAIN + " and " + AS_STORED);
         }
-        return in.readLong();
+        return format;
     }
 
     /**
@@ -165,7 +180,8 @@ final class StateExport {
         CheckedInputStream checked = new CheckedInputStream(raw, new CRC32C());
         byte[] value = new byte[0];
         DataInputStream in = new DataInputStream(checked);
-        long appliedIndex = readHeader(source, in);
+        int format = readFormat(source, in);
+        long appliedIndex = in.readLong();
         for (int keyLength; (keyLength = in.readInt()) != -1;) {
             int valueLength = in.readInt();
             if (keyLength < 1 || valueLength < 0 || keyLength > PageTransaction.MAX_KEY_BYTES
@@ -179,7 +195,9 @@ final class StateExport {
             in.readFully(value, 0, valueLength);
             ByteBuffer entryKey = ByteBuffer.wrap(key);
             ByteBuffer entryValue = ByteBuffer.wrap(value, 0, valueLength);
-            requireUncompressed(source, entryKey, entryValue);
+            if (format == PLAIN) {
+                requireUncompressed(source, entryKey, entryValue);
+            }
             sink.accept(entryKey, entryValue);
         }
         long expected = checked.getChecksum().getValue();

@@ -6,17 +6,29 @@ import java.util.HashMap;
 import java.util.Map;
 
 import com.github.luben.zstd.ZstdDecompressCtx;
+import org.jspecify.annotations.Nullable;
 
 import io.myriad.store.page.PageReader;
 
 /** Decodes the entries of versions in one state of the page file, with the dictionaries of that state. */
 final class VersionReader implements AutoCloseable {
-    private final PageReader state;
+    /** Reads the dictionary with a number; null if there is none. */
+    interface DictionarySource {
+
+        @Nullable
+        ByteBuffer get(int number) throws IOException;
+    }
+
+    private final DictionarySource dictionaries;
     /** By the number of their dictionary, which is at most {@link Dictionaries#LAST_NUMBER}. */
     private final Map<Integer, ZstdDecompressCtx> decompressors = new HashMap<>();
 
     VersionReader(PageReader state) {
-        this.state = state;
+        this(number -> state.get(StateEntries.dictionaryKey(number)));
+    }
+
+    VersionReader(DictionarySource dictionaries) {
+        this.dictionaries = dictionaries;
     }
 
     /** Extracts the key-value, or its reference form, from the entry value of a version. */
@@ -42,7 +54,7 @@ final class VersionReader implements AutoCloseable {
     }
 
     private ZstdDecompressCtx withDictionary(int number) throws IOException {
-        ByteBuffer dictionary = state.get(StateEntries.dictionaryKey(number));
+        ByteBuffer dictionary = dictionaries.get(number);
         if (dictionary == null) {
             throw new IOException("compression dictionary " + number + " is missing");
         }

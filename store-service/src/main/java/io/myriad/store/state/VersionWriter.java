@@ -2,6 +2,7 @@ package io.myriad.store.state;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.OptionalInt;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ final class VersionWriter implements AutoCloseable {
         replaced = new ReplacedVersions(before, transaction);
     }
 
-    /** Writes a version with its value. Such an entry may be compressed, so it must not leave the page file. */
+    /** Writes a version with its value.  */
     void put(long modRevision, int subRevision, byte[] keyValue, boolean tombstone) throws IOException {
         byte[] key = StateEntries.versionKey(modRevision, subRevision);
         if (replaced == null || !replaced.advanceTo(key, keyValue)) {
@@ -47,6 +48,22 @@ final class VersionWriter implements AutoCloseable {
                     ? StateEntries.version(keyValue, tombstone, buffer)
                     : dictionaries().compress(keyValue, buffer));
         }
+    }
+
+    /** Whether the next version can be written with {@link #putCompressed}. One that the old state has is compared instead. */
+    boolean acceptsCompressed(long modRevision, int subRevision) throws IOException {
+        return compress && (replaced == null || !replaced.reaches(StateEntries.versionKey(modRevision, subRevision)));
+    }
+
+    /** Writes a version that another member has compressed, with the number that {@link #adopt} gave its dictionary. */
+    void putCompressed(long modRevision, int subRevision, ByteBuffer compressed, int dictionary) throws IOException {
+        transaction.put(StateEntries.versionKey(modRevision, subRevision),
+                StateEntries.compressedVersion(compressed, dictionary, buffer));
+    }
+
+    /** See {@link Dictionaries#adopt}. */
+    OptionalInt adopt(byte[] dictionary) throws IOException {
+        return dictionaries().adopt(dictionary);
     }
 
     /** Writes a version whose value is in the value store. */

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.myriad.store.api.Member;
+import io.myriad.store.disk.DamagedDataException;
 import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.lease.LeaseTable;
 import io.myriad.store.lease.RemainingTime;
@@ -71,6 +74,7 @@ final class StateCheckpointTest {
         ValueBudget budget = new ValueBudget(List.of(0L, 20_000L, Long.MAX_VALUE).get(random.nextInt(3)),
                 Long.MAX_VALUE);
         checkpoint = new StateCheckpoint(directory.resolve(name), machine, budget, values);
+        checkpoint.indexFrom(random.nextBoolean() ? 0 : random.nextInt(1 << 20));
         keepHistory();
     }
 
@@ -232,7 +236,7 @@ final class StateCheckpointTest {
     }
 
     @Test
-    void largeValuesAreCompressedInTheFileButNotInTheExportOrTheQuota() throws IOException {
+    void largeValuesAreCompressedInTheFileButNotInTheQuotaOrForMembersOfFormat4() throws IOException {
         int count = 200;
         int bytes = 16_000;
         checkpoint = new StateCheckpoint(directory.resolve("state.pages"), machine, ValueBudget.UNLIMITED, null);
@@ -249,6 +253,7 @@ final class StateCheckpointTest {
         }
         assertThat(Files.size(checkpoint.file().path())).isLessThan(count * bytes / 10);
         assertThat(checkpoint.size().usedBytes()).isGreaterThan(count * bytes);
+        checkpoint.useFormat(() -> DataFormat.COMPRESSION);
 
         ByteArrayOutputStream export = new ByteArrayOutputStream();
         checkpoint.export(export);
@@ -291,6 +296,7 @@ final class StateCheckpointTest {
 
         putSimilar("/registry/pods/b/", 400, compressible(6_000));
         assertThat(dictionaries()).isEqualTo(2);
+        checkpoint.useFormat(() -> DataFormat.COMPRESSION);
 
         ByteArrayOutputStream export = new ByteArrayOutputStream();
         checkpoint.export(export);
@@ -302,10 +308,93 @@ final class StateCheckpointTest {
     }
 
     @Test
+    void anExportStaysCompressedAndReplacesAStateWithOtherDictionaries() throws IOException {
+        checkpoint = new StateCheckpoint(directory.resolve("receiver.pages"), machine, ValueBudget.UNLIMITED, null);
+        keepHistory();
+        putSimilar("/registry/pods/a/", 100, compressible(6_000));
+        checkpoint.close();
+        machine = machine();
+        checkpoint = new StateCheckpoint(directory.resolve("sender.pages"), machine, ValueBudget.UNLIMITED, null);
+        keepHistory();
+        putSimilar("/registry/pods/b/", 800, compressible(6_000));
+        List<String> expected = contents(machine);
+        ByteArrayOutputStream export = new ByteArrayOutputStream();
+        checkpoint.export(export);
+        checkpoint.close();
+        assertThat(export.size()).isLessThan(800 * 1_000);
+
+        for (int transfer = 0; transfer < 2; transfer++) {
+            machine = machine();
+            checkpoint = new StateCheckpoint(directory.resolve("receiver.pages"), machine,
+                    new ValueBudget(0, Long.MAX_VALUE), null);
+            checkpoint.restore("the export", new ByteArrayInputStream(export.toByteArray()), export.size());
+            assertThat(contents(machine)).isEqualTo(expected);
+            assertThat(dictionaries()).as("the receiver's own, and the sender's").isEqualTo(2);
+            checkpoint.close();
+        }
+    }
+
+    @Test
+    void aStartFromTheIndexLeavesDamagedValuesToTheVerification() throws Exception {
+        Path pages = directory.resolve("state.pages");
+        checkpoint = new StateCheckpoint(pages, machine, ValueBudget.UNLIMITED, null);
+        checkpoint.indexFrom(0);
+        keepHistory();
+        byte[] value = new byte[20_000];
+        put("/registry/secrets/a/", 50, () -> {
+            random.nextBytes(value);
+            return value;
+        });
+        checkpoint.close();
+        String file = Files.readString(pages, StandardCharsets.ISO_8859_1);
+        byte[] damaged = file.getBytes(StandardCharsets.ISO_8859_1);
+        damaged[file.indexOf(new String(value, 0, 100, StandardCharsets.ISO_8859_1))]++;
+        Files.write(pages, damaged);
+
+        checkpoint = new StateCheckpoint(pages, machine(), ValueBudget.UNLIMITED, null);
+        checkpoint.restore();
+        CompletableFuture<String> reason = new CompletableFuture<>();
+        checkpoint.verification().start(reason::complete);
+
+        assertThat(reason.get(1, TimeUnit.MINUTES)).contains("is corrupt at page");
+        assertThat(checkpoint.verification().progress()).as("the member never becomes ready").isPresent();
+        checkpoint.close();
+        checkpoint = new StateCheckpoint(pages, machine(), ValueBudget.UNLIMITED, null);
+        assertThatThrownBy(checkpoint::restore).as("the next start").isInstanceOf(DamagedDataException.class);
+        Files.writeString(pages, file, StandardCharsets.ISO_8859_1);
+        checkpoint.restore();
+        assertThat(checkpoint.verification().progress()).as("after a repair").isEmpty();
+        assertThat(checkpoint.verification().isSuspect()).isFalse();
+    }
+
+    @Test
+    void aFileGetsAnIndexOnlyWhenItsFormatAllowsOne() throws IOException {
+        Path pages = directory.resolve("state.pages");
+        for (int format : List.of(DataFormat.COMPRESSION, DataFormat.INDEX)) {
+            machine = machine();
+            checkpoint = new StateCheckpoint(pages, machine, ValueBudget.UNLIMITED, null);
+            checkpoint.useFormat(() -> format);
+            checkpoint.indexFrom(0);
+            keepHistory();
+            if (checkpoint.appliedIndex() > 0) {
+                checkpoint.restore();
+            }
+            putSimilar("/registry/pods/" + format + "/", 50, compressible(6_000));
+            List<String> expected = contents(machine);
+            checkpoint.restore();
+
+            assertThat(checkpoint.verification().progress().isPresent()).isEqualTo(format == DataFormat.INDEX);
+            assertThat(contents(machine)).isEqualTo(expected);
+            checkpoint.close();
+        }
+    }
+
+    @Test
     void rejectsASnapshotWithACompressedValueAndKeepsItsState() throws IOException {
         checkpoint = new StateCheckpoint(directory.resolve("state.pages"), machine, ValueBudget.UNLIMITED, null);
         keepHistory();
         putSimilar("/registry/secrets/a/", 1, compressible(6_000));
+        checkpoint.useFormat(() -> DataFormat.COMPRESSION);
         List<String> expected = contents(machine);
         ByteArrayOutputStream export = new ByteArrayOutputStream();
         checkpoint.export(export);

@@ -63,7 +63,7 @@ public final class InitialState {
         StoreMachine machine = new StoreMachine(new ResponseHeader(0, 0), new LeaseClock(), System::nanoTime);
         try (StateCheckpoint checkpoint = new StateCheckpoint(raftDirectory.resolve(StoreMember.PAGE_FILE), machine,
                 NO_VALUES, null)) {
-            checkpoint.compressIf(() -> format >= DataFormat.COMPRESSION);
+            checkpoint.useFormat(() -> format);
             checkpoint.file().growWithin(disk::requireRoomFor);
             checkpoint.restoreEtcd(snapshot, revision, InitialLog.INDEX);
             InitialLog.create(raftDirectory, members,

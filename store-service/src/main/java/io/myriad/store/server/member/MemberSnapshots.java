@@ -80,7 +80,7 @@ final class MemberSnapshots {
     }
 
     long exportBytes() {
-        return checkpoint.size().keyValueBytes();
+        return checkpoint.exportBytes();
     }
 
     void export(OutputStream target) throws IOException {

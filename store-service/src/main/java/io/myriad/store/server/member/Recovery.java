@@ -52,7 +52,7 @@ public final class Recovery implements LogRecovery.State {
         Path pages = raftDirectory.resolve(StoreMember.PAGE_FILE);
         StoreMachine machine = new StoreMachine(new ResponseHeader(0, 0), new LeaseClock(), System::nanoTime);
         try (StateCheckpoint checkpoint = new StateCheckpoint(pages, machine, InitialState.NO_VALUES, values)) {
-            checkpoint.compressIf(() -> format.current() >= DataFormat.COMPRESSION);
+            checkpoint.useFormat(format::current);
             machine.keepHistoryAfter(checkpoint::keptRevision);
             MemberSnapshots snapshots = new MemberSnapshots(checkpoint,
                     new DiskSpace(raftDirectory, DiskSpace.of(raftDirectory)));

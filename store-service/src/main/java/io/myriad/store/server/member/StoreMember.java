@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -68,11 +69,11 @@ import io.myriad.store.server.maintenance.SpaceReclaimer;
 import io.myriad.store.server.maintenance.Updates;
 import io.myriad.store.server.options.MemberOptions;
 import io.myriad.store.server.options.Versions;
-import io.myriad.store.state.DataFormat;
 import io.myriad.store.state.DatabaseSize;
 import io.myriad.store.state.EtcdExport;
 import io.myriad.store.state.StateCheckpoint;
 import io.myriad.store.state.StoreMachine;
+import io.myriad.store.state.ValueVerification;
 import io.myriad.store.value.ExternalValues;
 
 /**
@@ -147,7 +148,7 @@ public final class StoreMember implements AutoCloseable {
         this.checkpoint = new StateCheckpoint(bootstrap.raftDirectory().resolve(PAGE_FILE), machine,
                 new ValueBudget(options.space().valueCacheBytes(), HeapShare.STORE_STATE.bytes()), values);
         checkpoint.onLoad(loadedBytes);
-        checkpoint.compressIf(() -> bootstrap.format().current() >= DataFormat.COMPRESSION);
+        checkpoint.useFormat(bootstrap.format()::current);
         MemberSnapshots snapshots = new MemberSnapshots(checkpoint, disk);
         this.machine.keepHistoryAfter(() -> Math.min(watches.dispatchedRevision(), checkpoint.keptRevision()));
         this.nextLeaseId = new AtomicLong(
@@ -268,6 +269,12 @@ public final class StoreMember implements AutoCloseable {
         ticker.start();
         compactions.start();
         defragmentation.start();
+        checkpoint.verification().start(this::end);
+    }
+
+    /** See {@link ValueVerification#progress}. */
+    public OptionalLong verifiedBytes() {
+        return checkpoint.verification().progress();
     }
 
     public Bootstrap bootstrap() {

@@ -1,5 +1,7 @@
 package io.myriad.benchmarks.store;
 
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
@@ -30,11 +32,31 @@ final class Filler {
 
     /** Puts the given number of keys under a prefix. */
     static void fill(ManagedChannel channel, String prefix, long keys, int valueBytes) throws Exception {
-        byte[] value = new byte[valueBytes];
-        new Random(7).nextBytes(value);
-        ByteString bytes = ByteString.copyFrom(value);
-        transact(channel, keys, number -> RequestOp.newBuilder()
-                .setRequestPut(PutRequest.newBuilder().setKey(key(prefix, number)).setValue(bytes)));
+        fill(channel, prefix, keys, random(valueBytes), 0);
+    }
+
+    /** Puts values that begin with {@code ownBytes} random bytes of their own, and then have the same text, as pods do. */
+    static void fill(ManagedChannel channel, String prefix, long keys, int valueBytes, int ownBytes) throws Exception {
+        fill(channel, prefix, keys,
+                HexFormat.of().formatHex(random(valueBytes / 2)).getBytes(StandardCharsets.US_ASCII), ownBytes);
+    }
+
+    private static byte[] random(int length) {
+        byte[] bytes = new byte[length];
+        new Random(7).nextBytes(bytes);
+        return bytes;
+    }
+
+    private static void fill(ManagedChannel channel, String prefix, long keys, byte[] value, int ownBytes)
+            throws Exception {
+        Random own = new Random(prefix.hashCode());
+        byte[] part = new byte[ownBytes];
+        transact(channel, keys, number -> {
+            own.nextBytes(part);
+            System.arraycopy(part, 0, value, 0, ownBytes);
+            return RequestOp.newBuilder().setRequestPut(
+                    PutRequest.newBuilder().setKey(key(prefix, number)).setValue(ByteString.copyFrom(value)));
+        });
     }
 
     /** Deletes every other one of the first {@code keys} keys under a prefix. */

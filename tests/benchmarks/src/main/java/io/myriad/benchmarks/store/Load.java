@@ -45,6 +45,7 @@ record Load(String name, int members, Run run, int rounds, List<String> flags) {
     private static List<Load> all(Settings settings) {
         EtcdBenchmarkTool tool = new EtcdBenchmarkTool(settings.peers().resolve("bin/benchmark"));
         RangeLoad lists = new RangeLoad();
+        RecoveryLoad pods = new RecoveryLoad(settings.gigabytes(), RecoveryLoad.OWN_BYTES_OF_A_POD);
         return List.of(
                 new Load("put", 1, tool.put(1000, 100, 100_000), ANY_ROUNDS),
                 new Load("put-3-members", 3, tool.put(1000, 100, 100_000), ANY_ROUNDS),
@@ -60,7 +61,9 @@ record Load(String name, int members, Run run, int rounds, List<String> flags) {
                 new Load("memory", 1, new MemoryLoad(1_000_000), 1),
                 new Load("defragment", 1, new DefragmentLoad(settings.gigabytes()), 1),
                 new Load("holes", 1, new FragmentationLoad(settings.gigabytes()), 1),
-                new Load("snapshot", 3, new RecoveryLoad(settings.gigabytes()), 1, RecoveryLoad.SHORT_LOG),
-                new Load("catch-up", 3, new RecoveryLoad(settings.gigabytes()), 1));
+                new Load("snapshot", 3, pods, 1, RecoveryLoad.SHORT_LOG),
+                new Load("snapshot-random", 3, new RecoveryLoad(settings.gigabytes(), RecoveryLoad.VALUE_BYTES), 1,
+                        RecoveryLoad.SHORT_LOG),
+                new Load("catch-up", 3, pods, 1));
     }
 }

@@ -14,13 +14,17 @@ final class RecoveryLoad implements Load.Run {
 
     /** Makes both stores drop their logs, so that the member needs a snapshot. */
     static final List<String> SHORT_LOG = List.of("--snapshot-count=100", "--snapshot-catchup-entries=10");
-    private static final int VALUE_BYTES = 15_000;
+    static final int VALUE_BYTES = 15_000;
+    /** The part of a value that is its own. A production pod has this size in the page file. */
+    static final int OWN_BYTES_OF_A_POD = 1_300;
     /** Few enough that no request times out on a slow machine. */
     private static final int KEYS_AT_A_TIME = 400;
 
     private final long keys;
+    private final int ownBytes;
 
-    RecoveryLoad(int gigabytes) {
+    RecoveryLoad(int gigabytes, int ownBytes) {
+        this.ownBytes = ownBytes;
         this.keys = gigabytes * 1_000_000_000L / VALUE_BYTES;
     }
 
@@ -30,7 +34,7 @@ final class RecoveryLoad implements Load.Run {
         ManagedChannel channel = cluster.channel();
         try {
             for (long step = 0; step * KEYS_AT_A_TIME < keys; step++) {
-                Filler.fill(channel, "recovery/" + step + "/", KEYS_AT_A_TIME, VALUE_BYTES);
+                Filler.fill(channel, "recovery/" + step + "/", KEYS_AT_A_TIME, VALUE_BYTES, ownBytes);
             }
         } finally {
             channel.shutdownNow();

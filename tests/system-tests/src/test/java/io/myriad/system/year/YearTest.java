@@ -159,7 +159,7 @@ final class YearTest {
     /** Finalizing, even as a dry run, names each member that does not respond. */
     private void awaitMembers() {
         eventually(
-                "myriad finalize-upgrade --dry-run $ON | grep -q 'nothing to finalize' && myriad debug collect debug.zip $ON"
+                "myriad finalize-upgrade --dry-run $ON > status.txt && ! grep -q Obstacle status.txt && myriad debug collect debug.zip $ON"
                         + " && ! unzip -p debug.zip '*health*' | grep -q OUT_OF_SERVICE && ! unzip -l debug.zip | grep -q errors.txt");
     }
 
