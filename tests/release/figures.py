@@ -188,6 +188,19 @@ def custom_resources(attempts: list[Attempt]) -> list[str]:
                  "the API server and the store in one process")
 
 
+def matrix(attempts: list[Attempt]) -> list[str]:
+    """Returns a row for each cell, the lowest ratio first, and then the summary."""
+    def rows(figures: Figures) -> list[str]:
+        named = {name.removeprefix("compare: "): figure for name, figure in figures.items()}
+        cells = {name.removesuffix(": CPU time"): figure for name, figure in named.items() if name.endswith(": CPU time")}
+        return [*(row(f"`{cell}`", *numbers(cpu, "value", "upstream", "ratio"), " · ".join(numbers(named[f"{cell}: p99"], "value", "upstream")))
+                  for cell, cpu in sorted(cells.items(), key=lambda item: float(item[1].get("ratio", 0)))),
+                row("**median**", "", "", number(named.get("median ratio of CPU time", {}), "value") or "unknown", "")]
+
+    return table(attempts, ("request", "Myriad's CPU time", "upstream's", "ratio", "p99: Myriad · upstream"), rows,
+                 "the API server and the store in one process")
+
+
 def scheduler(attempts: list[Attempt]) -> list[str]:
     def rows(figures: Figures) -> list[str]:
         return [row(title, number(figures.get(name, {}), "value")) for name, title in SCHEDULER.items()]

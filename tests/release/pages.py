@@ -106,7 +106,8 @@ def generated(root: Path, record: Record, exceptions: Exceptions) -> dict[Path, 
                                                  figures.compared_upgrade(of("bench-upgrade-compare"))],
                 "docs/performance/bench.md": [figures.storms(of("bench-storm"), REPLICATED, "value"),
                                               figures.storms(of("bench-storm-compare"), figures.ONE_PROCESS, "value", "upstream"),
-                                              figures.requests(of("bench-requests")), figures.custom_resources(of("bench-custom"))],
+                                              figures.requests(of("bench-requests")), figures.matrix(of("bench-matrix")),
+                                              figures.matrix(of("bench-matrix-confirming")), figures.custom_resources(of("bench-custom"))],
                 "docs/performance/store.md": [figures.store(of("bench-store"))]}
     return {root / page: with_passages(root / page, texts) for page, texts in passages.items()}
 

@@ -268,6 +268,10 @@ def store_benchmark(work: Workspace) -> Measurement:
     return measure(work.run("tests/benchmarks/store", "--only", ",".join(STORE_LOADS), "--output", "json"), outputs.store_benchmark)
 
 
+def matrix(*arguments: str) -> Callable[[Workspace], Measurement]:
+    return lambda work: measure(work.run("tests/benchmarks/matrix", *arguments, "--output", "json"), outputs.bench)
+
+
 def manifests(action: str, reader: Callable[[str], Measurement]) -> Callable[[Workspace], Measurement]:
     def run(work: Workspace) -> Measurement:
         finished = work.run("tests/upstream/manifests/run", action, "--jobs", "2", "--out", work.directory)
@@ -344,6 +348,8 @@ BENCHMARKS = {
                                                               "--duration", "15s", "--linger", "3s", *KUBECTL), chosen("--objects"))),
     "bench-requests": Part("requests and lists with 50,000 pods, beside kube-apiserver", ("etcd", "kube-apiserver", "kubectl"),
                            compare("--pods", "50000", "--nodes", "5000")),
+    "bench-matrix": Part("41 kinds of requests with public objects, beside kube-apiserver", ("etcd", "kube-apiserver"), matrix()),
+    "bench-matrix-confirming": Part("15 other kinds of requests, which nobody has optimized", ("etcd", "kube-apiserver"), matrix("--confirming")),
     "bench-custom": Part("100,000 custom resources, beside kube-apiserver", ("etcd", "kube-apiserver"), compare("custom", limits=("--timeout",))),
     "bench-techniques": Part("heartbeats against Leases, and watches with and without bookmarks", (), techniques),
     "bench-scheduler": Part("the scheduling algorithm alone", (), scheduler_benchmark, needs_command=False),

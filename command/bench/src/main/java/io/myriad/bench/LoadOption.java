@@ -31,6 +31,7 @@ public enum LoadOption {
     SETTLE(1, Duration.ofHours(24).toMillis(), "time limit for the number of Events to stop growing"),
     LINGER(1, Duration.ofHours(24).toMillis(),
             "how long to wait for late effects: after the last process is ready, a zone is NotReady, a deletion, or a storm"),
+    WARMUP(1, Duration.ofHours(24).toMillis(), "time for which Myriad gets all requests before any is measured"),
     COMPACTION(1, Duration.ofHours(24).toMillis(),
             "with --shape production: time limit for compacting and defragmenting a local store");
 
@@ -78,7 +79,8 @@ public enum LoadOption {
     }
 
     private boolean isDuration() {
-        return this == DURATION || this == TIMEOUT || this == SETTLE || this == LINGER || this == COMPACTION;
+        return this == DURATION || this == TIMEOUT || this == SETTLE || this == LINGER || this == COMPACTION
+                || this == WARMUP;
     }
 
     private static Optional<Long> number(String text) {

@@ -27,7 +27,13 @@ public record Report(String server, List<Row> rows, Map<String, Object> details)
      * @param load the load that measured it
      * @param peer the other server's result; empty if there is only one server
      */
-    public record Row(Load load, Figure figure, List<Figure> peer) {}
+    public record Row(Load load, Figure figure, List<Figure> peer) {
+
+        /** Returns how many times better the result is than the other server's; not finite if that is undefined. */
+        public double ratio() {
+            return peer.isEmpty() ? Double.NaN : figure.ratio(peer.getFirst());
+        }
+    }
 
     /** Creates a report for a single server. */
     public static Report of(String server, Load load, List<Figure> figures) {
@@ -71,7 +77,7 @@ public record Report(String server, List<Row> rows, Map<String, Object> details)
             List<String> cells = new ArrayList<>(List.of(row.load.key(), row.figure.name(), row.figure.text()));
             if (compared) {
                 cells.add(row.peer.isEmpty() ? "-" : row.peer.getFirst().text());
-                double ratio = row.peer.isEmpty() ? Double.NaN : row.figure.ratio(row.peer.getFirst());
+                double ratio = row.ratio();
                 cells.add(Double.isFinite(ratio) ? String.format(Locale.ROOT, "%.1f", ratio) : "-");
             }
             cells.add(level(row.figure));

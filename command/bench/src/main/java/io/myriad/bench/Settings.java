@@ -43,7 +43,10 @@ public final class Settings {
     public static final String KILL = "kill";
     /** The shell command that upgrades the cluster. */
     public static final String COMMAND = "command";
-    /** The URLs of all API servers, one per line. */
+    /** The file that describes the cells of a matrix. */
+    public static final String MATRIX = "matrix";
+    /** {@code true} if the compared servers have an audit policy. */
+    public static final String AUDITED = "audited";
 
     /** The {@code MYRIAD_HOME} of the cluster to upgrade. */
     public static final String HOME = "home";

@@ -16,6 +16,7 @@ import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.ClientOptions;
 import io.myriad.control.client.Credentials;
+import io.myriad.control.http.Route;
 import io.myriad.local.kubeconfig.UserKubeconfig;
 
 /** The API server under test. */
@@ -59,6 +60,13 @@ public final class Target implements AutoCloseable {
     public Target as(String token) {
         return new Target(kubeconfig,
                 options.withCredentials(new Credentials(() -> null, options.credentials().trust(), () -> token)),
+                random);
+    }
+
+    /** Returns the same cluster and user for clients that accept gzip, or that do not. */
+    public Target withCompression(boolean compression) {
+        Route route = options.route();
+        return new Target(kubeconfig, options.withRoute(Route.remote(route.proxy(), route.serverName(), compression)),
                 random);
     }
 

@@ -2,7 +2,7 @@ package io.myriad.bench;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
@@ -17,6 +17,7 @@ import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
+import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
@@ -42,6 +43,8 @@ public final class Workspace implements AutoCloseable {
     /** The smallest name suffix with four base-36 digits. */
     private static final int SUFFIX_MIN = 36 * 36 * 36;
     private static final int DELETIONS_AT_A_TIME = 64;
+    private static final String RBAC = "rbac.authorization.k8s.io";
+    private static final long TOKEN_SECONDS = 86_400;
     private static final DeleteOptions AT_ONCE = DeleteOptions.DEFAULT.withGracePeriodSeconds(0);
 
     private final ApiClient client;
@@ -102,6 +105,26 @@ public final class Workspace implements AutoCloseable {
         return object;
     }
 
+    /** Creates a service account, and returns a token of it. */
+    public String token(String account) {
+        ApiPath accounts = path(Resources.SERVICE_ACCOUNTS);
+        client.create(accounts, objects.object("v1", "ServiceAccount", account));
+        ObjectNode request = JsonNodes.FACTORY.objectNode().put("apiVersion", "authentication.k8s.io/v1").put("kind",
+                "TokenRequest");
+        request.putObject("spec").put("expirationSeconds", TOKEN_SECONDS);
+        return client.create(accounts.named(account).sub("token"), request).at("/status/token").asString();
+    }
+
+    /** Binds a Role of this namespace, or a ClusterRole in all namespaces, to the service accounts of this one. */
+    public void bind(String kind, String role) {
+        ObjectNode binding = owned(RBAC + "/v1", kind + "Binding");
+        binding.putObject("roleRef").put("apiGroup", RBAC).put("kind", kind).put("name", role);
+        binding.putArray("subjects").addObject().put("apiGroup", RBAC).put("kind", "Group").put("name",
+                "system:serviceaccounts:" + name);
+        client.create(ApiPath.of(new GroupVersionResource(RBAC, "v1", kind.toLowerCase(Locale.ROOT) + "bindings"))
+                .in(kind.equals("Role") ? name : ""), binding);
+    }
+
     /** Creates a CustomResourceDefinition, and waits until it is established. */
     public void define(ObjectNode definition, Duration limit) throws InterruptedException {
         ApiPath definitions = ApiPath.of(Resources.CUSTOM_RESOURCE_DEFINITIONS);
@@ -140,11 +163,19 @@ public final class Workspace implements AutoCloseable {
 
     /** Updates an object of a built-in kind, encoded as protobuf. */
     public CompletableFuture<ApiResponse> replace(ApiClient loaded, GroupVersionResource resource, ObjectNode object) {
+        return loaded.sendAsync(asProtobuf("PUT", named(resource, object), object));
+    }
+
+    /** Builds a request whose body is an object of a built-in kind, encoded as protobuf. */
+    public static ApiRequest asProtobuf(String method, ApiPath path, ObjectNode object) {
         String apiVersion = object.path("apiVersion").asString();
         String kind = object.path("kind").asString();
-        ObjectType type = Objects.requireNonNull(Schema.builtin().kind(GroupVersionKind.of(apiVersion, kind)));
-        return loaded.sendAsync(request("PUT", named(resource, object), ApiRequest.PROTOBUF,
-                Envelope.wrap(apiVersion, kind, ProtobufWriter.write(object, type))));
+        ObjectType type = Schema.builtin().kind(GroupVersionKind.of(apiVersion, kind));
+        if (type == null) {
+            throw new UserError(kind + " has no protobuf encoding");
+        }
+        return request(method, path, ApiRequest.PROTOBUF,
+                Envelope.wrap(apiVersion, kind, ProtobufWriter.write(object, type)));
     }
 
     private ApiPath named(GroupVersionResource resource, ObjectNode object) {

@@ -140,6 +140,23 @@ class BenchTest {
 
     @Test
     @Tag("peers")
+    void comparesAMatrixWithKubeApiserver() throws IOException, InterruptedException {
+        String matrix = cluster.file("matrix.yaml", """
+                objects:
+                  settings: {manifest: {apiVersion: v1, kind: ConfigMap, data: {level: info}}}
+                cells:
+                  - {verb: update, object: settings, format: protobuf, token: true, webhook: true, policy: true}
+                  - {verb: watch, object: settings, audit: true}
+                """);
+
+        assertThat(bench("compare", "--matrix", matrix, "--rounds", "1", "--duration", "200ms", "--warmup", "1ms"))
+                .contains("update settings, protobuf, token, webhook, policy: p99", "watch settings, json, audit: p99",
+                        "\"ratio\"")
+                .doesNotContain("failed (");
+    }
+
+    @Test
+    @Tag("peers")
     void comparesADayWithKwokctl() throws IOException, InterruptedException {
         String output = bench("day", "--compare", "--nodes", "8", "--teams", "2",
                 "--duration", "2s", "--linger", "10s", "--timeout", "3m", "--kwokctl",

@@ -18,6 +18,8 @@ import io.myriad.bench.Settings;
 import io.myriad.bench.Target;
 import io.myriad.bench.Workspace;
 import io.myriad.bench.day.DayLoad;
+import io.myriad.bench.matrix.MatrixLoad;
+import io.myriad.bench.matrix.MatrixResult;
 import io.myriad.bench.rollout.ProductionNodes;
 import io.myriad.bench.rollout.RolloutLoad;
 import io.myriad.bench.rollout.RolloutResult;
@@ -131,7 +133,12 @@ public final class Bench {
 
     private Report compare(Target target) throws IOException, InterruptedException {
         try (Target upstream = target(Settings.PEER)) {
-            return new Comparison(settings, progress).run(target, upstream);
+            if (!settings.has(Settings.MATRIX)) {
+                return new Comparison(settings, progress).run(target, upstream);
+            }
+            MatrixResult result = new MatrixLoad(settings, progress).run(target, upstream);
+            result.write(settings.file(Settings.RESULT));
+            return result.report();
         }
     }
 

@@ -60,19 +60,25 @@ public final class UpstreamServer implements AutoCloseable {
 
     private final Path directory;
     private final Pki pki;
+    private final List<String> flags;
     private final List<Component> members;
     private final List<Component> servers;
     private final Map<Component, String> urls = new HashMap<>();
     private final Map<Component, List<String>> commands = new HashMap<>();
     private final Map<Component, Process> processes = new ConcurrentHashMap<>();
 
-    /** Creates a server, not yet started, with its files in this directory. */
-    public UpstreamServer(Path directory) {
-        this(directory, 1, 1);
+    /**
+     * Creates a server, not yet started, with its files in this directory.
+     *
+     * @param flags further flags of kube-apiserver, as {@code NAME=VALUE}
+     */
+    public UpstreamServer(Path directory, List<String> flags) {
+        this(directory, 1, 1, flags);
     }
 
     /** Creates several members of etcd and API servers. */
-    public UpstreamServer(Path directory, int members, int servers) {
+    public UpstreamServer(Path directory, int members, int servers, List<String> flags) {
+        this.flags = flags;
         this.members = replicas(ServiceKind.STORE, members);
         this.servers = replicas(ServiceKind.APISERVER, servers);
         this.directory = directory;
@@ -147,7 +153,7 @@ public final class UpstreamServer implements AutoCloseable {
     }
 
     private List<String> apiserverCommand(Path apiserver, Component server) {
-        return List.of(apiserver.toString(),
+        Stream<String> command = Stream.of(apiserver.toString(),
                 "--etcd-servers=" + members.stream().map(this::urlOf).collect(Collectors.joining(",")),
                 "--bind-address=" + Cluster.ADDRESS, "--secure-port=" + URI.create(urlOf(server)).getPort(),
                 // Without it, open watches delay a stop by a minute, and are then cut off.
@@ -160,6 +166,7 @@ public final class UpstreamServer implements AutoCloseable {
                 "--service-account-key-file=" + pki.serviceAccountPublicKey(),
                 "--service-account-signing-key-file=" + pki.serviceAccountKey(),
                 "--service-cluster-ip-range=" + ServiceRange.DEFAULT.text());
+        return Stream.concat(command, flags.stream().map(flag -> "--" + flag)).toList();
     }
 
     /** Stops a program gracefully and starts it again. Returns the time from its exit until it is ready. */

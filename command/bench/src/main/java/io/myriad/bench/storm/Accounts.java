@@ -8,17 +8,14 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
-import io.myriad.api.tree.JsonNodes;
 import io.myriad.bench.Workspace;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.DeleteOptions;
-import io.myriad.control.client.Resources;
 
 /** The service accounts of a workspace and their permissions. Closing revokes the permissions outside the workspace. */
 final class Accounts implements AutoCloseable {
     private static final String RBAC = "rbac.authorization.k8s.io";
-    private static final long TOKEN_SECONDS = 86_400;
 
     private final ApiClient client;
     private final Workspace workspace;
@@ -48,11 +45,7 @@ final class Accounts implements AutoCloseable {
             verbs.forEach(rule.putArray("verbs")::add);
         }
         client.create(path(kind).in(namespace), role);
-        ObjectNode binding = workspace.owned(RBAC + "/v1", kind + "Binding");
-        binding.putObject("roleRef").put("apiGroup", RBAC).put("kind", kind).put("name", workspace.name());
-        binding.putArray("subjects").addObject().put("apiGroup", RBAC).put("kind", "Group").put("name",
-                "system:serviceaccounts:" + workspace.name());
-        client.create(path(kind + "Binding").in(namespace), binding);
+        workspace.bind(kind, workspace.name());
     }
 
     private static ApiPath path(String kind) {
@@ -61,16 +54,7 @@ final class Accounts implements AutoCloseable {
 
     /** Creates service accounts, and returns a token of each. */
     List<String> create(int count) {
-        return IntStream.range(0, count).mapToObj(number -> token("agent-" + number)).toList();
-    }
-
-    private String token(String name) {
-        ApiPath accounts = workspace.path(Resources.SERVICE_ACCOUNTS);
-        client.create(accounts, workspace.objects().object("v1", "ServiceAccount", name));
-        ObjectNode request = JsonNodes.FACTORY.objectNode().put("apiVersion", "authentication.k8s.io/v1").put("kind",
-                "TokenRequest");
-        request.putObject("spec").put("expirationSeconds", TOKEN_SECONDS);
-        return client.create(accounts.named(name).sub("token"), request).at("/status/token").asString();
+        return IntStream.range(0, count).mapToObj(number -> workspace.token("agent-" + number)).toList();
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.myriad.bench.storm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -13,9 +12,9 @@ import java.util.stream.IntStream;
 
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.api.StatusException;
 import io.myriad.api.codec.YamlReader;
-import io.myriad.files.FileErrors;
+import io.myriad.bench.Fields;
+import io.myriad.bench.YamlFile;
 import io.myriad.terminal.UserError;
 
 /**
@@ -28,7 +27,7 @@ import io.myriad.terminal.UserError;
  */
 public record Agent(JsonNode source, int accounts, int waves, List<AgentRequest> requests,
         Optional<AgentRequest> change) {
-    private static final int MAX_FILE_BYTES = 1 << 20;
+    private static final int MAX_FILE_MEBIBYTES = 1;
     private static final int MAX_ACCOUNTS = 10_000;
     private static final int MAX_WAVES = 1_000;
     private static final int MAX_REQUESTS = 50;
@@ -39,17 +38,7 @@ public record Agent(JsonNode source, int accounts, int waves, List<AgentRequest>
      * @throws UserError if the file cannot be read or is invalid
      */
     public static Agent read(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] text = in.readNBytes(MAX_FILE_BYTES + 1);
-            if (text.length > MAX_FILE_BYTES) {
-                throw new UserError("it is larger than 1 MiB");
-            }
-            return of(YamlReader.read(text));
-        } catch (IOException e) {
-            throw new UserError("cannot read " + file + ": " + FileErrors.describe(e), e);
-        } catch (StatusException | UserError e) {
-            throw new UserError(file + ": " + e.getMessage(), e);
-        }
+        return YamlFile.read(file, MAX_FILE_MEBIBYTES, Agent::of);
     }
 
     static Agent of(Storm storm) {

@@ -12,6 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.api.tree.JsonNodes;
+import io.myriad.bench.Fields;
 import io.myriad.control.client.ApiRequest;
 import io.myriad.local.settings.Durations;
 
@@ -59,7 +60,7 @@ record AgentRequest(Verb verb, GroupVersionResource resource, String path, Strin
     enum Format {
         PROTOBUF(ApiRequest.PROTOBUF + "," + ApiRequest.JSON),
         JSON(ApiRequest.JSON),
-        TABLE(ApiRequest.JSON + ";as=Table;v=v1;g=meta.k8s.io");
+        TABLE(ApiRequest.TABLE);
 
         private final String accept;
 

@@ -2,6 +2,7 @@ package io.myriad.bench.storm;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.atomic.LongAdder;
@@ -12,6 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionResource;
 import io.myriad.bench.Settings;
 import io.myriad.bench.Target;
+import io.myriad.bench.WebhookServer;
 import io.myriad.bench.Workspace;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
@@ -35,7 +37,8 @@ final class DeadWebhook implements Webhook {
     }
 
     static Webhook install(Target target, Workspace workspace, Settings settings) throws IOException {
-        ServerSocket listener = new ServerSocket(0, BACKLOG, Webhook.address(target).getAddress());
+        Webhook.requireLocal(target);
+        ServerSocket listener = new ServerSocket(0, BACKLOG, InetAddress.ofLiteral(WebhookServer.HOST));
         DeadWebhook webhook = new DeadWebhook(target.client(), workspace.name(), listener);
         Thread.startVirtualThread(webhook::accept);
         ObjectNode configuration = workspace.owned("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration");
@@ -43,7 +46,7 @@ final class DeadWebhook implements Webhook {
                 [{"name": "dead.bench.myriad.io", "admissionReviewVersions": ["v1"], "sideEffects": "None",
                   "failurePolicy": "Ignore", "timeoutSeconds": 5, "clientConfig": {"url": "https://%s:%d"},
                   "rules": [{"apiGroups": ["coordination.k8s.io"], "apiVersions": ["*"], "resources": ["leases"],
-                    "operations": ["CREATE", "UPDATE"]}]}]""".formatted(HOST, listener.getLocalPort())));
+                    "operations": ["CREATE", "UPDATE"]}]}]""".formatted(WebhookServer.HOST, listener.getLocalPort())));
         target.client().create(CONFIGURATIONS, configuration);
         return webhook;
     }

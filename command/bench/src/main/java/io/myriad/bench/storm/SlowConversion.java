@@ -2,16 +2,8 @@ package io.myriad.bench.storm;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.Base64;
-import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -26,20 +18,15 @@ import io.myriad.bench.Requests;
 import io.myriad.bench.Settings;
 import io.myriad.bench.Target;
 import io.myriad.bench.Waiting;
+import io.myriad.bench.WebhookServer;
 import io.myriad.bench.Workspace;
-import io.myriad.certificates.CertificateAuthority;
-import io.myriad.certificates.Credential;
-import io.myriad.certificates.CredentialChain;
 import io.myriad.control.client.ApiClient;
 import io.myriad.control.client.ApiPath;
 import io.myriad.control.client.ApiRequest;
-import io.myriad.control.client.Credentials;
 import io.myriad.control.client.DeleteOptions;
 import io.myriad.control.client.PatchType;
 import io.myriad.control.client.Resources;
 import io.myriad.terminal.UserError;
-
-import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /** Many custom resources that are stored as v1, and then served as v2 through a slow conversion webhook. */
 final class SlowConversion implements Webhook {
@@ -51,10 +38,9 @@ final class SlowConversion implements Webhook {
 
     private final ApiClient client;
     private final Duration limit;
-    private final HttpsServer server;
-    private final LongAdder calls = new LongAdder();
+    private final WebhookServer server;
 
-    private SlowConversion(ApiClient client, Duration limit, HttpsServer server) {
+    private SlowConversion(ApiClient client, Duration limit, WebhookServer server) {
         this.client = client;
         this.limit = limit;
         this.server = server;
@@ -63,8 +49,9 @@ final class SlowConversion implements Webhook {
     /** The workspace deletes the CustomResourceDefinition if this fails. */
     static Webhook install(Target target, Workspace workspace, Settings settings)
             throws IOException, InterruptedException {
+        Webhook.requireLocal(target);
         SlowConversion webhook = new SlowConversion(target.client(),
-                Duration.ofMillis(settings.get(LoadOption.TIMEOUT)), HttpsServer.create(Webhook.address(target), 0));
+                Duration.ofMillis(settings.get(LoadOption.TIMEOUT)), new WebhookServer(SlowConversion::convert));
         webhook.store(workspace, settings.count(LoadOption.OBJECTS));
         webhook.addVersion();
         return webhook;
@@ -95,48 +82,29 @@ final class SlowConversion implements Webhook {
     }
 
     private void addVersion() {
-        CertificateAuthority authority = CertificateAuthority.create("myriad-bench", InstantSource.system());
-        Credential own = authority.issueServer("conversion", List.of(HOST));
-        CredentialChain chain = new CredentialChain(own.privateKey(), List.of(own.certificate()));
-        server.setHttpsConfigurator(new HttpsConfigurator(new Credentials(() -> chain, null, () -> null).tls()));
-        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/", this::convert);
-        server.start();
+
         ObjectNode patch = JsonNodes.FACTORY.objectNode();
         ObjectNode spec = patch.putObject("spec");
         spec.putArray("versions").add(version("v1", true)).add(version("v2", false));
         ObjectNode webhook = spec.putObject("conversion").put("strategy", "Webhook").putObject("webhook");
         webhook.putArray("conversionReviewVersions").add("v1");
-        webhook.putObject("clientConfig").put("url", "https://" + HOST + ":" + server.getAddress().getPort()).put(
-                "caBundle",
-                Base64.getEncoder().encodeToString(authority.credential().certificatePem().getBytes(US_ASCII)));
+        webhook.set("clientConfig", server.clientConfig());
         client.send(ApiRequest.of("PATCH", DEFINITION.text()).withBody(PatchType.MERGE.mediaType(),
                 JsonWriter.write(patch)));
     }
 
-    private void convert(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            calls.increment();
-            ObjectNode review = JsonMapper.shared().readTree(exchange.getRequestBody()).asObject();
-            JsonNode request = review.remove("request");
-            ObjectNode response = review.putObject("response").put("uid", request.path("uid").asString());
-            response.putObject("result").put("status", "Success");
-            ArrayNode converted = response.putArray("convertedObjects");
-            request.path("objects").forEach(object -> converted
-                    .add(object.asObject().put("apiVersion", request.path("desiredAPIVersion").asString())));
-            Thread.sleep(REVIEW_TIME);
-            byte[] body = JsonWriter.write(review);
-            exchange.getResponseHeaders().set("Content-Type", ApiRequest.JSON);
-            exchange.sendResponseHeaders(200, body.length);
-            exchange.getResponseBody().write(body);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private static void convert(JsonNode request, ObjectNode response) throws InterruptedException {
+        response.putObject("result").put("status", "Success");
+        ArrayNode converted = response.putArray("convertedObjects");
+        request.path("objects").forEach(object -> converted
+                .add(object.asObject().put("apiVersion", request.path("desiredAPIVersion").asString())));
+        Thread.sleep(REVIEW_TIME);
+
     }
 
     @Override
     public long calls() {
-        return calls.sum();
+        return server.calls();
     }
 
     /** The API server may call the webhook until it has deleted all objects. */
@@ -148,7 +116,7 @@ final class SlowConversion implements Webhook {
                 throw new UserError("the CustomResourceDefinition was not deleted");
             }
         } finally {
-            server.stop(0);
+            server.close();
         }
     }
 }

@@ -1,8 +1,6 @@
 package io.myriad.bench.storm;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 
 import io.myriad.bench.Consent;
@@ -14,19 +12,18 @@ import io.myriad.terminal.UserError;
 
 /** A faulty webhook that this process serves on the loopback interface during a storm. Closing unregisters it. */
 interface Webhook extends AutoCloseable {
-    String HOST = "127.0.0.1";
 
     /** Starts a webhook, and registers it. */
     interface Installer {
         Webhook install(Target target, Workspace workspace, Settings settings) throws IOException, InterruptedException;
     }
 
-    /** Returns the address to listen on, or throws a {@link UserError} if the API server runs on another machine. */
-    static InetSocketAddress address(Target target) {
+    /** Throws a {@link UserError} if the API server runs on another machine. */
+    static void requireLocal(Target target) {
         if (!Consent.isLoopback(target.server())) {
             throw new UserError("a storm with a webhook needs an API server on this machine");
         }
-        return new InetSocketAddress(InetAddress.ofLiteral(HOST), 0);
+
     }
 
     long calls();

@@ -81,7 +81,8 @@ public final class UpgradeLoad {
 
     private List<Figure> measureUpstream() throws IOException, InterruptedException {
         RandomGenerator random = new SecureRandom();
-        try (UpstreamServer upstream = new UpstreamServer(settings.file(Settings.HOME).resolve("upstream"), 3, 2)) {
+        try (UpstreamServer upstream = new UpstreamServer(settings.file(Settings.HOME).resolve("upstream"), 3, 2,
+                List.of())) {
             progress.step("Starting three members of etcd and two kube-apiservers", _ -> {
                 upstream.start(settings.file(Settings.ETCD), settings.file(Settings.KUBE_APISERVER), random,
                         InstantSource.system());

@@ -33,7 +33,7 @@ public final class BenchCommands {
     static final String KUBECTL = "--kubectl";
     static final String KUBE_APISERVER = "--kube-apiserver";
     private static final String ROUNDS_OF_OTHERS = "; rollout: " + BenchCompareRollout.DEFAULT_ROUNDS + "; custom: "
-            + BenchCompareCommand.CUSTOM_ROUNDS;
+            + BenchCompareCommand.CUSTOM_ROUNDS + "; matrix: " + BenchCompareMatrix.DEFAULT_ROUNDS;
 
     private BenchCommands() {}
 
@@ -135,7 +135,14 @@ public final class BenchCommands {
         spec.addOption(text(LoadOption.OBJECTS.flag(), LoadOption.OBJECTS.placeholder(), "custom: "
                 + LoadOption.OBJECTS.description() + " (" + Load.CUSTOM.defaults().get(LoadOption.OBJECTS) + ")"));
         addRolloutOptions(spec, "rollout: ")
-                .addOption(flag(SEPARATE, "rollout: run each service of Myriad in its own process"))
+                .addOption(flag(SEPARATE, "rollout, matrix: run each service of Myriad in its own process"))
+                .addOption(OptionSpec.builder(BenchCompareMatrix.MATRIX).type(Path.class).paramLabel("FILE")
+                        .description(
+                                "compare the CPU time and p99 of the requests that this YAML file describes, in rounds of "
+                                        + BenchCompareMatrix.DEFAULT_DURATION + " by default")
+                        .build())
+                .addOption(text(LoadOption.WARMUP.flag(), LoadOption.WARMUP.placeholder(),
+                        "matrix: " + LoadOption.WARMUP.description() + " (" + BenchCompareMatrix.DEFAULT_WARMUP + ")"))
                 .addOption(OptionSpec.builder(CHART).type(Path.class).paramLabel("FILE")
                         .description("rollout: write an SVG chart of the ready pods over time").build())
                 .addPositional(PositionalParamSpec.builder().paramLabel("LOAD").type(List.class)

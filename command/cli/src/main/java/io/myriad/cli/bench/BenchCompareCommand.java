@@ -1,7 +1,6 @@
 package io.myriad.cli.bench;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -14,28 +13,15 @@ import picocli.CommandLine.ParseResult;
 import io.myriad.bench.Load;
 import io.myriad.bench.LoadOption;
 import io.myriad.bench.Settings;
-import io.myriad.bench.peer.UpstreamServer;
 import io.myriad.cli.command.Action;
 import io.myriad.cli.command.Arguments;
 import io.myriad.cli.command.CommandRunner;
-import io.myriad.cli.command.Undo;
-import io.myriad.local.cluster.ClusterDirectory;
-import io.myriad.local.cluster.JavaCommand;
 import io.myriad.local.lifecycle.Session;
-import io.myriad.terminal.Progress;
 import io.myriad.terminal.UserError;
 
-/**
- * {@code bench compare}: starts upstream's etcd and kube-apiserver, and a Myriad cluster unless one is given, and
- * removes both at the end. {@link BenchCompareRollout} compares whole clusters.
- */
+/** {@code bench compare}: compares API servers. {@link BenchCompareRollout} compares whole clusters. */
 final class BenchCompareCommand implements Action {
     static final String CUSTOM_ROUNDS = "1";
-    /** With fewer nodes, the services' JVMs are tuned for startup time rather than throughput. */
-    private static final String NODES = Integer.toString(JavaCommand.SMALL_CLUSTER_NODES + 1);
-    /** A cluster with only a store, an API server and enough nodes to count as large. */
-    private static final List<String> CLUSTER_FLAGS = List.of("--nodes", NODES, "--controllers", "0", "--schedulers",
-            "0", "--wait", "5m");
 
     private final CommandRunner myriad;
 
@@ -50,7 +36,14 @@ final class BenchCompareCommand implements Action {
         if (!custom && arguments.hasMatchedOption(LoadOption.OBJECTS.flag())) {
             throw new UserError(LoadOption.OBJECTS.flag() + " applies only to: myriad bench compare custom");
         }
-        if (names.equals(List.of(Load.ROLLOUT.key()))) {
+        Optional<Path> matrix = Arguments.file(arguments, BenchCompareMatrix.MATRIX);
+        if (matrix.isEmpty() && arguments.hasMatchedOption(LoadOption.WARMUP.flag())) {
+            throw new UserError(LoadOption.WARMUP.flag() + " applies only with " + BenchCompareMatrix.MATRIX);
+        }
+        if (matrix.isPresent()) {
+            new BenchCompareMatrix(new ComparedServers(myriad, arguments, session), arguments, session)
+                    .run(matrix.get());
+        } else if (names.equals(List.of(Load.ROLLOUT.key()))) {
             new BenchCompareRollout(myriad, arguments, session).run();
         } else if (custom) {
             compareApiServers(List.of(Load.CUSTOM), customSettings(arguments), arguments, session);
@@ -88,34 +81,7 @@ final class BenchCompareCommand implements Action {
         if (loads.contains(Load.KUBECTL)) {
             settings.put(Settings.KUBECTL, BenchCommand.program(arguments, BenchCommands.KUBECTL, session).toString());
         }
-        Path etcd = BenchCommand.program(arguments, BenchCommands.ETCD, session);
-        Path apiserver = BenchCommand.program(arguments, BenchCommands.KUBE_APISERVER, session);
-        Optional<Path> cluster = Arguments.file(arguments, Arguments.KUBECONFIG);
-        Progress progress = session.progress();
-        // A temporary cluster is deleted with its data; deleting the objects one by one would take minutes.
-        settings.put(Settings.KEEP, Boolean.toString(cluster.isEmpty()));
-        Path directory = Files.createTempDirectory("myriad-bench");
-        try (Undo undo = new Undo()) {
-            undo.add(() -> ClusterDirectory.delete(directory));
-            UpstreamServer upstream = progress.step("Starting the real etcd and kube-apiserver", step -> {
-                UpstreamServer server = new UpstreamServer(directory.resolve("upstream"));
-                undo.add(server::close);
-                server.start(etcd, apiserver, session.random(), session.clock());
-                return server;
-            });
-            settings.put(Settings.PEER, upstream.kubeconfig().toString());
-            BenchCommand.addProcesses(settings, upstream.url(), upstream.processes());
-            if (cluster.isPresent()) {
-                settings.put(Settings.KUBECONFIG, cluster.get().toAbsolutePath().toString());
-                BenchCommand.addClusters(settings, session.clusters());
-            } else {
-                BenchCluster own = new BenchCluster(myriad, directory, session);
-                settings.put(Settings.KUBECONFIG,
-                        progress.step("Starting Myriad", step -> own.create(CLUSTER_FLAGS, undo)).toString());
-                BenchCommand.addClusters(settings, own.clusters());
-            }
-            BenchCommand.start(Load.COMPARE, settings, session, undo);
-        }
+        new ComparedServers(myriad, arguments, session).run(settings, List.of());
     }
 
     /** Returns the named loads or, by default, all that need no additional program. */

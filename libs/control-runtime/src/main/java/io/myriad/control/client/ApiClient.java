@@ -253,8 +253,13 @@ public final class ApiClient implements AutoCloseable {
             query.put("resourceVersionMatch", "NotOlderThan");
         }
         query.put("timeoutSeconds", options.timeoutSeconds() == 0 ? "" : Integer.toString(options.timeoutSeconds()));
-        return transport.watch(ApiRequest.of("GET", path.text()).withQuery(ApiRequest.query(query))
+        return watch(ApiRequest.of("GET", path.text()).withQuery(ApiRequest.query(query))
                 .withAccept(accept(path, selection.metadataOnly() ? PARTIAL : "")), listener);
+    }
+
+    /** Starts a watch whose request the caller has built, for example to choose its encoding. */
+    public Watch watch(ApiRequest request, WatchListener listener) {
+        return transport.watch(request, listener);
     }
 
     /**

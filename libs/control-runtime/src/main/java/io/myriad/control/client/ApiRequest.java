@@ -25,6 +25,8 @@ public record ApiRequest(String method, String path, String query, String conten
         String accept, long timeoutMillis, String impersonated) {
     public static final String JSON = "application/json";
     public static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
+    /** The media type with which kubectl asks for the columns of {@code kubectl get}. */
+    public static final String TABLE = JSON + ";as=Table;v=v1;g=meta.k8s.io";
     /** If the server sends a body all the same, protobuf needs no conversion. */
     private static final String NO_BODY = PROTOBUF + Omission.BODY.parameter() + "," + JSON;
 

@@ -1,0 +1,60 @@
+# The cells of tests/benchmarks/matrix, which defines their objects. Both lists were chosen before any measurement.
+# Profile and optimize only the first; the second shows whether the results hold for other objects.
+main:
+  - {verb: get, object: lease}
+  - {verb: get, object: pod, format: protobuf, token: true}
+  - {verb: get, object: node, token: true}
+  - {verb: get, object: secret, gzip: true}
+  - {verb: get, object: workload, token: true}
+  - {verb: create, object: event, token: true}
+  - {verb: create, object: pod, format: protobuf}
+  - {verb: create, object: secret, format: protobuf, token: true}
+  - {verb: create, object: route}
+  - {verb: create, object: pod, token: true, webhook: true}
+  - {verb: update, object: lease, token: true}
+  - {verb: update, object: node, format: protobuf}
+  - {verb: update, object: pod, status: true, format: protobuf, token: true}
+  - {verb: update, object: workload, status: true}
+  - {verb: update, object: secret, gzip: true, token: true}
+  - {verb: json-patch, object: route, token: true, policy: true}
+  - {verb: json-patch, object: pod}
+  - {verb: merge-patch, object: workload, token: true, webhook: true}
+  - {verb: strategic-patch, object: event, format: protobuf, token: true}
+  - {verb: strategic-patch, object: node, status: true, format: protobuf}
+  - {verb: apply, object: workload, token: true}
+  - {verb: apply, object: pod, policy: true}
+  - {verb: delete, object: pod, format: protobuf, token: true}
+  - {verb: deletecollection, object: event}
+  - {verb: list, object: pod, limit: 500, gzip: true}
+  - {verb: list, object: workload, limit: 500, token: true}
+  - {verb: list, object: node, labelSelector: group=7, format: protobuf, token: true}
+  - {verb: list, object: pod, fieldSelector: "status.phase!=Running,status.phase!=Pending", token: true}
+  - {verb: list, object: pod, limit: 500, format: table, gzip: true}
+  - {verb: list, object: route, format: table}
+  - {verb: watch, object: pod, token: true}
+  - {verb: watch, object: lease, format: protobuf}
+  - {verb: get, path: /apis, accept: "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList", token: true}
+  - {verb: get, path: /openapi/v3/apis/apps/v1, gzip: true}
+  - {verb: create, object: event, format: protobuf, audit: true}
+  - {verb: update, object: lease, format: protobuf, token: true, audit: true}
+  - {verb: merge-patch, object: node, audit: true, policy: true}
+  - {verb: apply, object: route, token: true, audit: true, webhook: true}
+  - {verb: delete, object: route, audit: true}
+  - {verb: deletecollection, object: workload, token: true, audit: true}
+  - {verb: list, object: secret, labelSelector: group=7, gzip: true, token: true, audit: true}
+confirming:
+  - {verb: get, object: deployment, token: true}
+  - {verb: get, object: endpoints, format: protobuf, gzip: true}
+  - {verb: create, object: jobset, token: true, policy: true}
+  - {verb: create, object: daemonset}
+  - {verb: update, object: configmap, format: protobuf, token: true}
+  - {verb: update, object: deployment, status: true, format: protobuf}
+  - {verb: json-patch, object: nodepool, webhook: true}
+  - {verb: strategic-patch, object: daemonset, token: true}
+  - {verb: apply, object: deployment}
+  - {verb: list, object: jobset, limit: 500, gzip: true}
+  - {verb: list, object: deployment, format: table, token: true}
+  - {verb: watch, object: nodepool, token: true}
+  - {verb: merge-patch, object: jobset, audit: true}
+  - {verb: delete, object: configmap, token: true, audit: true}
+  - {verb: list, object: daemonset, labelSelector: "group notin (7)", format: protobuf, audit: true}
