@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.files.TextFile;
 import io.myriad.flags.InvalidFlagException;
 import io.myriad.hollow.model.BehaviorRules;

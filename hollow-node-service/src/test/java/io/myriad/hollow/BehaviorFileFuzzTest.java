@@ -7,7 +7,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.ObjectBytes;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.hollow.model.PodViewReader;
 import io.myriad.interpreter.limit.LimitException;
 import io.myriad.testing.FuzzTarget;

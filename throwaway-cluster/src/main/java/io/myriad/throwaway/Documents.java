@@ -16,8 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.DocumentVisitor;
-import io.myriad.api.codec.YamlReader;
 import io.myriad.api.codec.document.JsonDocuments;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.terminal.UserError;
 
 /** Parses the YAML or JSON documents of one text. */

@@ -18,7 +18,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.tree.JsonNodes;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 import io.myriad.api.StatusException;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.files.TextFile;
 
 /** Reads a configuration file in YAML or JSON, and reports any problem in one line that names the file. */

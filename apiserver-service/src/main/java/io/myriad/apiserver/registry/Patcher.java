@@ -19,7 +19,7 @@ import io.myriad.api.codec.GoText;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.JsonSyntax;
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.api.patch.JsonPatch;
 import io.myriad.api.patch.MergePatch;
 import io.myriad.api.patch.StrategicMergePatch;

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer.Attributes;
 import io.myriad.apiserver.config.ConfigNode;

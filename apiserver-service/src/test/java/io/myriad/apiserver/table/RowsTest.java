@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.codec.ObjectView;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.api.version.Features;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.analysis.NodeInfo;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.api.patch.MergePatch;
 import io.myriad.importer.copy.ClusterCopy;
 import io.myriad.importer.copy.Gaps;

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.control.client.PatchType;
 import io.myriad.interpreter.template.GoTemplate;

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.FieldError;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonReader;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.api.version.Features;

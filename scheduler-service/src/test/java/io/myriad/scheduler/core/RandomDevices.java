@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 
 /** A small cluster with devices of all kinds, and pods with claims for them. The same seed makes the same. */
 final class RandomDevices {

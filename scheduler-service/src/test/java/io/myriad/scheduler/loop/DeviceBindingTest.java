@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.ObjectBytes;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.scheduler.core.ClusterState;
 import io.myriad.scheduler.core.Extenders;
 import io.myriad.scheduler.core.Profile;

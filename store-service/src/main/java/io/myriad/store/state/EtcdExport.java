@@ -13,6 +13,7 @@ import io.myriad.store.api.AlarmType;
 import io.myriad.store.bolt.BoltWriter;
 import io.myriad.store.mvcc.KeyVersion;
 import io.myriad.store.mvcc.SnapshotSource;
+import io.myriad.store.state.auth.AuthState;
 import io.myriad.store.wire.Wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;

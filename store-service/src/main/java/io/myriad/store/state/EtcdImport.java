@@ -26,6 +26,7 @@ import io.myriad.store.api.mvcc.KeyValue;
 import io.myriad.store.bolt.BoltReader;
 import io.myriad.store.disk.ByteSource;
 import io.myriad.store.mvcc.MvccStore;
+import io.myriad.store.state.auth.AuthState;
 
 /**
  * Imports an etcd database: keys with their history, leases, users, roles and alarms. Cluster metadata is skipped,

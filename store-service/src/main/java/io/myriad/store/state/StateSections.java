@@ -14,6 +14,7 @@ import com.google.protobuf.ByteString;
 
 import io.myriad.store.api.auth.Role;
 import io.myriad.store.api.auth.User;
+import io.myriad.store.state.auth.AuthState;
 
 /**
  * Small parts of the state that are stored as a whole, each under a number. An unknown number is an error: a member

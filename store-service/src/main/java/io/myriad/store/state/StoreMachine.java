@@ -33,6 +33,9 @@ import io.myriad.store.operation.Reply;
 import io.myriad.store.operation.ResponseHeader;
 import io.myriad.store.operation.Responses;
 import io.myriad.store.operation.StoreError;
+import io.myriad.store.state.auth.AuthOperation;
+import io.myriad.store.state.auth.AuthRules;
+import io.myriad.store.state.auth.AuthState;
 import io.myriad.store.value.ValueStoreUnavailableException;
 
 /**

@@ -20,6 +20,7 @@ import io.myriad.store.lease.LeaseClock;
 import io.myriad.store.mvcc.ValueBudget;
 import io.myriad.store.operation.Command;
 import io.myriad.store.operation.ResponseHeader;
+import io.myriad.store.state.auth.AuthState;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.files.TextFile;
 
 /** Reads the webhooks or policies that {@code staticManifestsDir} of a plugin's configuration names. */

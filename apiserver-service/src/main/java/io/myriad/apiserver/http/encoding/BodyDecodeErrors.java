@@ -16,7 +16,7 @@ import io.myriad.api.GroupVersionKind;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonSyntax;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 
 /**
  * Error messages for request bodies that cannot be decoded, with the wording and precedence of kube-apiserver: the

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 import tools.jackson.databind.JsonNode;
 
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.bench.Fields;
 import io.myriad.bench.YamlFile;
 import io.myriad.terminal.UserError;

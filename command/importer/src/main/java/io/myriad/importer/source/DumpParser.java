@@ -7,8 +7,8 @@ import tools.jackson.core.JacksonException;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.DocumentVisitor;
-import io.myriad.api.codec.YamlReader;
 import io.myriad.api.codec.document.JsonDocuments;
+import io.myriad.api.codec.yaml.YamlReader;
 
 /** Parses the text of a file into documents, and passes on the items of lists one at a time. */
 final class DumpParser {

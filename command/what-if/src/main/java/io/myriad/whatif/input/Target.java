@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.analysis.NodeInfo;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.files.TextFile;
 import io.myriad.importer.Importer;
 import io.myriad.importer.copy.Copy;

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.throwaway.Manifest;
 

@@ -5,7 +5,7 @@ public final class CodecLimits {
     /** Maximum nesting depth of objects and arrays. All readers here are recursive, so this bounds the stack. */
     public static final int MAX_DEPTH = 500;
     /** Maximum number of strict decoding errors that are collected, as in upstream. */
-    static final int MAX_STRICT_PROBLEMS = 100;
+    public static final int MAX_STRICT_PROBLEMS = 100;
 
     private static final int MIN_OBJECTS = 50_000;
     private static final int BYTES_PER_OBJECT = 4;

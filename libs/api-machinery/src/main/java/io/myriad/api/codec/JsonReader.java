@@ -77,6 +77,11 @@ public final class JsonReader {
                 : readTokens(json, type);
     }
 
+    /** Reads ordinary JSON quickly. Returns null for other text, and if a full read might report a problem. */
+    public static @Nullable ObjectNode readPlain(byte[] json, @Nullable ObjectType type) {
+        return PlainJsonReader.read(json, type);
+    }
+
     /**
      * Returns what {@link #read(byte[], ObjectType)} returns for the text of a tree, usually without writing it.
      *
@@ -277,7 +282,7 @@ public final class JsonReader {
     }
 
     /** Returns the node type that Jackson's parser uses for an integer, so that equal numbers are equal nodes. */
-    static JsonNode number(long value) {
+    public static JsonNode number(long value) {
         return value == (int) value ? NODES.numberNode((int) value) : NODES.numberNode(value);
     }
 

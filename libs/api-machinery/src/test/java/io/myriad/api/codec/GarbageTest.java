@@ -14,6 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 import io.myriad.api.GroupVersionKind;
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.output.ProtobufToJson;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.testing.RandomObjects;

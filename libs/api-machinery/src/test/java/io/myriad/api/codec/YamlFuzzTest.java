@@ -3,6 +3,7 @@ package io.myriad.api.codec;
 import java.util.List;
 
 import io.myriad.api.StatusException;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.testing.FuzzTarget;
 
 import static org.assertj.core.api.Assertions.assertThat;

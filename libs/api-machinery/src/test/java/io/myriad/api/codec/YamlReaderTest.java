@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.myriad.api.StatusException;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.api.schema.Schema;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -17,7 +17,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-import io.myriad.api.codec.YamlDocuments;
+import io.myriad.api.codec.yaml.YamlDocuments;
 
 /**
  * A value in a YAML document, with its location for error messages. Scalars are read as they are spelled, so that the

@@ -13,7 +13,7 @@ import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.nodes.Node;
 
-import io.myriad.api.codec.YamlDocuments;
+import io.myriad.api.codec.yaml.YamlDocuments;
 
 /**
  * The pools of a cluster. All methods that take input throw an IllegalArgumentException with a message for the user,

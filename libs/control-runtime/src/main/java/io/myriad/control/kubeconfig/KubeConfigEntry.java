@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.StatusException;
 import io.myriad.api.codec.JsonReader;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.files.TextFile;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;

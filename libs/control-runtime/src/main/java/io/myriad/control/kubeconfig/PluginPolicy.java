@@ -8,7 +8,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 import io.myriad.api.StatusException;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.files.TextFile;
 
 /** The {@code credentialPluginPolicy} in kubectl's kuberc file, which limits the programs that a kubeconfig may run. */

@@ -37,7 +37,7 @@ import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 
 import io.myriad.api.codec.JsonWriter;
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.certificates.CertificateAuthority;
 import io.myriad.certificates.Credential;
 import io.myriad.certificates.CredentialChain;

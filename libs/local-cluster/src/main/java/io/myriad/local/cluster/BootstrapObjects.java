@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import io.myriad.api.codec.YamlReader;
+import io.myriad.api.codec.yaml.YamlReader;
 import io.myriad.api.version.KubernetesVersion;
 import io.myriad.files.TextFile;
 

@@ -17,7 +17,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-import io.myriad.api.codec.YamlDocuments;
+import io.myriad.api.codec.yaml.YamlDocuments;
 import io.myriad.files.TextFile;
 import io.myriad.terminal.UserError;
 

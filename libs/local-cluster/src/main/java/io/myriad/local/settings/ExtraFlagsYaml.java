@@ -9,7 +9,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-import io.myriad.api.codec.YamlDocuments;
+import io.myriad.api.codec.yaml.YamlDocuments;
 import io.myriad.local.settings.ExtraFlags.Flag;
 import io.myriad.terminal.UserError;
 

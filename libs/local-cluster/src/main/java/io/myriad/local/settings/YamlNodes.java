@@ -6,7 +6,7 @@ import java.util.List;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-import io.myriad.api.codec.YamlDocuments;
+import io.myriad.api.codec.yaml.YamlDocuments;
 import io.myriad.terminal.UserError;
 
 /** Parses YAML into nodes, which carry their line numbers, and reports errors to the user. */

@@ -39,7 +39,7 @@ import io.myriad.store.server.rpc.Headers;
 import io.myriad.store.server.rpc.Methods;
 import io.myriad.store.server.rpc.Responder;
 import io.myriad.store.server.rpc.Statuses;
-import io.myriad.store.state.AuthState;
+import io.myriad.store.state.auth.AuthState;
 
 /**
  * Implements {@code etcdserverpb.Auth}. Passwords are hashed here, so none is written to the log, and checked on a

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.certificates.PemKeys;
 import io.myriad.store.operation.Caller;
 import io.myriad.store.server.options.TokenSettings;
-import io.myriad.store.state.AuthState;
+import io.myriad.store.state.auth.AuthState;
 
 /**
  * JSON Web Tokens with etcd's claims {@code username}, {@code revision} and {@code exp}. A token is valid only for the

@@ -11,7 +11,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.store.operation.Caller;
-import io.myriad.store.state.AuthState;
+import io.myriad.store.state.auth.AuthState;
 
 /**
  * Stateless tokens: user name, auth revision and expiry in milliseconds since 1970, signed (HMAC-SHA256) with a secret

@@ -3,7 +3,7 @@ package io.myriad.store.server.auth;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.store.operation.Caller;
-import io.myriad.store.state.AuthState;
+import io.myriad.store.state.auth.AuthState;
 
 /** Issues and verifies the auth tokens that users get for their password. Thread-safe. */
 public interface Tokens {

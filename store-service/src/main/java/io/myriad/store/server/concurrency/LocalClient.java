@@ -25,7 +25,7 @@ import io.myriad.store.operation.Reply;
 import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.member.StoreMember;
 import io.myriad.store.server.rpc.Methods;
-import io.myriad.store.state.AuthRules;
+import io.myriad.store.state.auth.AuthRules;
 
 /**
  * A blocking client of this member's own API, for services built on keys (locks and elections). For virtual threads.

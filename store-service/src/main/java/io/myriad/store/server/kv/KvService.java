@@ -26,8 +26,8 @@ import io.myriad.store.server.rpc.Identities;
 import io.myriad.store.server.rpc.Methods;
 import io.myriad.store.server.rpc.Responder;
 import io.myriad.store.server.rpc.Statuses;
-import io.myriad.store.state.AuthRules;
-import io.myriad.store.state.AuthState;
+import io.myriad.store.state.auth.AuthRules;
+import io.myriad.store.state.auth.AuthState;
 import io.myriad.store.wire.WireMessage;
 
 /** Implements {@code etcdserverpb.KV}. */

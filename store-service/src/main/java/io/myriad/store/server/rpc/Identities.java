@@ -19,7 +19,7 @@ import io.myriad.certificates.CertificateSubject;
 import io.myriad.store.operation.Caller;
 import io.myriad.store.operation.StoreError;
 import io.myriad.store.server.auth.Tokens;
-import io.myriad.store.state.AuthState;
+import io.myriad.store.state.auth.AuthState;
 
 /**
  * Identifies the caller of a request by its token, or by the common name of its client certificate if those are

@@ -23,8 +23,8 @@ import io.myriad.store.server.member.StoreMember;
 import io.myriad.store.server.rpc.Identities;
 import io.myriad.store.server.rpc.Methods;
 import io.myriad.store.server.rpc.Statuses;
-import io.myriad.store.state.AuthRules;
-import io.myriad.store.state.AuthState;
+import io.myriad.store.state.auth.AuthRules;
+import io.myriad.store.state.auth.AuthState;
 import io.myriad.store.wire.WireMessage;
 
 /** Implements {@code etcdserverpb.Watch}. */

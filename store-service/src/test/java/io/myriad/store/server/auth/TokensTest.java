@@ -16,7 +16,7 @@ import io.myriad.certificates.Pem;
 import io.myriad.store.api.auth.User;
 import io.myriad.store.operation.Caller;
 import io.myriad.store.server.options.TokenSettings;
-import io.myriad.store.state.AuthState;
+import io.myriad.store.state.auth.AuthState;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.myriad.store.state;
+package io.myriad.store.state.auth;
 
 import java.util.List;
 import java.util.Map;
@@ -15,6 +15,7 @@ import io.myriad.store.api.auth.Role;
 import io.myriad.store.api.auth.User;
 import io.myriad.store.operation.Caller;
 import io.myriad.store.operation.StoreError;
+import io.myriad.store.state.StoreMachine;
 
 /**
  * Users, roles and permissions at one auth revision. Immutable; the {@link StoreMachine} holds the current one. As in

@@ -1,4 +1,4 @@
-package io.myriad.store.state;
+package io.myriad.store.state.auth;
 
 import java.util.List;
 import java.util.function.Predicate;
@@ -108,7 +108,7 @@ public final class AuthRules {
     /**
      * Authorizes a replicated operation for the user who proposed it; returns the error or null. For the apply thread.
      */
-    static @Nullable StoreError check(AuthState auth, LeaseTable leases, Authorized authorized,
+    public static @Nullable StoreError check(AuthState auth, LeaseTable leases, Authorized authorized,
             @Nullable Operation decoded) {
         Caller caller = authorized.caller();
         return switch (authorized.command()) {

@@ -1,4 +1,4 @@
-package io.myriad.store.state;
+package io.myriad.store.state.auth;
 
 import java.util.ArrayList;
 import java.util.Arrays;

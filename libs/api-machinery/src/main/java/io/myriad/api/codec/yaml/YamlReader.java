@@ -1,4 +1,4 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.yaml;
 
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
@@ -31,6 +31,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.api.codec.CodecLimits;
+import io.myriad.api.codec.DocumentVisitor;
+import io.myriad.api.codec.JsonReader;
+import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.tree.JsonNodes;
 
@@ -105,7 +109,7 @@ public final class YamlReader {
      */
     public static JsonReader.Parsed read(byte[] yaml, @Nullable ObjectType type) {
         // Clients send the configurations of server-side apply as JSON.
-        if (PlainJsonReader.read(yaml, type) instanceof ObjectNode json) {
+        if (JsonReader.readPlain(yaml, type) instanceof ObjectNode json) {
             return new JsonReader.Parsed(json, List.of());
         }
         return guarded(yaml, reader -> {

@@ -1,4 +1,4 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.yaml;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -11,6 +11,7 @@ import org.yaml.snakeyaml.error.YAMLException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
+import io.myriad.api.codec.JsonReader;
 import io.myriad.api.tree.JsonNodes;
 
 /** Resolves YAML 1.1 scalars to JSON values, as sigs.k8s.io/yaml does. */

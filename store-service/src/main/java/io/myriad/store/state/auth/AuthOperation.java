@@ -1,4 +1,4 @@
-package io.myriad.store.state;
+package io.myriad.store.state.auth;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,14 +30,14 @@ import io.myriad.store.operation.StoreError;
  * Applies requests on users and roles: a pure function from one {@link AuthState} to the next. Rules, errors and the
  * order of checks are etcd's. Passwords arrive hashed, because the salt of a hash would differ on each member.
  */
-final class AuthOperation {
+public final class AuthOperation {
 
     private static final Comparator<ByteString> BYTES = ByteString.unsignedLexicographicalComparator();
 
     private AuthOperation() {}
 
     /** The next state, or the error that rejects the request. */
-    sealed interface Outcome {
+    public sealed interface Outcome {
         record Next(AuthState state) implements Outcome {}
 
         record Refused(StoreError error) implements Outcome {}
@@ -47,7 +47,7 @@ final class AuthOperation {
         return new Outcome.Refused(error);
     }
 
-    static Outcome apply(AuthState state, Command command, byte[] payload) {
+    public static Outcome apply(AuthState state, Command command, byte[] payload) {
         try {
             return switch (command) {
                 case AUTH_ENABLE -> enable(state, payload);

@@ -1,4 +1,4 @@
-package io.myriad.api.codec;
+package io.myriad.api.codec.yaml;
 
 import java.io.StringReader;
 import java.util.ArrayList;
