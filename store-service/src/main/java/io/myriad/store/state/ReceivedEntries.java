@@ -24,8 +24,7 @@ final class ReceivedEntries implements StateExport.Sink, AutoCloseable {
     private final Map<Integer, byte[]> dictionaries = new HashMap<>();
     /** This file's number for each of the sender's, once a value has needed it. */
     private final Map<Integer, OptionalInt> numbers = new HashMap<>();
-    private final VersionReader reader = new VersionReader(
-            number -> dictionaries.get(number) instanceof byte[] known ? ByteBuffer.wrap(known) : null);
+    private final VersionReader reader = new VersionReader(this::dictionary);
 
     /** @param index receives each version; null if the new state gets no index */
     ReceivedEntries(PageTransaction transaction, VersionWriter writer, CheckpointValues values,
@@ -61,6 +60,11 @@ final class ReceivedEntries implements StateExport.Sink, AutoCloseable {
             values.put(writer, modRevision, subRevision, reader.keyValue(modRevision, value),
                     StateEntries.isTombstone(value));
         }
+    }
+
+    private @Nullable ByteBuffer dictionary(int sent) {
+        byte[] dictionary = dictionaries.get(sent);
+        return dictionary == null ? null : ByteBuffer.wrap(dictionary);
     }
 
     private OptionalInt ownNumber(int sent) throws IOException {

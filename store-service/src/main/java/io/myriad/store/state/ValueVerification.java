@@ -3,6 +3,7 @@ package io.myriad.store.state;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -88,7 +89,7 @@ public final class ValueVerification implements AutoCloseable {
         try (ReadAhead _ = file.readAhead()) {
             while (next != null && !closed) {
                 byte[] from = next;
-                next = file.query(state -> step(state, from));
+                next = file.query(state -> step(state, from)).orElse(null);
             }
         } catch (IOException | RuntimeException e) {
             damaged.accept(e.getMessage() + markSuspect());
@@ -101,8 +102,8 @@ public final class ValueVerification implements AutoCloseable {
         }
     }
 
-    /** Returns the first key of the next step; null after the last. */
-    private byte @Nullable [] step(PageReader state, byte[] from) throws IOException {
+    /** Returns the first key of the next step, if there is one. */
+    private Optional<byte[]> step(PageReader state, byte[] from) throws IOException {
         long limit = readBytes.get() + STEP_BYTES;
         AtomicReference<byte @Nullable []> rest = new AtomicReference<>();
         state.visit(from, null, (key, value) -> {
@@ -111,7 +112,7 @@ public final class ValueVerification implements AutoCloseable {
             }
             return rest.get() == null;
         });
-        return rest.get();
+        return Optional.ofNullable(rest.get());
     }
 
     /** Returns the end of a message, which names the failure to write the marker. */

@@ -183,7 +183,7 @@ final class Deflate {
         }
         for (HuffmanCode code : List.of(symbols, distances)) {
             for (int symbol = 0; symbol < code.size(); symbol++) {
-                write(Integer.reverse(code.length(symbol)) >>> -4, 4);
+                write(Integer.reverse(code.length(symbol)) >>> (Integer.SIZE - 4), 4);
             }
         }
     }

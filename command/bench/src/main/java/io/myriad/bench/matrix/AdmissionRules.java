@@ -30,17 +30,6 @@ final class AdmissionRules implements AutoCloseable {
     private static final Duration EFFECT_LIMIT = Duration.ofSeconds(30);
     private static final String INJECTION = Base64.getEncoder().encodeToString("""
             [{"op": "add", "path": "/metadata/labels/injected", "value": "true"}]""".getBytes(UTF_8));
-    private static final String WEBHOOK = """
-            {"webhooks": [{"name": "matrix.bench.myriad.io", "admissionReviewVersions": ["v1"], "sideEffects": "None",
-              "clientConfig": %s, "rules": [%s]}]}""";
-    private static final String POLICY = """
-            {"spec": {"matchConstraints": {"resourceRules": [%s]},
-              "variables": [{"name": "labels", "expression": "(object == null ? oldObject : object).metadata.labels"}],
-              "validations": [
-                {"expression": "variables.labels[?'%s'].orValue('') != 'policy'"},
-                {"expression": "variables.labels.all(key, !key.startsWith('internal.') && size(variables.labels[key]) < 64)"},
-                {"expression": "variables.labels['group'].matches('^[0-9]+$')"},
-                {"expression": "!request.userInfo.groups.exists(group, group == 'contractors')"}]}}""";
 
     private final ApiClient admin;
     private final Copies copies;
@@ -70,11 +59,23 @@ final class AdmissionRules implements AutoCloseable {
                 .formatted(resource.group(), resource.resource());
         if (cell.has(Cell.Option.WEBHOOK)) {
             create("MutatingWebhookConfiguration", "mutatingwebhookconfigurations",
-                    WEBHOOK.formatted(webhook.clientConfig(), rule));
+                    """
+                            {"webhooks": [{"name": "matrix.bench.myriad.io", "admissionReviewVersions": ["v1"], "sideEffects": "None",
+                              "clientConfig": %s, "rules": [%s]}]}"""
+                            .formatted(webhook.clientConfig(), rule));
             active.add(Cell.Option.WEBHOOK);
         }
         if (cell.has(Cell.Option.POLICY)) {
-            create("ValidatingAdmissionPolicy", "validatingadmissionpolicies", POLICY.formatted(rule, REJECTED_BY));
+            create("ValidatingAdmissionPolicy", "validatingadmissionpolicies",
+                    """
+                            {"spec": {"matchConstraints": {"resourceRules": [%s]},
+                              "variables": [{"name": "labels", "expression": "(object == null ? oldObject : object).metadata.labels"}],
+                              "validations": [
+                                {"expression": "variables.labels[?'%s'].orValue('') != 'policy'"},
+                                {"expression": "variables.labels.all(key, !key.startsWith('internal.') && size(variables.labels[key]) < 64)"},
+                                {"expression": "variables.labels['group'].matches('^[0-9]+$')"},
+                                {"expression": "!request.userInfo.groups.exists(group, group == 'contractors')"}]}}"""
+                            .formatted(rule, REJECTED_BY));
             create("ValidatingAdmissionPolicyBinding", "validatingadmissionpolicybindings", """
                     {"spec": {"policyName": "%s", "validationActions": ["Deny"]}}"""
                     .formatted(copies.workspace().name()));

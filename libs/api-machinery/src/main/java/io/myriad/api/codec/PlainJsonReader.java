@@ -86,7 +86,8 @@ final class PlainJsonReader {
         if (shape instanceof Shape.MapOf map) {
             return take('{') ? object(null, map.value(), depth + 1) : null;
         }
-        if (TypedCopy.isRawJson(shape) && fields() instanceof ObjectNode fields) {
+        ObjectNode fields = TypedCopy.isRawJson(shape) ? fields() : null;
+        if (fields != null) {
             return fields;
         }
         JsonNode value = untyped(depth);
@@ -103,9 +104,8 @@ final class PlainJsonReader {
     }
 
     private @Nullable JsonNode entryValue(String name, Shape shape, int depth) {
-        return shape instanceof Shape.Any && name.equals("fieldsV1") && fields() instanceof ObjectNode fields
-                ? fields
-                : value(shape, depth);
+        ObjectNode fields = shape instanceof Shape.Any && name.equals("fieldsV1") ? fields() : null;
+        return fields != null ? fields : value(shape, depth);
     }
 
     private @Nullable JsonNode untyped(int depth) {
