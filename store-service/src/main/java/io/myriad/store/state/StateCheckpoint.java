@@ -12,7 +12,10 @@ import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
+import io.myriad.process.LogMarkers;
 import io.myriad.store.disk.ByteSource;
 import io.myriad.store.failpoint.Failpoint;
 import io.myriad.store.mvcc.KeyVersion;
@@ -50,6 +53,8 @@ public final class StateCheckpoint implements AutoCloseable {
 
     /** A smaller file is read whole in a fraction of a second, and gets no index. */
     private static final long MIN_INDEXED_BYTES = 32L << 20;
+
+    private static final Logger log = LoggerFactory.getLogger(StateCheckpoint.class);
 
     private final StateFile file;
     private final ValueVerification verification;
@@ -323,7 +328,9 @@ public final class StateCheckpoint implements AutoCloseable {
                 file.room().require(bytesToWrite() + SPACE_FACTOR * source.footprint().indexBytes());
                 return true;
             } catch (IOException e) {
-                return false; // A later checkpoint builds it.
+                log.warn(LogMarkers.MAY_FLOOD, "The page file gets no index yet, so a start reads all values: {}",
+                        e.getMessage());
+                return false;
             }
         }
 

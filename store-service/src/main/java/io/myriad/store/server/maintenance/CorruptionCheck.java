@@ -54,8 +54,7 @@ public final class CorruptionCheck {
     private static final RevisionStatus[] STATUSES = RevisionStatus.values();
     /** Limit for another member's hash in a periodic check. It reads all data, which takes minutes on a slow disk. */
     private static final long HASH_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(5);
-    /** The pause after a periodic check is at least this multiple of the time that the local hash took. */
-    private static final int PAUSE_FACTOR = 100;
+
     private static final Logger log = LoggerFactory.getLogger(CorruptionCheck.class);
 
     private final CorruptionChecks checks;
@@ -68,11 +67,11 @@ public final class CorruptionCheck {
     private final Consumer<Consumer<@Nullable StoreError>> reads;
     private final LongConsumer alarm;
     private final LongSupplier nanoTime;
+    private final HashPace pace;
     private final AtomicBoolean inFlight = new AtomicBoolean();
     private long nextNanos;
     private long nextCompactionNanos;
     private volatile long comparedCompaction;
-    private volatile long pausedUntilNanos;
 
     /** A request to another member and its callback, which receives null if there was no response. */
     public record Request(byte[] body, long timeoutMillis, Consumer<byte @Nullable []> answer) {}
@@ -93,7 +92,7 @@ public final class CorruptionCheck {
     public CorruptionCheck(long self, MemberOptions options, Supplier<List<Long>> members,
             BiConsumer<Long, Request> peers,
             Supplier<StoreView> views, Executor readers, Consumer<Consumer<@Nullable StoreError>> reads,
-            LongConsumer alarm, LongSupplier nanoTime) {
+            LongConsumer alarm, long storedBytes, LongSupplier nanoTime) {
         this.checks = options.corruptionChecks();
         this.self = self;
         this.timeoutNanos = options.raft().timing().requestTimeoutNanos();
@@ -105,7 +104,7 @@ public final class CorruptionCheck {
         this.alarm = alarm;
         this.nanoTime = nanoTime;
         long now = nanoTime.getAsLong();
-        this.pausedUntilNanos = now;
+        this.pace = new HashPace(now, storedBytes);
         this.nextNanos = now + nanos(checks.interval());
         this.nextCompactionNanos = now + nanos(checks.compactionInterval());
     }
@@ -154,7 +153,7 @@ public final class CorruptionCheck {
     /** Starts the checks that are due. Only the leader runs them. */
     public void doWork(boolean leading) {
         long now = nanoTime.getAsLong();
-        if (checks.interval() != null && now - nextNanos >= 0 && now - pausedUntilNanos >= 0) {
+        if (checks.interval() != null && now - nextNanos >= 0 && pace.allowsHash(now)) {
             nextNanos = now + checks.interval().toNanos();
             begin(leading, () -> compareAt(0));
         }
@@ -190,9 +189,7 @@ public final class CorruptionCheck {
         if (members.get().size() == 1) {
             return;
         }
-        long start = nanoTime.getAsLong();
-        RevisionHash own = RevisionHash.of(views, revision);
-        pausedUntilNanos = start + (nanoTime.getAsLong() - start) * PAUSE_FACTOR;
+        RevisionHash own = timedHash(revision);
         if (own.status() != RevisionStatus.AVAILABLE) {
             // Compactions kept invalidating the hash; try again at the next interval.
             return;
@@ -221,6 +218,13 @@ public final class CorruptionCheck {
         if (revision == 0 && behind.isPresent()) {
             compareAt(behind.getAsLong());
         }
+    }
+
+    private RevisionHash timedHash(long revision) {
+        long start = nanoTime.getAsLong();
+        RevisionHash hash = RevisionHash.of(views, revision);
+        pace.hashed(start, nanoTime.getAsLong());
+        return hash;
     }
 
     /** Groups this member and the comparable others by their hashes. */
@@ -333,7 +337,7 @@ public final class CorruptionCheck {
         }
         try {
             readers.execute(() -> {
-                RevisionHash found = RevisionHash.of(views, ByteBuffer.wrap(request).getLong());
+                RevisionHash found = timedHash(ByteBuffer.wrap(request).getLong());
                 answer.accept(ByteBuffer.allocate(ANSWER_BYTES).put((byte) found.status().ordinal())
                         .putLong(views.get().revision()).putLong(found.compactedRevision()).putInt(found.hash())
                         .array());

@@ -201,7 +201,7 @@ public final class StoreMember implements AutoCloseable {
                         request.answer()),
                 machine::view,
                 readers,
-                reads::await, internal::raiseCorruption, nanoTime);
+                reads::await, internal::raiseCorruption, machine.footprint().keyValueBytes(), nanoTime);
         this.ticker = newTicker(leaseClock, leaseCheckpoints, leaderRequests);
         start();
     }
