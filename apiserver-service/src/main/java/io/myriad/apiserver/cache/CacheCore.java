@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.Indexer;
 import io.myriad.apiserver.storage.KeyValueStore.Change;
+import io.myriad.apiserver.storage.ObjectSizes;
 import io.myriad.apiserver.storage.StoredKind;
 
 /**
@@ -41,7 +42,9 @@ final class CacheCore {
     private final List<Change> buffered = new ArrayList<>();
     private long bufferedBytes;
     private boolean bufferComplete;
+    private ObjectSizes sizes = new ObjectSizes();
     private volatile long objectBytes;
+    private volatile long encodedBytes;
     private boolean inBatch;
     private ObjectTree tree = ObjectTree.EMPTY;
     private final List<CacheEvent> batch = new ArrayList<>();
@@ -164,7 +167,9 @@ final class CacheCore {
         indexes.clear();
         history.clear(loaded.revision());
         tree = ObjectTree.ofSorted(loaded.objects());
-        count(loaded.objects().stream().mapToLong(CacheMemory::sizeOf).sum() - objectBytes);
+        sizes = new ObjectSizes();
+        loaded.objects().forEach(sizes::add);
+        charge();
         // Not marked ready yet: a reader that has read the head revision would assume this snapshot is current up to
         // it.
         state = new CacheState(tree, loaded.revision(), history.nextSequence() - 1, state.epoch() + 1, false);
@@ -217,7 +222,8 @@ final class CacheCore {
     void close() {
         invalidate();
         history.clear(state.revision());
-        count(-objectBytes);
+        sizes = new ObjectSizes();
+        charge();
         CacheState last = state;
         state = new CacheState(ObjectTree.EMPTY, last.revision(), last.sequence(), last.epoch() + 1, false);
         topics.wakeAll();
@@ -260,20 +266,32 @@ final class CacheCore {
         }
         CacheEvent event = new CacheEvent(history.nextSequence(), change.revision(), before, after, seconds());
         tree = after == null ? tree.without(place.namespace(), place.name()) : tree.with(after);
-        count((after == null ? 0 : CacheMemory.sizeOf(after)) - (before == null ? 0 : CacheMemory.sizeOf(before)));
+        if (after != null) {
+            sizes.add(after);
+        }
+        if (before != null) {
+            sizes.remove(before);
+        }
+        charge();
         history.append(event, topics.append(event));
         batch.add(event);
     }
 
-    /** Returns the estimated heap size of the current objects. */
+    /** Returns the bytes with which the current objects count against the memory limit. */
     long objectBytes() {
         return objectBytes;
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // only the writer thread updates it
-    private void count(long bytes) {
-        objectBytes += bytes;
-        memory.addObjects(bytes);
+    /** Returns the total length of the current objects' encodings. */
+    long encodedBytes() {
+        return encodedBytes;
+    }
+
+    private void charge() {
+        long charged = memory.charge(sizes);
+        memory.addObjects(charged - objectBytes);
+        objectBytes = charged;
+        encodedBytes = sizes.encodedBytes();
     }
 
     private int seconds() {

@@ -16,12 +16,13 @@ import io.myriad.process.HeapShare;
  * @param freshMillis how long a read waits for the cache to reach the required resource version
  * @param initializationMillis how long a request waits for the cache to initialize
  * @param loadBytes the memory limit for events buffered during initialization; a cache that exceeds it relists
+ * @param spareBytes the heap beyond all limits, for objects that no longer share their bytes
  */
 record CacheLimits(int historyMin, int historyMax, long historyMillis, long objectBytes, long historyBytes,
-        int checkpointEvents, long freshMillis, long initializationMillis, long loadBytes) {
+        int checkpointEvents, long freshMillis, long initializationMillis, long loadBytes, long spareBytes) {
     /** Returns the default limits, with the memory limits derived from the maximum heap size. */
     static CacheLimits ofHeap() {
         return new CacheLimits(128, 1 << 17, 75_000, HeapShare.API_OBJECTS.bytes(), HeapShare.API_HISTORY.bytes(), 512,
-                3_000, 10_000, HeapShare.API_LOADING.bytes());
+                3_000, 10_000, HeapShare.API_LOADING.bytes(), HeapShare.spareBytes());
     }
 }

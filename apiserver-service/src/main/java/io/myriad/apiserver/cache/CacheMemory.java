@@ -11,6 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.apiserver.storage.CachedObject;
+import io.myriad.apiserver.storage.ObjectSizes;
 import io.myriad.apiserver.storage.StorageStatus;
 
 /**
@@ -18,8 +19,8 @@ import io.myriad.apiserver.storage.StorageStatus;
  * rejected before it reaches the store; otherwise the server could not load its objects after a restart. Deletes, and
  * updates that do not grow an object, are always accepted. Thread-safe.
  *
- * <p>Objects count with their full size even if they share a base: updates can make them differ, and a restart
- * chooses other bases.
+ * <p>Updates can make objects that share a base differ, and a restart chooses other bases. Sharing therefore counts only
+ * as far as the spare heap could hold the objects with their full size.
  */
 final class CacheMemory {
     private static final Logger log = LoggerFactory.getLogger(CacheMemory.class);
@@ -50,6 +51,7 @@ final class CacheMemory {
     }
 
     private final long objectLimit;
+    private final long spareBytes;
     private final long historyLimit;
     private final long loadingLimit;
     private final AtomicLong objects = new AtomicLong();
@@ -62,11 +64,13 @@ final class CacheMemory {
 
     /**
      * @param objectLimit the limit in bytes for current objects
+     * @param spareBytes the heap beyond all limits
      * @param historyLimit the limit in bytes for replaced and deleted objects
      * @param loadingLimit the limit in bytes for events buffered while caches initialize
      */
-    CacheMemory(long objectLimit, long historyLimit, long loadingLimit) {
+    CacheMemory(long objectLimit, long spareBytes, long historyLimit, long loadingLimit) {
         this.objectLimit = objectLimit;
+        this.spareBytes = spareBytes;
         this.historyLimit = historyLimit;
         this.loadingLimit = loadingLimit;
     }
@@ -95,9 +99,12 @@ final class CacheMemory {
         return stored.length + (long) OBJECT_BYTES;
     }
 
-    /** Returns the encoded size of objects whose {@link #sizeOf} adds up to {@code heapBytes}. */
-    static long encodedBytes(long heapBytes, int count) {
-        return Math.max(0, heapBytes - (long) count * OBJECT_BYTES);
+    /** Returns the bytes with which the objects of one resource count against the limit. */
+    long charge(ObjectSizes sizes) {
+        long overhead = sizes.count() * OBJECT_BYTES;
+        long full = sizes.encodedBytes() + overhead;
+        long least = (long) ((double) full * ((double) objectLimit / (double) (objectLimit + spareBytes)));
+        return Math.clamp(sizes.residentBytes() + overhead, least, full);
     }
 
     /** Returns the memory that a resource whose objects expire may use, given how much it uses now. */

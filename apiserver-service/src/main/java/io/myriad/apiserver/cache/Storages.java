@@ -88,7 +88,8 @@ public final class Storages implements AutoCloseable {
         this.selectableFields = selectableFields;
         this.metrics = metrics;
         this.limits = limits;
-        this.memory = new CacheMemory(limits.objectBytes(), limits.historyBytes(), limits.loadBytes());
+        this.memory = new CacheMemory(limits.objectBytes(), limits.spareBytes(), limits.historyBytes(),
+                limits.loadBytes());
         memory.register(metrics);
         this.mainWatcher = new StoreWatcher(store, keys.root(), memory);
         this.overrides = overrides.entrySet().stream().collect(

@@ -103,7 +103,7 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
         metrics.gauge("apiserver_watch_cache_topics", this, cache -> cache.core.topics().size());
         metrics.gauge("apiserver_resource_objects", this, cache -> cache.core.state().tree().size());
         metrics.gauge("apiserver_resource_size_estimate_bytes", this,
-                cache -> CacheMemory.encodedBytes(cache.core.objectBytes(), cache.core.state().tree().size()));
+                cache -> cache.core.encodedBytes());
     }
 
     CacheStatus status() {

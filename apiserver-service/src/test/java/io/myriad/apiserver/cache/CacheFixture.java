@@ -28,7 +28,7 @@ import io.myriad.apiserver.storage.testing.TestPods;
 /** A cache of pods over a store in memory, and what that store's history says the cache should answer. */
 final class CacheFixture implements AutoCloseable {
     static final CacheLimits SMALL = new CacheLimits(64, 1 << 14, 75_000, 1 << 30, 64L << 20, 16, 2_000, 5_000,
-            1 << 20);
+            1 << 20, 0);
 
     final InMemoryKeyValueStore store;
     final SimpleMeterRegistry metrics = new SimpleMeterRegistry();

@@ -76,7 +76,7 @@ class CacheLoaderTest {
     @Test
     @Timeout(60)
     void onlyTheFirstWritesWaitForACacheThatIsSlowToFill() {
-        CacheLimits limits = new CacheLimits(64, 1 << 14, 75_000, 1 << 30, 64L << 20, 16, 2_000, 300, 1 << 20);
+        CacheLimits limits = new CacheLimits(64, 1 << 14, 75_000, 1 << 30, 64L << 20, 16, 2_000, 300, 1 << 20, 0);
         try (CacheFixture fixture = new CacheFixture(1, limits, false)) {
             for (int i = 0; i < 1_000; i++) {
                 fixture.create("a", "p" + i, "n1", Map.of());

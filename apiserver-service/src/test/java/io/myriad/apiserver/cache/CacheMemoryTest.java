@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** A cache that may hold very little. */
 class CacheMemoryTest {
     private static final CacheLimits LIMITS = new CacheLimits(16, 256, 75_000, 40_000, 20_000, 8, 2_000, 5_000,
-            1 << 20);
+            1 << 20, 0);
     private static final Map<String, String> LARGE = Map.of("text", "x".repeat(10_000));
 
     @Test

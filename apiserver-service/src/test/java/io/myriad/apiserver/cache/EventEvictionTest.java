@@ -44,7 +44,7 @@ final class EventEvictionTest {
 
     private WatchCache server() {
         StorageKeys keys = new StorageKeys("/registry/");
-        StoreWatcher watcher = new StoreWatcher(store, keys.root(), new CacheMemory(LIMIT, LIMIT, LIMIT));
+        StoreWatcher watcher = new StoreWatcher(store, keys.root(), new CacheMemory(LIMIT, 0, LIMIT, LIMIT));
         watchers.add(watcher);
         watcher.start();
         Indexer indexer = new ProtobufIndexer(EVENTS.type(), Map.of("type", List.of("type"), "involvedObject.name",

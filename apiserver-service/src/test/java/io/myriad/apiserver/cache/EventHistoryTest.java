@@ -9,9 +9,9 @@ import io.myriad.apiserver.storage.CachedObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class EventHistoryTest {
-    private static final CacheLimits LIMITS = new CacheLimits(8, 64, 10_000, 1 << 30, 1_000, 4, 1, 1, 1);
+    private static final CacheLimits LIMITS = new CacheLimits(8, 64, 10_000, 1 << 30, 1_000, 4, 1, 1, 1, 0);
 
-    private final CacheMemory memory = new CacheMemory(1 << 20, 1_000, 1 << 20);
+    private final CacheMemory memory = new CacheMemory(1 << 20, 0, 1_000, 1 << 20);
     private final EventHistory history = new EventHistory(LIMITS, memory);
     private ObjectTree tree = ObjectTree.EMPTY;
     private CacheState state = new CacheState(tree, 100, 0, 1, true);

@@ -35,7 +35,8 @@ class EventsCacheTest {
 
     private final InMemoryKeyValueStore store = new InMemoryKeyValueStore(new Random(1));
     private final StorageKeys keys = new StorageKeys("/registry/");
-    private final StoreWatcher feed = new StoreWatcher(store, keys.root(), new CacheMemory(1 << 20, 1 << 20, 1 << 20));
+    private final StoreWatcher feed = new StoreWatcher(store, keys.root(),
+            new CacheMemory(1 << 20, 0, 1 << 20, 1 << 20));
 
     @BeforeEach
     void start() {

@@ -31,7 +31,7 @@ class LargeObjectsTest {
     private final Random random = new Random(1);
     private final long limit = (PODS + 1) * CacheMemory.sizeOf(LargePods.object(LargePods.tree(0, "p10", random)))
             - 1_000;
-    private final CacheLimits limits = new CacheLimits(16, 256, 75_000, limit, 1 << 20, 8, 2_000, 5_000, 8 << 20);
+    private final CacheLimits limits = new CacheLimits(16, 256, 75_000, limit, 1 << 20, 8, 2_000, 5_000, 8 << 20, 0);
 
     @Test
     void acceptedPodsStillFitWhenTheyAllDifferAndAfterARestart() {
@@ -51,6 +51,43 @@ class LargeObjectsTest {
                 restarted.start();
                 assertHolds(restarted.builtin(TestPods.resource()), metrics, pods);
             }
+        }
+    }
+
+    @Test
+    void sharedBytesCountOnceAsFarAsTheSpareHeapHoldsThePodsWhenTheyAllDiffer() {
+        CacheLimits spare = new CacheLimits(16, 256, 75_000, limit / 2, 1 << 20, 8, 2_000, 5_000, 8 << 20, limit / 2);
+        try (CacheFixture fixture = new CacheFixture(4, spare)) {
+            List<CachedObject> pods = new ArrayList<>();
+            assertThatThrownBy(() -> {
+                while (pods.size() <= 2 * PODS) {
+                    pods.add(create(fixture.cache, "p" + (10 + pods.size()), 0));
+                    fixture.cache.consistent();
+                }
+            }).hasMessageContaining("insufficient storage");
+            assertThat(pods.size()).isBetween(PODS - 2, PODS);
+
+            for (int i = 0; i < pods.size(); i++) {
+                pods.set(i, fixture.cache.replace(pods.get(i),
+                        LargePods.message(LargePods.tree(i + 1, pods.get(i).name(), random)), 0));
+            }
+            assertHolds(fixture.cache, fixture.metrics, pods);
+
+            pods.forEach(fixture.cache::remove);
+            assertHolds(fixture.cache, fixture.metrics, List.of());
+        }
+    }
+
+    @Test
+    void objectsThatShareNothingGetNoneOfTheSpareHeap() {
+        CacheLimits spare = new CacheLimits(16, 256, 75_000, limit, 1 << 20, 8, 2_000, 5_000, 8 << 20, limit);
+        try (CacheFixture fixture = new CacheFixture(5, spare)) {
+            for (int i = 0; i < PODS; i++) {
+                create(fixture.cache, "p" + (10 + i), i);
+            }
+            fixture.cache.consistent();
+
+            assertThatThrownBy(() -> create(fixture.cache, "p99", 0)).hasMessageContaining("insufficient storage");
         }
     }
 

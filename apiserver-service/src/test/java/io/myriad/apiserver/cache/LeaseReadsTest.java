@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 final class LeaseReadsTest {
     private static final long HOUR_MILLIS = 3_600_000;
     private static final CacheLimits PATIENT = new CacheLimits(64, 256, 75_000, 1 << 30, 1 << 20, 16, HOUR_MILLIS,
-            HOUR_MILLIS, 1 << 20);
+            HOUR_MILLIS, 1 << 20, 0);
 
     @Test
     @Timeout(60)

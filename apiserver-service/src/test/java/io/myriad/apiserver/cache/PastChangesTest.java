@@ -90,7 +90,7 @@ class PastChangesTest {
 
     @Test
     void aPastThatTakesTooMuchMemoryIsShortenedWithoutASecondList() {
-        CacheLimits little = new CacheLimits(64, 1 << 14, 75_000, 1 << 30, 64L << 20, 16, 2_000, 5_000, 10_000);
+        CacheLimits little = new CacheLimits(64, 1 << 14, 75_000, 1 << 30, 64L << 20, 16, 2_000, 5_000, 10_000, 0);
         try (CacheFixture fixture = new CacheFixture(1, little)) {
             for (int i = 0; i < WRITES; i++) {
                 fixture.writeElsewhere("a", "p", "v" + i);

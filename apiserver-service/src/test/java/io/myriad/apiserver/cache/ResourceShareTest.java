@@ -14,7 +14,7 @@ final class ResourceShareTest {
     private static final long LIMIT = 1_000_000;
     private static final long OBJECT = 1_000;
 
-    private final CacheMemory memory = new CacheMemory(LIMIT, LIMIT, LIMIT);
+    private final CacheMemory memory = new CacheMemory(LIMIT, 0, LIMIT, LIMIT);
 
     private void create(String resource, long used) {
         memory.requireShare(resource, used, OBJECT);

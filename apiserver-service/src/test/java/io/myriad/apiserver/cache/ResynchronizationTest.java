@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class ResynchronizationTest {
     private static final Selection ALL = CacheFixture.select("", "", "");
     private static final CacheLimits LIMITS = new CacheLimits(64, 256, 75_000, 1 << 30, 1 << 20, 16, 300, 1_000,
-            1 << 20);
+            1 << 20, 0);
     private static final int PATIENCE_SECONDS = 20;
 
     private final CacheFixture fixture = new CacheFixture(1, LIMITS);

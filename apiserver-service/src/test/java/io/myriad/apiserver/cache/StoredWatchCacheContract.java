@@ -22,7 +22,7 @@ import io.myriad.apiserver.storage.testing.TestPods;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class StoredWatchCacheContract extends ObjectStorageContract {
     private static final CacheLimits LIMITS = new CacheLimits(128, 1 << 14, 75_000, 1 << 30, 1 << 20, 64, 3_000, 10_000,
-            1 << 20);
+            1 << 20, 0);
 
     private StoreServer server;
     private int tests;

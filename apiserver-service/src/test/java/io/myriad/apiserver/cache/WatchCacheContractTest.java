@@ -15,7 +15,7 @@ import io.myriad.apiserver.storage.testing.TestPods;
 /** The cache over a store in memory keeps the storage's contract. */
 class WatchCacheContractTest extends ObjectStorageContract {
     private static final CacheLimits LIMITS = new CacheLimits(16, 256, 75_000, 1 << 30, 1 << 20, 8, 3_000, 5_000,
-            1 << 20);
+            1 << 20, 0);
 
     private final InMemoryKeyValueStore store = new InMemoryKeyValueStore(new Random(1));
     private Storages storages;

@@ -33,6 +33,9 @@ public enum HeapShare {
     /** The Events that simulated nodes have yet to send. */
     NODE_EVENTS(10, 1);
 
+    /** The system property with the number of bytes that the shares divide, if that is less than the maximum heap. */
+    public static final String BUDGET_PROPERTY = "myriad.heap.budget";
+
     private static final long PERCENT = 100;
     private static volatile boolean together;
 
@@ -51,7 +54,16 @@ public enum HeapShare {
 
     /** Returns the size of this share in this process. */
     public long bytes() {
-        return of(Runtime.getRuntime().maxMemory(), together);
+        return of(budgetBytes(), together);
+    }
+
+    /** Returns the part of the maximum heap that belongs to no share. */
+    public static long spareBytes() {
+        return Runtime.getRuntime().maxMemory() - budgetBytes();
+    }
+
+    private static long budgetBytes() {
+        return Math.min(Runtime.getRuntime().maxMemory(), Long.getLong(BUDGET_PROPERTY, Long.MAX_VALUE));
     }
 
     long of(long heapBytes, boolean shared) {

@@ -21,7 +21,7 @@ import io.myriad.control.client.ApiRequest;
  */
 public record NodeCount(int total, int ready) {
     private static final ApiRequest TABLE = ApiRequest.of("GET", "/api/v1/nodes").withQuery("includeObject=None")
-            .withAccept(ApiRequest.JSON + ";as=Table;v=v1;g=meta.k8s.io");
+            .withAccept(ApiRequest.TABLE);
     private static final JsonFactory JSON = new JsonFactory();
 
     /** The name and readiness of a node. */

@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 
 import com.sun.management.OperatingSystemMXBean;
 
+import io.myriad.process.HeapShare;
+
 /**
  * The JVM command line of a service: the jars of one build, an ahead-of-time cache, and flags that suit the cluster's
  * size.
@@ -44,10 +46,13 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
     /** The percentage of the machine's memory that all heaps of a cluster may use together. */
     private static final int HEAP_PERCENT = 60;
     /**
-     * The further percentage for separate API servers. They charge objects with their full size, and with it can cache
-     * as many as one process does.
-     */
+     * The further percentage for separate API servers, each of which caches all objects. */
     private static final int APISERVER_EXTRA_PERCENT = 19;
+    /**
+     * The maximum heap of a separate API server, as a multiple of its budget. It needs the excess only if objects that
+     * have shared their bytes no longer do.
+     */
+    private static final int APISERVER_HEAP_FACTOR = 2;
     /** The memory that {@link #APISERVER_EXTRA_PERCENT} leaves outside all heaps. */
     private static final long RESERVED_MEBIBYTES = 4 << 10;
     /** The lower bound of a process's heap limit, even on the smallest machine. */
@@ -122,7 +127,7 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
             return ofAuxiliary(process);
         }
         long machine = machineMebibytes();
-        boolean largeHeap = heapMebibytes(process, machine) > COMPRESSED_HEAP_MEBIBYTES;
+        boolean largeHeap = budgetMebibytes(process, machine) > COMPRESSED_HEAP_MEBIBYTES;
         return of(process, cluster.size().nodes() + cluster.directory().importedNodes(), machine,
                 largeHeap ? bytesIn(cluster.directory().data().toFile()) : 0);
     }
@@ -149,8 +154,8 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
 
     List<String> of(Cluster.ProcessSpec process, int nodes, long machineMebibytes, long dataBytes) {
         boolean together = process.name().equals(Cluster.ALL_IN_ONE);
-        long heap = Math.min(heapMebibytes(process, machineMebibytes),
-                dataBytes > COMPRESSED_HEAP_DATA_BYTES ? Long.MAX_VALUE : COMPRESSED_HEAP_MEBIBYTES);
+        long ceiling = dataBytes > COMPRESSED_HEAP_DATA_BYTES ? Long.MAX_VALUE : COMPRESSED_HEAP_MEBIBYTES;
+        long heap = Math.min(budgetMebibytes(process, machineMebibytes), ceiling);
         List<String> flags = new ArrayList<>();
         if (nodes <= SMALL_CLUSTER_NODES) {
             flags.addAll(smallProcessFlags());
@@ -169,7 +174,12 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
         if (!together) {
             flags.addAll(SHARED_CACHE);
         }
-        flags.add("-Xmx" + heap + "m");
+        if (!together && process.components().getFirst().kind() == ServiceKind.APISERVER) {
+            flags.add("-D" + HeapShare.BUDGET_PROPERTY + "=" + (heap << 20));
+            flags.add("-Xmx" + Math.max(heap, Math.min(APISERVER_HEAP_FACTOR * heap, COMPRESSED_HEAP_MEBIBYTES)) + "m");
+        } else {
+            flags.add("-Xmx" + heap + "m");
+        }
         List<String> command = new ArrayList<>(start(flags, heap <= COMPRESSED_HEAP_MEBIBYTES));
         command.add(process.mainClass());
         command.addAll(process.arguments());
@@ -312,7 +322,7 @@ public record JavaCommand(Path java, Path build, Optional<Path> recording) {
         return recording.isEmpty() && Files.exists(cache) ? List.of("-XX:AOTCache=" + cache) : List.of();
     }
 
-    private static long heapMebibytes(Cluster.ProcessSpec process, long machineMebibytes) {
+    private static long budgetMebibytes(Cluster.ProcessSpec process, long machineMebibytes) {
         int percent = process.name().equals(Cluster.ALL_IN_ONE)
                 ? 100
                 : process.components().stream()

@@ -358,14 +358,16 @@ final class ClusterTest {
                 .as("a small machine has nothing to spare for API servers").isBetween(4_800L, 4_915L);
     }
 
-    /** What the heap of each process may take, in MiB, on a machine with so many GiB. */
+    /** Returns the heap budget of each process, in MiB, on a machine with so many GiB. */
     private List<Long> heaps(String name, ClusterSize size, long machineGibibytes) throws Exception {
         JavaCommand java = new JavaCommand(Path.of("java"), Path.of("build"));
         Cluster cluster = create(name, size).cluster();
         return cluster.processes().stream().filter(process -> !process.components().isEmpty())
-                .flatMap(process -> java.of(process, size.nodes(), machineGibibytes << 10, Long.MAX_VALUE).stream())
-                .filter(flag -> flag.startsWith("-Xmx"))
-                .map(flag -> Long.parseLong(flag.substring(4, flag.length() - 1))).toList();
+                .map(process -> java.of(process, size.nodes(), machineGibibytes << 10, Long.MAX_VALUE).stream()
+                        .filter(flag -> flag.startsWith("-Xmx") || flag.startsWith("-Dmyriad.heap.budget="))
+                        .map(flag -> Long.parseLong(flag.replaceAll("\\D", "")) >> (flag.endsWith("m") ? 0 : 20))
+                        .min(Long::compare).orElseThrow())
+                .toList();
     }
 
     private Clusters clusters() {
