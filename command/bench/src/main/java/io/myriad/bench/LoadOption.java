@@ -16,6 +16,7 @@ public enum LoadOption {
     EVENTS(0, 1_000_000, "number of events to create"),
     CONFIGMAPS(0, 1_000_000, "number of ConfigMaps to create"),
     OBJECTS(1, 10_000_000, "number of custom resources to create"),
+    TOTAL(0, 10_000_000, "number of objects in the cluster, which ConfigMaps make up after the pods are ready"),
     PADDING(0, 1 << 20, "bytes of padding in each pod and ConfigMap"),
     DEPLOYMENTS(1, 10_000, "number of Deployments to create"),
     REPLICAS(1, 100_000, "number of pods of each Deployment"),

@@ -114,7 +114,7 @@ public final class StoredObjects {
         return patch;
     }
 
-    ObjectNode configMap(int number, int padding) {
+    public ObjectNode configMap(int number, int padding) {
         ObjectNode map = padded(object("v1", "ConfigMap", "config-" + number), padding);
         map.putObject("data").put("log.level", "info");
         return map;

@@ -20,6 +20,7 @@ import io.myriad.bench.Kubectl;
 import io.myriad.bench.Load;
 import io.myriad.bench.LoadOption;
 import io.myriad.bench.LoadResult;
+import io.myriad.bench.PeakMemory;
 import io.myriad.bench.Report;
 import io.myriad.bench.Settings;
 import io.myriad.bench.Target;
@@ -74,7 +75,8 @@ public final class DayLoad {
 
     public LoadResult run() throws IOException, InterruptedException {
         List<Workspace> workspaces = new ArrayList<>();
-        try (PeakMemory memory = new PeakMemory(processes); DiskUsage disk = local.map(DiskUsage::new).orElse(null)) {
+        try (PeakMemory memory = new PeakMemory(() -> processes);
+                DiskUsage disk = local.map(DiskUsage::new).orElse(null)) {
             workspaces.add(target.workspace());
             workspaces.add(target.workspace());
             boolean completed = runSteps(workspaces.getFirst(), workspaces.getLast());

@@ -1,8 +1,6 @@
 package io.myriad.bench.matrix;
 
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,6 +14,7 @@ import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
 import io.myriad.api.tree.JsonNodes;
+import io.myriad.api.value.Timestamps;
 import io.myriad.bench.Fields;
 
 /**
@@ -29,8 +28,6 @@ record Sample(String name, GroupVersionResource resource, boolean namespaced, Ob
         Optional<ObjectNode> definition, String change, String statusChange) {
 
     private static final String DEFAULT_CHANGE = "{\"metadata\":{\"annotations\":{\"bench.myriad.io/count\":\"$(COUNT)\"}}}";
-    private static final DateTimeFormatter MICROSECONDS = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSX")
-            .withZone(ZoneOffset.UTC);
 
     static Sample of(String name, JsonNode tree) {
         Fields fields = new Fields(tree, "objects." + name + ".",
@@ -57,7 +54,7 @@ record Sample(String name, GroupVersionResource resource, boolean namespaced, Ob
     ObjectNode change(boolean ofStatus, long count) {
         return JsonMapper.shared().readTree((ofStatus ? statusChange : change)
                 .replace("\"$(NUMBER)\"", Long.toString(count)).replace("$(COUNT)", Long.toString(count))
-                .replace("$(TIME)", MICROSECONDS.format(Instant.now()))).asObject();
+                .replace("$(TIME)", Timestamps.formatMicro(Instant.now()))).asObject();
     }
 
     /** Returns how many copies fit into a number of bytes, as JSON. */

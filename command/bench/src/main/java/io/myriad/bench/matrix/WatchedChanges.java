@@ -28,6 +28,7 @@ final class WatchedChanges implements Operation, WatchListener {
     private final List<String> names;
     private final Map<String, Semaphore> events;
     private final List<Watch> watches;
+    private volatile String ended = "";
 
     /** @param names the objects that the requests change in turn */
     WatchedChanges(Operation change, List<String> names, ApiClient client, Copies copies, String accept) {
@@ -48,7 +49,7 @@ final class WatchedChanges implements Operation, WatchListener {
 
     @Override
     public void closed(@Nullable Throwable why) {
-        // The next change reports that its events are missing.
+        ended = why == null ? "; the server has ended a watch" : "; a watch has failed: " + why.getMessage();
     }
 
     @Override
@@ -56,7 +57,7 @@ final class WatchedChanges implements Operation, WatchListener {
         change.send(number);
         if (!Objects.requireNonNull(events.get(names.get(number % names.size()))).tryAcquire(WATCHES,
                 EVENT_LIMIT_SECONDS, TimeUnit.SECONDS)) {
-            throw new UserError("a watch has not delivered an event within " + EVENT_LIMIT_SECONDS + " s");
+            throw new UserError("a watch has not delivered an event within " + EVENT_LIMIT_SECONDS + " s" + ended);
         }
     }
 

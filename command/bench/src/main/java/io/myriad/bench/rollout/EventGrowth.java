@@ -4,16 +4,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 
-import tools.jackson.databind.JsonNode;
-
-import io.myriad.api.StatusException;
 import io.myriad.bench.Figure;
+import io.myriad.bench.ObjectCount;
 import io.myriad.bench.Waiting;
 import io.myriad.bench.Workspace;
 import io.myriad.control.client.ApiClient;
-import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.Resources;
-import io.myriad.control.client.TransportException;
 
 /** Finds the time at which the number of stored Events stops growing. Components write them behind their other work. */
 public final class EventGrowth {
@@ -44,20 +40,7 @@ public final class EventGrowth {
 
     /** Returns the number of a workspace's Events; empty if the server does not answer or does not report it. */
     static OptionalLong count(ApiClient client, Workspace workspace) {
-        try {
-            return count(client.send(ApiRequest.of("GET", workspace.path(Resources.EVENTS).text())
-                    .withQuery("limit=1").withAccept(ApiRequest.JSON)).tree());
-        } catch (StatusException | TransportException e) {
-            return OptionalLong.empty(); // An overloaded server must not cost the other figures.
-        }
-    }
-
-    /** Returns the size of a collection from the first page of its list; empty if the server does not report it. */
-    static OptionalLong count(JsonNode list) {
-        JsonNode metadata = list.path("metadata");
-        return metadata.has("remainingItemCount") || metadata.path("continue").asString("").isEmpty()
-                ? OptionalLong.of(list.path("items").size() + metadata.path("remainingItemCount").asLong(0))
-                : OptionalLong.empty();
+        return ObjectCount.of(client, workspace.path(Resources.EVENTS));
     }
 
     /** Records a count, and returns whether it is the highest so far. */

@@ -2,6 +2,7 @@ package io.myriad.bench.upgrade;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.function.BooleanSupplier;
 
 import tools.jackson.databind.json.JsonMapper;
 
+import io.myriad.bench.ClusterProcesses;
 import io.myriad.bench.ServerUsage;
 import io.myriad.bench.Waiting;
 import io.myriad.bench.local.LocalCluster;
@@ -146,6 +148,19 @@ final class LocalReplacer implements Replacer {
         if (!Waiting.until(limit, condition)) {
             throw new UserError(component.name() + " " + problem + "; --timeout raises the time limit");
         }
+    }
+
+    @Override
+    public ClusterProcesses processes() {
+        List<Long> pids = new ArrayList<>();
+        try {
+            for (String name : supervisor.names()) {
+                supervisor.process(name).ifPresent(process -> pids.add(process.pid()));
+            }
+        } catch (IOException _) {
+            pids.clear(); // The figures are then reported as unknown.
+        }
+        return new ClusterProcesses(pids);
     }
 
     @Override

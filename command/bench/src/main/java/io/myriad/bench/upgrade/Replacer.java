@@ -2,8 +2,10 @@ package io.myriad.bench.upgrade;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
 
+import io.myriad.bench.ClusterProcesses;
 import io.myriad.local.cluster.ServiceKind;
 
 /** A way of replacing the processes of a control plane. */
@@ -32,5 +34,10 @@ interface Replacer {
     /** Returns how many watches of all clients the API servers have ended with 410 Gone, if that is known. */
     default OptionalLong expiredWatches() {
         return OptionalLong.empty();
+    }
+
+    /** Returns the processes that run now; none if they are unknown. */
+    default ClusterProcesses processes() {
+        return new ClusterProcesses(List.of());
     }
 }

@@ -7,13 +7,18 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
 import io.myriad.api.StatusException;
+import io.myriad.bench.ClusterProcesses;
 import io.myriad.bench.Figure;
 import io.myriad.bench.FillLoad;
 import io.myriad.bench.Load;
 import io.myriad.bench.LoadOption;
+import io.myriad.bench.ObjectCount;
+import io.myriad.bench.PeakMemory;
 import io.myriad.bench.Report;
+import io.myriad.bench.Requests;
 import io.myriad.bench.Settings;
 import io.myriad.bench.Target;
 import io.myriad.bench.Waiting;
@@ -23,6 +28,8 @@ import io.myriad.bench.clients.LeaderTerms;
 import io.myriad.bench.rollout.Cleanup;
 import io.myriad.bench.rollout.Shape;
 import io.myriad.bench.rollout.Workloads;
+import io.myriad.control.client.ApiPath;
+import io.myriad.control.client.Resources;
 import io.myriad.control.client.TransportException;
 import io.myriad.local.cluster.ServiceKind;
 import io.myriad.terminal.Progress;
@@ -31,6 +38,8 @@ import io.myriad.terminal.UserError;
 /** Fills one cluster and replaces its processes. A phase that fails still reports what the clients have seen. */
 final class UpgradeRun {
     private static final List<ServiceKind> ELECTED = List.of(ServiceKind.CONTROLLER, ServiceKind.SCHEDULER);
+
+    private static final int CONFIG_MAPS_PER_ROUND = 20_000;
 
     private final Target target;
     private final Settings settings;
@@ -61,14 +70,19 @@ final class UpgradeRun {
             workspaces.add(target.workspace());
             try (Workloads workloads = Workloads.of(target.client(), workspaces.getFirst(), shape, pods);
                     Bystanders clients = new Bystanders(target, workspaces.getLast(), settings.count(LoadOption.RATE),
-                            runsPods, progress)) {
+                            runsPods, progress);
+                    PeakMemory memory = new PeakMemory(replacer::processes)) {
                 progress.step("Preparing the nodes and the clients", _ -> {
                     workloads.prepareNodes();
                     clients.start(0, limit);
                     return true;
                 });
-                if (pods == 0 || new Phase(clients, workloads, false).run("fill")) {
-                    new Phase(clients, workloads, true).run(kill ? "kills" : "upgrade");
+                Workspace workspace = workspaces.getFirst();
+                if (pods == 0 || new Phase(clients, workloads, workspace, false).run("fill")) {
+                    new Phase(clients, workloads, workspace, true).run(kill ? "kills" : "upgrade");
+                }
+                if (runsPods) {
+                    report.add(memory.peak());
                 }
             }
         } finally {
@@ -83,13 +97,15 @@ final class UpgradeRun {
     private final class Phase implements Replacer.Observer {
         private final Bystanders clients;
         private final Workloads workloads;
+        private final Workspace workspace;
         private final boolean replaces;
         private final List<Figure> figures = new ArrayList<>();
         private final Map<ServiceKind, Long> planned = new EnumMap<>(ServiceKind.class);
         /** The store's term before its leader was killed. Electing the next one may take several terms. */
         private OptionalLong termBeforeKill = OptionalLong.empty();
 
-        Phase(Bystanders clients, Workloads workloads, boolean replaces) {
+        Phase(Bystanders clients, Workloads workloads, Workspace workspace, boolean replaces) {
+            this.workspace = workspace;
             this.clients = clients;
             this.workloads = workloads;
             this.replaces = replaces;
@@ -123,6 +139,11 @@ final class UpgradeRun {
                 ELECTED.forEach(this::addLeaders);
                 addCount("processes that exited by themselves", growth(crashes, replacer.crashes()));
             }
+            if (completed && settings.count(LoadOption.TOTAL) > 0) {
+                addCount("objects afterwards", ObjectCount.ofCluster(target.client()), Figure.Unit.OBJECTS);
+                addCount("Events among them", ObjectCount.of(target.client(), ApiPath.of(Resources.EVENTS)),
+                        Figure.Unit.OBJECTS);
+            }
             figures.forEach(
                     figure -> report.add(Figure.of(name + ", " + figure.name(), figure.value(), figure.unit())));
             if (!replaces && completed) {
@@ -133,11 +154,43 @@ final class UpgradeRun {
 
         private void fill() throws IOException, InterruptedException {
             if (runsPods) {
+                ClusterProcesses processes = replacer.processes();
+                long cpuMillis = processes.cpuMillis();
                 figures.add(Figure.of("all pods ready", workloads.fill(limit, progress), Figure.Unit.SECONDS));
+                String cost = "processor time per pod";
+                figures.add(processes.figure(cost,
+                        (double) (processes.cpuMillis() - cpuMillis) / settings.count(LoadOption.PODS),
+                        Figure.Unit.MILLIS).orElse(Figure.unknown(cost)));
+                if (settings.count(LoadOption.TOTAL) > 0) {
+                    addConfigMaps(settings.count(LoadOption.TOTAL));
+                }
             } else {
                 figures.addAll(progress.step("Storing the objects",
                         step -> new FillLoad().run(target, settings.of(Load.FILL), step)));
             }
+        }
+
+        /** Counts again after each round, since Events may arrive, expire or give way meanwhile. */
+        private void addConfigMaps(int total) throws IOException, InterruptedException {
+            progress.step("Adding ConfigMaps", step -> {
+                int added = 0;
+                for (long missing = total - objects(); missing > 0; missing = total - objects()) {
+                    step.detail(missing + " objects are missing");
+                    List<Integer> numbers = IntStream
+                            .range(added, added + (int) Math.min(missing, CONFIG_MAPS_PER_ROUND))
+                            .boxed().toList();
+                    Requests.sendAll(FillLoad.WRITES_AT_A_TIME, "creating a ConfigMap", numbers,
+                            number -> workspace.create(target.client(), Resources.CONFIG_MAPS,
+                                    workspace.objects().configMap(number, 0)));
+                    added += numbers.size();
+                }
+                return true;
+            });
+        }
+
+        private long objects() {
+            return ObjectCount.ofCluster(target.client())
+                    .orElseThrow(() -> new UserError("the API server does not report the number of its objects"));
         }
 
         private void replace() throws IOException, InterruptedException {

@@ -10,6 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.bench.ClusterProcesses;
 import io.myriad.bench.Figure;
+import io.myriad.bench.ObjectCount;
 import io.myriad.bench.Settings;
 import io.myriad.bench.StoredObjects;
 import io.myriad.bench.rollout.NodeReadiness.State;
@@ -106,10 +107,10 @@ final class RolloutTest {
 
     @Test
     void countsEventsFromOnePage() {
-        assertThat(EventGrowth.count(json("{'items':[]}"))).hasValue(0);
-        assertThat(EventGrowth.count(json("{'metadata':{'continue':'a','remainingItemCount':6},'items':[{}]}")))
+        assertThat(ObjectCount.of(json("{'items':[]}"))).hasValue(0);
+        assertThat(ObjectCount.of(json("{'metadata':{'continue':'a','remainingItemCount':6},'items':[{}]}")))
                 .hasValue(7);
-        assertThat(EventGrowth.count(json("{'metadata':{'continue':'a'},'items':[{}]}"))).isEmpty();
+        assertThat(ObjectCount.of(json("{'metadata':{'continue':'a'},'items':[{}]}"))).isEmpty();
     }
 
     @Test
