@@ -1,6 +1,8 @@
 package io.myriad.store.mvcc;
 
 import java.util.Arrays;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,8 @@ final class KeyTree {
     /** A node with fewer entries than this is merged with a neighbour if both fit in one. */
     private static final int MIN_WIDTH = 16;
 
+    /** The width of the nodes of a tree that is built at once, which leaves room for insertions. */
+    private static final int BUILD_WIDTH = 48;
     /** Spare room in the arrays of a copied node. */
     private static final int SLACK = 4;
 
@@ -242,11 +246,31 @@ final class KeyTree {
 
     /** Builds a tree from versions in strictly ascending key order. */
     static KeyTree ofSorted(KeyVersion[] newest) {
-        Editor editor = new Editor(EMPTY);
-        for (KeyVersion version : newest) {
-            editor.put(version.key(), version);
+        if (newest.length == 0) {
+            return EMPTY;
         }
-        return editor.snapshot();
+        Node[] level = grouped(newest, entries -> new Leaf(0, entries, entries.length,
+                (int) Arrays.stream(entries).filter(entry -> !entry.isTombstone()).count()));
+        while (level.length > 1) {
+            level = grouped(level, children -> new Inner(0, children,
+                    Arrays.stream(children).map(KeyTree::firstKey).toArray(byte[][]::new), children.length,
+                    Arrays.stream(children).mapToInt(child -> child.live).sum()));
+        }
+        return new KeyTree(level[0]);
+    }
+
+    private static <T> Node[] grouped(T[] items, Function<T[], Node> parent) {
+        return IntStream.range(0, Math.ceilDiv(items.length, BUILD_WIDTH))
+                .mapToObj(group -> parent.apply(Arrays.copyOfRange(items, group * BUILD_WIDTH,
+                        Math.min(items.length, (group + 1) * BUILD_WIDTH))))
+                .toArray(Node[]::new);
+    }
+
+    private static byte[] firstKey(Node node) {
+        return switch (node) {
+            case Leaf leaf -> leaf.entries[0].key();
+            case Inner inner -> firstKey(inner.children[0]);
+        };
     }
 
     /** The writer's mutable handle on the tree. Not thread-safe. */

@@ -63,9 +63,8 @@ final class VersionChains {
                 newest[count++] = version;
             }
         }
-        KeyVersion[] sorted = Arrays.copyOf(newest, count);
+        KeyVersion[] unsorted = Arrays.copyOf(newest, count);
         newest = new KeyVersion[0];
-        Arrays.parallelSort(sorted, KeyVersion::compareKeys);
-        return sorted;
+        return KeySort.sorted(unsorted);
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import io.myriad.store.page.PageTransaction;
 
 /**
- * Writes the entries of a state that replaces the page file's. A compressed value stays as it is if the file can take its
+ * Writes the entries of a state that replaces the page file's. A value stays as it is, a compressed one if the file can take its
  * dictionary, under a number of its own.
  */
 final class ReceivedEntries implements StateExport.Sink, AutoCloseable {
@@ -25,6 +25,7 @@ final class ReceivedEntries implements StateExport.Sink, AutoCloseable {
     /** This file's number for each of the sender's, once a value has needed it. */
     private final Map<Integer, OptionalInt> numbers = new HashMap<>();
     private final VersionReader reader = new VersionReader(this::dictionary);
+    private boolean asStored;
 
     /** @param index receives each version; null if the new state gets no index */
     ReceivedEntries(PageTransaction transaction, VersionWriter writer, CheckpointValues values,
@@ -33,6 +34,11 @@ final class ReceivedEntries implements StateExport.Sink, AutoCloseable {
         this.writer = writer;
         this.values = values;
         this.index = index;
+    }
+
+    @Override
+    public void asStored() {
+        asStored = true;
     }
 
     @Override
@@ -50,10 +56,14 @@ final class ReceivedEntries implements StateExport.Sink, AutoCloseable {
     }
 
     private void putVersion(long modRevision, int subRevision, ByteBuffer value) throws IOException {
-        OptionalInt dictionary = StateEntries.isCompressed(value) && !values.allowsReferences()
-                && writer.acceptsCompressed(modRevision, subRevision)
-                        ? ownNumber(StateEntries.dictionary(value))
-                        : OptionalInt.empty();
+        boolean keepsForm = asStored && !values.allowsReferences() && writer.acceptsAsStored(modRevision, subRevision);
+        if (keepsForm && !StateEntries.isCompressed(value) && !StateEntries.isReference(value)) {
+            transaction.put(StateEntries.versionKey(modRevision, subRevision), value);
+            return;
+        }
+        OptionalInt dictionary = keepsForm && StateEntries.isCompressed(value)
+                ? ownNumber(StateEntries.dictionary(value))
+                : OptionalInt.empty();
         if (dictionary.isPresent()) {
             writer.putCompressed(modRevision, subRevision, StateEntries.content(value), dictionary.getAsInt());
         } else {

@@ -462,9 +462,17 @@ public final class StateCheckpoint implements AutoCloseable {
     public long restore(String name, InputStream exported, long bytes) throws IOException {
         Failpoint.APPLY_BEFORE_OPEN_SNAPSHOT.hit();
         StateEntries.Collector collector = new StateEntries.Collector(machine, bytes, false);
-        replace(wantsIndex(bytes), entries -> StateExport.read(name, exported, (key, value) -> {
-            collector.add(key.duplicate(), value.duplicate());
-            entries.accept(key, value);
+        replace(wantsIndex(bytes), entries -> StateExport.read(name, exported, new StateExport.Sink() {
+            @Override
+            public void accept(ByteBuffer key, ByteBuffer value) throws IOException {
+                collector.add(key.duplicate(), value.duplicate());
+                entries.accept(key, value);
+            }
+
+            @Override
+            public void asStored() {
+                entries.asStored();
+            }
         }));
         restoreFrom(collector);
         return appliedIndex();

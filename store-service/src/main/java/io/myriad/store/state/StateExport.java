@@ -38,6 +38,9 @@ final class StateExport {
     @FunctionalInterface
     interface Sink {
         void accept(ByteBuffer key, ByteBuffer value) throws IOException;
+
+        /** Announces that the values come as their sender has stored them: compressed, if that saves space. */
+        default void asStored() {}
     }
 
     /**
@@ -182,6 +185,9 @@ final class StateExport {
         DataInputStream in = new DataInputStream(checked);
         int format = readFormat(source, in);
         long appliedIndex = in.readLong();
+        if (format == AS_STORED) {
+            sink.asStored();
+        }
         for (int keyLength; (keyLength = in.readInt()) != -1;) {
             int valueLength = in.readInt();
             if (keyLength < 1 || valueLength < 0 || keyLength > PageTransaction.MAX_KEY_BYTES

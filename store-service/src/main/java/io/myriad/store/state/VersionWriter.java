@@ -50,8 +50,8 @@ final class VersionWriter implements AutoCloseable {
         }
     }
 
-    /** Whether the next version can be written with {@link #putCompressed}. One that the old state has is compared instead. */
-    boolean acceptsCompressed(long modRevision, int subRevision) throws IOException {
+    /** Whether the next version can be written as another member has stored it. One that the old state has is compared instead. */
+    boolean acceptsAsStored(long modRevision, int subRevision) throws IOException {
         return compress && (replaced == null || !replaced.reaches(StateEntries.versionKey(modRevision, subRevision)));
     }
 
