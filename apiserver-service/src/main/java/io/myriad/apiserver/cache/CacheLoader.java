@@ -2,6 +2,12 @@ package io.myriad.apiserver.cache;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+
+import com.google.common.base.Throwables;
 
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.KeyValueStore;
@@ -49,7 +55,7 @@ final class CacheLoader {
         return recent.after() < now.revision() ? loadBefore(recent, now.revision()) : load(ObjectTree.EMPTY);
     }
 
-    private Loaded loadBefore(RecentChanges recent, long complete) throws CompactedException {
+    private Loaded loadBefore(RecentChanges recent, long complete) throws CompactedException, InterruptedException {
         try {
             List<CachedObject> objects = read(ObjectTree.EMPTY, recent.after()).objects();
             // As in kube-apiserver, the watches of a new custom resource cannot start before its CRD.
@@ -71,39 +77,56 @@ final class CacheLoader {
      * @param known the objects already cached; unchanged ones are reused to avoid duplicates in memory
      * @throws CompactedException if the revision was compacted before the last page was read
      */
-    Loaded load(ObjectTree known) throws CompactedException {
+    Loaded load(ObjectTree known) throws CompactedException, InterruptedException {
         return read(known, 0);
     }
 
     /** @param at the revision to read, or 0 for the current one */
-    private Loaded read(ObjectTree known, long at) throws CompactedException {
+    private Loaded read(ObjectTree known, long at) throws CompactedException, InterruptedException {
         String start = store.kind().prefix();
         String end = StoredKind.end(start);
-        List<CachedObject> objects = new ArrayList<>();
-        long revision = at;
-        int limit = FIRST_PAGE;
-        while (true) {
-            ResourceStore.Page page = store.page(start, end, revision, limit);
-            revision = page.revision();
-            if (objects.isEmpty()) {
-                objects = new ArrayList<>((int) Math.min(page.count(), Integer.MAX_VALUE / 2));
-            }
-            long bytes = 1;
-            for (CachedObject object : page.objects()) {
-                bytes += object.size();
-                CachedObject old = known.get(object.namespace(), object.name());
-                objects.add(old != null && old.resourceVersion() == object.resourceVersion()
-                        && !(old instanceof CachedObject.Unreadable)
-                                ? old
-                                : store.share(object, old));
-            }
-            progress = Math.max(progress, objects.size());
-            if (page.next().isEmpty()) {
-                return new Loaded(objects, revision, List.of(), revision);
-            }
-            start = page.next();
-            long average = bytes / Math.max(1, page.objects().size()) + 1;
-            limit = (int) Math.clamp(PAGE_BYTES / average, 1, MAX_PAGE);
+        KeyValueStore.Page page = store.range(start, end, at, FIRST_PAGE);
+        long revision = page.revision();
+        List<CachedObject> objects = new ArrayList<>((int) Math.min(page.count(), Integer.MAX_VALUE / 2));
+        while (!ResourceStore.next(page).isEmpty()) {
+            Future<KeyValueStore.Page> next = readAfter(page, end, revision);
+            add(page, known, objects);
+            page = await(next);
         }
+        add(page, known, objects);
+        return new Loaded(objects, revision, List.of(), revision);
+    }
+
+    /** Lets the store read the following page while this one is decoded. */
+    private Future<KeyValueStore.Page> readAfter(KeyValueStore.Page page, String end, long revision) {
+        String start = ResourceStore.next(page);
+        long average = page.items().stream().mapToLong(item -> item.value().length).sum() / page.items().size() + 1;
+        FutureTask<KeyValueStore.Page> next = new FutureTask<>(
+                () -> store.range(start, end, revision, Math.clamp(PAGE_BYTES / average, 1, MAX_PAGE)));
+        Thread.ofVirtual().name("fill-next-page").start(next);
+        return next;
+    }
+
+    private static KeyValueStore.Page await(Future<KeyValueStore.Page> page)
+            throws CompactedException, InterruptedException {
+        try {
+            return page.get();
+        } catch (ExecutionException e) {
+            Throwable cause = Objects.requireNonNull(e.getCause());
+            Throwables.throwIfInstanceOf(cause, CompactedException.class);
+            Throwables.throwIfUnchecked(cause);
+            throw new IllegalStateException(cause);
+        }
+    }
+
+    private void add(KeyValueStore.Page page, ObjectTree known, List<CachedObject> objects) {
+        for (CachedObject object : store.decode(page).objects()) {
+            CachedObject old = known.get(object.namespace(), object.name());
+            objects.add(old != null && old.resourceVersion() == object.resourceVersion()
+                    && !(old instanceof CachedObject.Unreadable)
+                            ? old
+                            : store.share(object, old));
+        }
+        progress = Math.max(progress, objects.size());
     }
 }

@@ -173,21 +173,31 @@ final class ResourceStore {
      * @param limit the maximum number of keys
      */
     Page page(String start, String end, long revision, int limit) throws CompactedException {
-        KeyValueStore.Page page = range(start, end, revision, limit);
+        return decode(range(start, end, revision, limit));
+    }
+
+    /** Converts the values of a page to objects. */
+    Page decode(KeyValueStore.Page page) {
         List<CachedObject> objects = new ArrayList<>(page.items().size());
-        String next = "";
+
         for (KeyValueStore.KeyValue item : page.items()) {
             StoredKind.NamespacedName place = kind.parseKey(item.key());
             if (place != null) {
                 objects.add(
                         object(place.namespace(), place.name(), item.value(), item.revision(), item.decryptionError()));
             }
-            next = item.key() + '\0';
+
         }
-        return new Page(objects, page.revision(), page.more() ? next : "", page.count());
+        return new Page(objects, page.revision(), next(page), page.count());
     }
 
-    private KeyValueStore.Page range(String start, String end, long revision, int limit) throws CompactedException {
+    /** Returns the first key of the following page; empty after the last page. */
+    static String next(KeyValueStore.Page page) {
+        return page.more() && !page.items().isEmpty() ? page.items().getLast().key() + '\0' : "";
+    }
+
+    /** Reads a page like {@link #page}, without decoding it. */
+    KeyValueStore.Page range(String start, String end, long revision, int limit) throws CompactedException {
         KeyValueStore.Page page = metrics.request("list", () -> {
             try {
                 return store.range(start, end, revision, limit);

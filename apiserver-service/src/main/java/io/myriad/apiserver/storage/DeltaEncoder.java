@@ -24,6 +24,8 @@ final class DeltaEncoder {
     /** Offsets in the base by the hash of the block there. A slot without a block has offset 0. */
     private int[] blocks = {};
     private int shift;
+    /** The base that {@link #blocks} describes. A list has the objects of one base in sequence. */
+    private byte[] indexed = {};
 
     /**
      * Encodes an object against a base.
@@ -85,7 +87,12 @@ final class DeltaEncoder {
         Varints.write(baseLength, out);
     }
 
+    @SuppressWarnings("ReferenceEquality") // a base is never modified
     private void index(byte[] base) {
+        if (base == indexed) {
+            return;
+        }
+        indexed = base;
         int slots = Integer.highestOneBit(Math.max(1, base.length / BLOCK)) * 4;
         if (blocks.length < slots) {
             blocks = new int[slots];
