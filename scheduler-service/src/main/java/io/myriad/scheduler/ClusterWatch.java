@@ -15,6 +15,7 @@ import io.myriad.api.schema.Schema;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.version.Feature;
 import io.myriad.api.version.Features;
+import io.myriad.control.client.ApiObject;
 import io.myriad.control.client.Resources;
 import io.myriad.control.client.Selection;
 import io.myriad.control.informer.Extractor;
@@ -68,15 +69,15 @@ final class ClusterWatch {
         NodeReader nodes = new NodeReader();
         follow(InformerSpec.<Pod>of(Resources.PODS, object -> pods.read(object.bytes())).select(NOT_ENDED),
                 (key, before, now) -> new Input.PodSeen(before, now));
-        follow(InformerSpec.<Node>of(Resources.NODES, object -> nodes.readShared(object.content())),
+        follow(InformerSpec.<Node>of(Resources.NODES, object -> nodes.readShared(object.view())),
                 (key, before, now) -> new Input.NodeSeen(before, now));
         follow(InformerSpec.of(Resources.NAMESPACES, object -> strings(object.tree().path("metadata").path("labels"))),
                 (key, before, now) -> new Input.NamespaceSeen(key.name(), now));
-        follow(InformerSpec.of(Resources.SERVICES, object -> selector(object.tree())),
+        follow(InformerSpec.of(Resources.SERVICES, ClusterWatch::selector),
                 (key, before, now) -> new Input.ServiceSeen(key.namespace(), key.name(), now));
         workloads(Resources.REPLICA_SETS, Workload.Kind.REPLICA_SET);
         workloads(Resources.STATEFUL_SETS, Workload.Kind.STATEFUL_SET);
-        follow(InformerSpec.of(Resources.REPLICATION_CONTROLLERS, object -> selector(object.tree())),
+        follow(InformerSpec.of(Resources.REPLICATION_CONTROLLERS, ClusterWatch::selector),
                 (key, before, now) -> new Input.WorkloadSeen(key.namespace(),
                         new Workload(Workload.Kind.REPLICATION_CONTROLLER, key.name()),
                         now == null ? null : LabelSelector.ofLabels(now)));
@@ -123,13 +124,13 @@ final class ClusterWatch {
     }
 
     private void workloads(GroupVersionResource resource, Workload.Kind kind) {
-        Extractor<LabelSelector> selector = object -> LabelSelector.of(object.tree().path("spec").get("selector"));
+        Extractor<LabelSelector> selector = object -> LabelSelector.of(object.view().at("spec").at("selector").tree());
         follow(InformerSpec.of(resource, selector), (key, before, now) -> new Input.WorkloadSeen(key.namespace(),
                 new Workload(kind, key.name()), now));
     }
 
-    private static @Nullable Map<String, String> selector(JsonNode object) {
-        JsonNode selector = object.path("spec").path("selector");
+    private static @Nullable Map<String, String> selector(ApiObject object) {
+        JsonNode selector = object.view().at("spec").at("selector").tree();
         return selector.isEmpty() ? null : strings(selector);
     }
 

@@ -319,15 +319,15 @@ public final class ClusterInformers {
 
     private InformerSpec<CachedObject> workloads(GroupVersionResource resource) {
         return InformerSpec.<CachedObject>of(resource,
-                object -> new CachedObject(metadata.read(object), selector(object.tree().path("spec")), object))
+                object -> new CachedObject(metadata.read(object), selector(object), object))
                 .indexed(WORKLOADS_BY_CONTROLLER, BY_SELECTOR);
     }
 
     /**
      * Reads {@code spec.selector}: a label selector for most kinds, a plain map for ReplicationController and Service.
      */
-    private static LabelSelector selector(JsonNode spec) {
-        JsonNode selector = spec.path("selector");
+    private static LabelSelector selector(ApiObject object) {
+        JsonNode selector = object.view().at("spec").at("selector").tree();
         try {
             if (selector.isEmpty()) {
                 return LabelSelector.nothing();

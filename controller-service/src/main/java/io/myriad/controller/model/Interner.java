@@ -1,6 +1,9 @@
 package io.myriad.controller.model;
 
+import java.util.concurrent.atomic.AtomicReferenceArray;
+
 import com.github.benmanes.caffeine.cache.Cache;
+import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.cache.Caches;
 
@@ -10,10 +13,20 @@ import io.myriad.api.cache.Caches;
  */
 public final class Interner<T> {
     private static final int VALUES_MAX = 100_000;
+    private static final int RECENT_SLOTS = 256;
 
     private final Cache<T, T> values = Caches.withMaximumSize(VALUES_MAX);
 
+    /** Objects of one controller arrive together. A hit here saves the clock and the bookkeeping of the cache. */
+    private final AtomicReferenceArray<@Nullable T> recent = new AtomicReferenceArray<>(RECENT_SLOTS);
+
     public T intern(T value) {
-        return values.get(value, first -> first);
+        int slot = Math.floorMod(value.hashCode(), RECENT_SLOTS);
+        T known = recent.getAcquire(slot);
+        if (known == null || !known.equals(value)) {
+            known = values.get(value, first -> first);
+            recent.setRelease(slot, known);
+        }
+        return known;
     }
 }

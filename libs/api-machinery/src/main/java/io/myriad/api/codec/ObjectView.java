@@ -4,10 +4,12 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.cache.DirectMappedCache;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.value.Timestamps;
 
@@ -58,6 +60,14 @@ public abstract sealed class ObjectView implements Iterable<ObjectView> permits 
 
     /** Returns the value as a tree; a missing node if it is absent. */
     public abstract JsonNode tree();
+
+    /**
+     * Returns the value that a reader derives from this struct alone. A short protobuf message is read only if the cache
+     * has no equal one. A cache must always be used with the same reader.
+     */
+    public <T> T shared(DirectMappedCache<T> recent, Function<ObjectView, T> reader) {
+        return reader.apply(this);
+    }
 
     public final boolean isEmpty() { return size() == 0; }
 

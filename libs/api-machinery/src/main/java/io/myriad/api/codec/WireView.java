@@ -2,10 +2,12 @@ package io.myriad.api.codec;
 
 import java.util.Iterator;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
+import io.myriad.api.cache.DirectMappedCache;
 import io.myriad.api.schema.Field;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.WireLayout;
@@ -14,6 +16,9 @@ import io.myriad.api.schema.WireLayout.Slot;
 
 /** A view of a protobuf message. The first access locates all fields; only accessed fields are decoded. */
 public final class WireView extends ObjectView {
+    /** Bounds the memory of a cache of messages. */
+    private static final int MAX_SHARED_BYTES = 1 << 10;
+
     private final byte[] data;
     private final int offset;
     private final int length;
@@ -107,6 +112,11 @@ public final class WireView extends ObjectView {
     @Override
     public void entries(BiConsumer<String, ObjectView> visitor) {
         new TreeView(tree()).entries(visitor);
+    }
+
+    @Override
+    public <T> T shared(DirectMappedCache<T> recent, Function<ObjectView, T> reader) {
+        return length > MAX_SHARED_BYTES ? reader.apply(this) : recent.get(data, offset, offset + length, this, reader);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.myriad.api.codec.Envelope;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.MalformedException;
 import io.myriad.api.codec.ObjectBytes;
+import io.myriad.api.codec.ObjectView;
 import io.myriad.api.codec.ProtobufReader;
 import io.myriad.api.schema.ObjectType;
 import io.myriad.api.schema.Schema;
@@ -53,6 +54,12 @@ public final class ApiObject {
             bytes = known;
         }
         return known;
+    }
+
+    /** Returns a view that decodes only the fields that are read. */
+    public ObjectView view() {
+        ObjectBytes known = bytes();
+        return known.isJson() ? ObjectView.of(known.bytes()) : known.view(typeOf(Envelope.parse(known.bytes())));
     }
 
     /** Returns this object without its decoded tree, for caching. */
@@ -103,10 +110,7 @@ public final class ApiObject {
     private static ObjectNode decode(ObjectBytes bytes, @Nullable ObjectType leftOut, boolean lazily) {
         try {
             Envelope envelope = Envelope.parse(bytes.bytes());
-            ObjectType type = Schema.builtin().kind(GroupVersionKind.of(envelope.apiVersion(), envelope.kind()));
-            if (type == null) {
-                throw new TransportException("unknown protobuf kind " + envelope.kind(), true, null);
-            }
+            ObjectType type = typeOf(envelope);
             ObjectNode tree = lazily
                     ? ProtobufReader.readLazily(bytes.bytes(), envelope.offset(), envelope.length(), type)
                     : ProtobufReader.read(bytes.bytes(), envelope.offset(), envelope.length(), type,
@@ -115,6 +119,14 @@ public final class ApiObject {
         } catch (MalformedException e) {
             throw new TransportException("invalid protobuf: " + e.getMessage(), true, null);
         }
+    }
+
+    private static ObjectType typeOf(Envelope envelope) {
+        ObjectType type = Schema.builtin().kind(GroupVersionKind.of(envelope.apiVersion(), envelope.kind()));
+        if (type == null) {
+            throw new TransportException("unknown protobuf kind " + envelope.kind(), true, null);
+        }
+        return type;
     }
 
     public String apiVersion() {
