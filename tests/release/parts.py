@@ -227,8 +227,8 @@ def production_rollout(*flags: str, then: tuple[str, ...]) -> Callable[[Workspac
     return run
 
 
-def upgrade(*arguments: str) -> Callable[[Workspace], Measurement]:
-    return lambda work: run_bench(work, ("upgrade", *arguments), chosen("--timeout"))
+def upgrade(*arguments: str, **defaults: str) -> Callable[[Workspace], Measurement]:
+    return lambda work: run_bench(work, ("upgrade", *arguments), chosen("--timeout", **defaults))
 
 
 def storm(*arguments: str) -> Callable[[Workspace], Measurement]:
@@ -337,7 +337,9 @@ BENCHMARKS = {
     "bench-day-compare": Part("a working day of 10 teams on 1,000 nodes, beside the real programs with KWOK", KWOK,
                               day("--compare", "--nodes", "1000", "--teams", "10", *KUBECTL)),
     "bench-upgrade": Part("a rolling upgrade of a replicated cluster with 40,000 production-sized pods on 10,000 nodes", (), upgrade(*UPGRADED)),
-    "bench-upgrade-bare": Part("the same with 200,000 minimal pods", (), upgrade("--nodes", "10000", "--pods", "200000")),
+    "bench-full": Part("a rolling upgrade of a replicated cluster with a million objects, of which 200,000 are production-sized pods on 10,000 nodes", (),
+                       upgrade("--nodes", "10000", "--pods", "200000", "--shape", "production", "--total", "1000000", timeout="90m")),
+    "bench-upgrade-bare": Part("a rolling upgrade of a replicated cluster with 200,000 minimal pods on 10,000 nodes", (), upgrade("--nodes", "10000", "--pods", "200000")),
     "bench-upgrade-kill": Part("each process killed during a rollout of 40,000 production-sized pods, and one member's data deleted", (),
                                upgrade(*UPGRADED, "--kill")),
     "bench-upgrade-compare": Part("a rolling restart of three stores and two API servers, beside etcd and kube-apiserver", ("etcd", "kube-apiserver"),
