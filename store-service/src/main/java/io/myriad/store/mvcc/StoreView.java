@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /** The whole store at one revision: an immutable index, and the history of events up to that revision. */
 public final class StoreView implements ReadView {
 
+    /** The number of versions up to which {@link #unchangedUntil} searches a range. */
+    private static final int MAX_SEARCH_STEPS = 1_024;
+
     private final KeyTree tree;
     private final EventLog.View events;
     private final long revision;
@@ -102,6 +105,24 @@ public final class StoreView implements ReadView {
     /** Returns the number of keys that are not deleted. */
     public int liveCount() {
         return tree.liveCount();
+    }
+
+    /**
+     * Returns a revision, at least {@code from}, before which no key of a range has changed since {@code from}. For a range
+     * with few versions it is that of the next change, which saves a watcher the scan of all other keys' events.
+     */
+    long unchangedUntil(KeyRange keys, long from) {
+        long[] until = {Math.max(from, revision + 1)};
+        int[] steps = {MAX_SEARCH_STEPS};
+        tree.visit(keys, newest -> {
+            for (KeyVersion version = newest; version != null && steps[0]-- > 0
+                    && version.modRevision() >= from; version = version.previous()) {
+                until[0] = Math.min(until[0], version.modRevision());
+            }
+            return steps[0] > 0;
+        });
+        // A compaction may have truncated version chains during the search.
+        return steps[0] > 0 && from > compactedRevision() ? until[0] : from;
     }
 
     boolean isOfAnotherStore(StoreView other) {

@@ -309,7 +309,7 @@ public final class WatchAgent implements AutoCloseable {
     /** Sends one batch of history; returns true if the watcher has caught up with the dispatched revision. */
     private boolean sendBatch(Watcher watcher) {
         EventLog.View events = view.events();
-        long position = events.positionOf(watcher.nextRevision);
+        long position = events.positionOf(view.unchangedUntil(watcher.spec().keys(), watcher.nextRevision));
         int examined = 0;
         long bytes = 0;
         long revision = 0;
