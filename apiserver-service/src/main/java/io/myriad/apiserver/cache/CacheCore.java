@@ -294,7 +294,8 @@ final class CacheCore {
         encodedBytes = sizes.encodedBytes();
     }
 
-    private int seconds() {
+    /** Returns the time of the history's clock. Thread-safe. */
+    int seconds() {
         return (int) TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong());
     }
 

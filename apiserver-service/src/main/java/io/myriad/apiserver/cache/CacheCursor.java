@@ -20,6 +20,9 @@ import io.myriad.apiserver.storage.WatchCursor;
  */
 final class CacheCursor implements WatchCursor {
 
+    /** How often a watch that is still sending its initial state renews its hold on the history. */
+    private static final int HOLD_INTERVAL_SECONDS = EventHistory.HOLD_SECONDS / 4;
+
     private final CacheCore core;
     private final SelectionFilter filter;
     private final Runnable onReady;
@@ -31,6 +34,9 @@ final class CacheCursor implements WatchCursor {
     private long fingerprint;
     private @Nullable Iterator<CachedObject> initial;
     private boolean initialEndDue;
+    /** Whether the watch has begun with initial events, and has not yet caught up with the events after them. */
+    private boolean starting;
+    private int heldSeconds;
     /** The resource version at which the watch starts; older events and bookmarks are not sent. */
     private long startRevision;
     /** The sequence number of the last event examined. */
@@ -80,6 +86,8 @@ final class CacheCursor implements WatchCursor {
     void setInitialEvents(Iterator<CachedObject> objects, boolean endBookmark) {
         initial = objects;
         initialEndDue = endBookmark;
+        starting = true;
+        heldSeconds = core.seconds();
     }
 
     /** Terminates the watch with an ERROR event. */
@@ -99,6 +107,9 @@ final class CacheCursor implements WatchCursor {
         if (ended) {
             return null;
         }
+        if (starting) {
+            holdHistory();
+        }
         Event event = ahead;
         ahead = null;
         if (event == null) {
@@ -108,6 +119,7 @@ final class CacheCursor implements WatchCursor {
             CacheState state = core.state();
             event = next(state);
             if (event == null) {
+                starting = false;
                 idle.set(true);
                 if (core.state() == state) {
                     return null;
@@ -117,6 +129,15 @@ final class CacheCursor implements WatchCursor {
         }
         ended = event.type() == EventType.ERROR;
         return event;
+    }
+
+    /** A client whose initial events take longer than the history lasts would otherwise relist forever. */
+    private void holdHistory() {
+        int now = core.seconds();
+        if (now - heldSeconds >= HOLD_INTERVAL_SECONDS) {
+            heldSeconds = now;
+            core.history().hold(startRevision, now);
+        }
     }
 
     private @Nullable Event initialEvent() {

@@ -65,7 +65,7 @@ final class EventHistory {
     private long last;
     private long retainedBytes;
     private final ConcurrentSkipListMap<Long, CacheState> checkpoints = new ConcurrentSkipListMap<>();
-    /** The revisions of the paginated lists in progress, each with the time of its latest page. */
+    /** The revisions of the paginated and streaming lists in progress, each with the time of its latest progress. */
     private final ConcurrentSkipListMap<Long, Integer> held = new ConcurrentSkipListMap<>();
 
     EventHistory(CacheLimits limits, CacheMemory memory) {
@@ -94,7 +94,7 @@ final class EventHistory {
     }
 
     /**
-     * Keeps the events after a revision from expiring until the next page of its list is due. The limits on their number
+     * Keeps the events after a revision from expiring until the next part of its list is due. The limits on their number
      * and bytes still apply. Thread-safe.
      */
     void hold(long revision, int nowSeconds) {
