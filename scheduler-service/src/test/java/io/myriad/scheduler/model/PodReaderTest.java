@@ -13,6 +13,7 @@ import io.myriad.api.selector.LabelSelector;
 import io.myriad.api.selector.NodeRequirement;
 import io.myriad.api.testing.Encodings;
 import io.myriad.api.testing.ReaderComparison;
+import io.myriad.control.client.ApiObject;
 import io.myriad.model.taint.Taint;
 import io.myriad.model.taint.Toleration;
 
@@ -161,6 +162,13 @@ class PodReaderTest {
                 new Toleration("k", Toleration.Operator.EQUAL, "v", Taint.Effect.NO_EXECUTE)));
         assertThat(template.workload()).isEqualTo(new Workload(Workload.Kind.REPLICA_SET, "web"));
         assertThat(template.claims()).containsExactly(new ClaimUse("c", false), new ClaimUse("p-e", true));
+    }
+
+    @Test
+    void findsTheSameNodeInProtobufAsInJson() {
+        NodeReader nodes = new NodeReader();
+        ReaderComparison.check(new GroupVersionKind("", "v1", "Node"), Long.getLong("myriad.seed", System.nanoTime()),
+                object -> nodes.readShared(ApiObject.of(object.bytes()).view()));
     }
 
     @Test

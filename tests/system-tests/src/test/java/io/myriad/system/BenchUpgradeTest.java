@@ -19,7 +19,8 @@ class BenchUpgradeTest {
     void measuresAnUpgradeACommandAndKills() throws Exception {
         try (TestCluster cluster = TestCluster.create(home, "upgrade-test", "--stores=3", "--apiservers=2",
                 "--controllers=2", "--schedulers=2", "--nodes=5")) {
-            assertThat(bench(cluster, "--pods=20")).contains("upgrade, store-3 ready").doesNotContain("unknown");
+            assertThat(bench(cluster, "--pods=20", "--total=2000")).contains("upgrade, store-3 ready", "memory, peak")
+                    .containsPattern("fill, objects afterwards +2,\\d{3} ").doesNotContain("unknown");
             assertThat(bench(cluster, "--pods=0", "--command=true")).containsPattern("leader, store +unknown");
             assertThat(bench(cluster, "--pods=20", "--kill")).contains("store-3 redundant after losing its data");
         }
