@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.ContinueToken;
-import io.myriad.apiserver.storage.KeyOrder;
 import io.myriad.apiserver.storage.KeyValueStore.CompactedException;
 import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.ObjectStorage.ListResult;

@@ -10,7 +10,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.apiserver.storage.CachedObject;
-import io.myriad.apiserver.storage.KeyOrder;
 
 /**
  * A persistent ordered map of objects by namespace and name, in the store's key order. An update creates a new tree

@@ -1,11 +1,10 @@
 package io.myriad.apiserver.storage;
 
 import java.util.IdentityHashMap;
-import java.util.Map;
 
 /** The total size of a set of objects: encoded, and in memory, where a shared base counts once. Not thread-safe. */
 public final class ObjectSizes {
-    private final Map<byte[], Integer> usersOfBases = new IdentityHashMap<>();
+    private final IdentityHashMap<byte[], Integer> usersOfBases = new IdentityHashMap<>();
     private long count;
     private long encodedBytes;
     private long residentBytes;

@@ -15,7 +15,6 @@ import io.myriad.api.selector.FieldSelector;
 import io.myriad.api.selector.LabelSelector;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.Indexer;
-import io.myriad.apiserver.storage.KeyOrder;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.KeyValueStore.Change;
 import io.myriad.apiserver.storage.ObjectStorage;

@@ -11,7 +11,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.myriad.apiserver.storage.CachedObject;
-import io.myriad.apiserver.storage.KeyOrder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

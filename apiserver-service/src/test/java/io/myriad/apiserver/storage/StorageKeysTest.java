@@ -7,6 +7,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.StatusException;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
+import io.myriad.apiserver.cache.KeyOrder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.StatusException;
-import io.myriad.apiserver.storage.KeyOrder;
+import io.myriad.apiserver.cache.KeyOrder;
 import io.myriad.apiserver.storage.KeyValueStore;
 
 /**

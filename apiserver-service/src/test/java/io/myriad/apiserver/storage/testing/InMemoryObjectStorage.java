@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
+import io.myriad.apiserver.cache.KeyOrder;
 import io.myriad.apiserver.storage.CachedObject;
 import io.myriad.apiserver.storage.ContinueToken;
 import io.myriad.apiserver.storage.Indexer;
-import io.myriad.apiserver.storage.KeyOrder;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.Selection;

@@ -1,4 +1,4 @@
-package io.myriad.apiserver.storage;
+package io.myriad.apiserver.cache;
 
 /**
  * The order of objects in a list, which is the byte order of {@code namespace/name} in the store. Because {@code -}
