@@ -194,7 +194,7 @@ public final class ReplicatedComponent implements AutoCloseable {
     }
 
     /**
-     * Starts the secure port and the informers, and leader election once the caches have synced. Returns immediately.
+     * Starts the secure port and the informers, and leader election once the caches have synced and caught up. Returns immediately.
      *
      * @throws IOException if the secure port cannot be served
      */
@@ -206,7 +206,7 @@ public final class ReplicatedComponent implements AutoCloseable {
                     settings.component(), settings.serving()).with(newWorkers.pages())
                     .withReadiness("leader", () -> electionProblem().isEmpty()).withLiveness("workers", this::isLive));
         }
-        newWorkers.sync().thenRun(() -> elect(newWorkers)).exceptionally(e -> {
+        newWorkers.sync().thenCompose(listed -> informers.caughtUp()).thenRun(() -> elect(newWorkers)).exceptionally(e -> {
             fail("cannot start", e);
             return null;
         });

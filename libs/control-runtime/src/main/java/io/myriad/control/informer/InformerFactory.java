@@ -208,6 +208,13 @@ public final class InformerFactory implements AutoCloseable {
                 .toArray(CompletableFuture[]::new));
     }
 
+    /** Returns a future that completes when the synced informers have read the changes made during their first lists. */
+    public synchronized CompletableFuture<Void> caughtUp() {
+        return CompletableFuture.allOf(members.values().stream()
+                .map(member -> member.reflector.caughtUp(member.informer::resourceVersion))
+                .toArray(CompletableFuture[]::new));
+    }
+
     /** Returns the resources that have not synced, sorted by name. */
     public synchronized List<Unsynced> unsynced() {
         Map<String, Unsynced> found = new TreeMap<>();

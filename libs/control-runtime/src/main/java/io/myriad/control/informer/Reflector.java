@@ -112,6 +112,9 @@ final class Reflector implements AutoCloseable {
     private boolean watchList = true;
     private String resourceVersion = "";
     private volatile @Nullable String rejection;
+    private long startNanos;
+    /** The time from the start until the end of the first list; 0 until then. */
+    private volatile long firstListNanos;
     private volatile boolean started;
     private volatile boolean stopped;
     private volatile @Nullable Watch watch;
@@ -166,8 +169,15 @@ final class Reflector implements AutoCloseable {
     void start() {
         if (!started) {
             started = true;
+            startNanos = timing.nanoTime.getAsLong();
             proceed();
         }
+    }
+
+    /** Returns a future that completes when a sink has read the {@link Backlog} of the first list, if that has ended. */
+    CompletableFuture<Void> caughtUp(LongSupplier seenVersion) {
+        return Backlog.drained(firstListNanos, seenVersion,
+                () -> versions.current(path, selection).thenApply(Long::valueOf), timing);
     }
 
     private void proceed() {
@@ -257,6 +267,9 @@ final class Reflector implements AutoCloseable {
     private void listed(String version) {
         resourceVersion = version;
         rejection = null;
+        if (firstListNanos == 0) {
+            firstListNanos = timing.nanoTime.getAsLong() - startNanos;
+        }
         sinks.forEach(sink -> sink.listEnded(version));
         freshness.listed();
     }
@@ -300,7 +313,7 @@ final class Reflector implements AutoCloseable {
     }
 
     private final class Listener implements WatchListener {
-        private final long startNanos = timing.nanoTime.getAsLong();
+        private final long openedNanos = timing.nanoTime.getAsLong();
         private final long timeoutNanos;
         private boolean listing;
         private boolean began;
@@ -364,7 +377,7 @@ final class Reflector implements AutoCloseable {
                 return;
             }
             int code = code(why);
-            long lastedNanos = timing.nanoTime.getAsLong() - startNanos;
+            long lastedNanos = timing.nanoTime.getAsLong() - openedNanos;
             boolean stillAbsent = absent && code == 404;
             absent = code == 404;
             if (code == 410) {
