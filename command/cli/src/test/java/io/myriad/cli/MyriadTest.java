@@ -656,6 +656,8 @@ final class MyriadTest {
         assertThat(complaint("bench", "day", "--compare", "--nodes", "1")).contains("need at least --nodes 19");
         assertThat(complaint("bench", "upgrade", "--command", "true")).contains("--command needs --kubeconfig");
         assertThat(complaint("bench", "upgrade", "--kill", "--pods", "0")).contains("--pods must be at least 1");
+        assertThat(complaint("bench", "upgrade", "--total", "9", "--pods", "0")).contains("--pods must be at least 1");
+        assertThat(complaint("bench", "upgrade", "--total", "9", "--compare")).contains("--total", "--compare");
         assertThat(complaint("bench", "upgrade", "--nodes", "1")).contains("need at least --nodes 10");
         assertThat(complaint("bench", "compare", "--etcd", "/none")).contains("--etcd FILE");
         assertThat(complaint("bench", "compare", "churn"))

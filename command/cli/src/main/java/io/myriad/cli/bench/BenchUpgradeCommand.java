@@ -53,10 +53,14 @@ final class BenchUpgradeCommand implements Action {
         require(arguments, BenchCommands.COMPARE, BenchCommands.ETCD, BenchCommands.KUBE_APISERVER);
         Arguments.refuseBoth(Arguments.KUBECONFIG, LoadOption.NODES.flag(), arguments);
         Arguments.refuseBoth(KILL, COMMAND, arguments);
-        Stream.of(KILL, Shape.FLAG, Arguments.KUBECONFIG)
+        Stream.of(KILL, Shape.FLAG, Arguments.KUBECONFIG, LoadOption.TOTAL.flag())
                 .forEach(flag -> Arguments.refuseBoth(BenchCommands.COMPARE, flag, arguments));
         if (Arguments.isSet(arguments, KILL) && BenchCommand.value(Load.UPGRADE, arguments, LoadOption.PODS) == 0) {
             throw new UserError(KILL + " kills processes during a rollout, so --pods must be at least 1");
+        }
+        if (arguments.hasMatchedOption(LoadOption.TOTAL.flag())
+                && BenchCommand.value(Load.UPGRADE, arguments, LoadOption.PODS) == 0) {
+            throw new UserError(LoadOption.TOTAL.flag() + " completes the fill, so --pods must be at least 1");
         }
     }
 
