@@ -30,7 +30,7 @@ public final class HollowNodeConfiguration {
         return new HollowNodeService(options, clients, registry, metricsText);
     }
 
-    /** Ready means that all nodes of this process have been registered and have had their Lease. */
+    /** Ready means that all nodes of this process have been registered, have had their Lease, and have listed their pods. */
     @Bean
     Readiness nodesHealthIndicator(HollowNodeService service, MeterRegistry registry) {
         return new Readiness(() -> (service.isLive() && service.hasStarted()

@@ -126,9 +126,9 @@ public final class HollowNodeService implements Service {
     @Override
     public boolean isLive() { return loop.isLive(); }
 
-    /** Whether the pools are applied, and all nodes have been registered and ready at some time since the start. */
+    /** Whether the pools are applied, and all nodes have been ready and have listed their pods since the start. */
     boolean hasStarted() {
-        return loop.hasStarted() && pools.isSettled();
+        return loop.hasStarted() && pools.isSettled() && stages.podWatches.haveStarted();
     }
 
     /** Returns the number of nodes whose Lease this process holds, or that are down on purpose. */

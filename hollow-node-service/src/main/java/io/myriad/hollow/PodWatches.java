@@ -39,6 +39,7 @@ final class PodWatches {
     private final StageController stages;
     private final CallGate watchCalls;
     private final Map<Integer, Watch> watches = new ConcurrentHashMap<>();
+    private final InitialLists initialLists = new InitialLists(System::nanoTime);
     private BiConsumer<String, String> podListener = (namespace, name) -> {};
     private @Nullable NodePages pages;
 
@@ -63,6 +64,7 @@ final class PodWatches {
     void watch(int node, String name) {
         Watch watch = new Watch(node, name);
         watches.put(node, watch);
+        initialLists.add(CompletableFuture.anyOf(watch.listed, watch.closed));
         var _ = stages.loaded().thenRun(() -> watchCalls.call(watch::start));
     }
 
@@ -78,6 +80,11 @@ final class PodWatches {
         Watch watch = watches.get(node);
         Informer<PodView> pods = watch == null ? null : watch.pods;
         return pods != null && pods.synced().isDone();
+    }
+
+    /** Whether the nodes that this process started with have listed their pods. Ask only once they are all ready. */
+    boolean haveStarted() {
+        return initialLists.areOver();
     }
 
     /** Returns a Secret or ConfigMap from a node's own watch, in Kubemark mode. */
@@ -100,6 +107,7 @@ final class PodWatches {
     private final class Watch implements InformerHandler<PodView> {
         private final int node;
         private final String name;
+        private final CompletableFuture<Void> listed = new CompletableFuture<>();
         private final CompletableFuture<Void> closed = new CompletableFuture<>();
         /** The UIDs of the pods that are hidden from the kubelet. */
         private final Set<String> staged = new HashSet<>();
@@ -125,8 +133,10 @@ final class PodWatches {
                     .select(Selection.fields("spec.nodeName=" + name))).addHandler(this);
             pods = informer;
             informers.start();
-            var _ = informer.synced().thenRunAsync(() -> sender.tell(new NodeInput.PodsListed(node)),
-                    Thread::startVirtualThread);
+            var _ = informer.synced().thenRunAsync(() -> {
+                sender.tell(new NodeInput.PodsListed(node));
+                listed.complete(null);
+            }, Thread::startVirtualThread);
             // Not on the loop's thread: the informer may be waiting for room in the loop's mailbox.
             var _ = closed.thenRunAsync(() -> informers.stop(informer), Thread::startVirtualThread);
             return CompletableFuture.anyOf(informer.synced(), closed);
