@@ -206,10 +206,11 @@ public final class ReplicatedComponent implements AutoCloseable {
                     settings.component(), settings.serving()).with(newWorkers.pages())
                     .withReadiness("leader", () -> electionProblem().isEmpty()).withLiveness("workers", this::isLive));
         }
-        newWorkers.sync().thenCompose(listed -> informers.caughtUp()).thenRun(() -> elect(newWorkers)).exceptionally(e -> {
-            fail("cannot start", e);
-            return null;
-        });
+        newWorkers.sync().thenCompose(listed -> informers.caughtUp()).thenRun(() -> elect(newWorkers))
+                .exceptionally(e -> {
+                    fail("cannot start", e);
+                    return null;
+                });
     }
 
     /** Gives up leadership permanently and fails the liveness check, so that this replica is restarted. Thread-safe. */
